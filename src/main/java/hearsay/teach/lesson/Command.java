@@ -297,11 +297,14 @@ public sealed interface Command {
   record StartOver(@Nullable Rule rule) implements Command {
     /// The rule names that lesson files accept. `part0` is an alias of `versioned`.
     public static final List<String> RULE_NAMES =
-        List.of("pn", "versioned", "part0", "lww", "siblings", "or-set");
+        List.of("pn", "versioned", "part0", "lww", "siblings", "or-set", "operations");
 
     @Override
     public String toString() {
-      return "start over" + (rule == null ? "" : " with " + rule.keyword());
+      return rule == null
+          ? "start over"
+          : "start over with "
+              + rule.deliveryOrder().map(it -> "operations " + it.keyword()).orElse(rule.keyword());
     }
   }
 

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
@@ -283,7 +284,12 @@ final class CommandParser {
       line.expect("set");
       return Rule.OR_SET;
     }
-    return Rule.parse(line.oneOf(Command.StartOver.RULE_NAMES)).orElseThrow();
+    var rule = Rule.parse(line.oneOf(Command.StartOver.RULE_NAMES)).orElseThrow();
+    if (!rule.isOperationBased() || line.peek().kind() != Token.Kind.WORD) {
+      return rule;
+    }
+    var orders = Stream.of(DeliveryOrder.values()).map(DeliveryOrder::keyword).toList();
+    return DeliveryOrder.values()[orders.indexOf(line.oneOf(orders))].rule();
   }
 
   private Topology topology() {

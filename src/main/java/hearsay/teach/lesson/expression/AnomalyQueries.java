@@ -40,6 +40,11 @@ final class AnomalyQueries {
 
   /// Whether a node has an update, but lacks one that its author had at the time.
   static boolean showsEffectBeforeCause(Snapshots snapshots) {
+    var broadcasts = snapshots.now().broadcasts();
+    if (broadcasts.isPresent()) {
+      return snapshots.now().running().stream()
+          .anyMatch(node -> broadcasts.get().premature(node).isPresent());
+    }
     var states = snapshots.now().running().stream().map(node -> node.state().history()).toList();
     for (var event : snapshots.history()) {
       if (event instanceof JournalEvent.OperationsApplied update) {

@@ -45,20 +45,25 @@ final class CartQueries {
 
   /// Counts the second node's updates that the first node has seen.
   static Value seen(ClusterSnapshot cluster, List<String> nodes) {
-    return ClusterQueries.count(seen(cluster, nodes.getFirst(), nodes.getLast()));
+    return ClusterQueries.count(entry(history(cluster, nodes.getFirst()), nodes.getLast()));
   }
 
   static Value versionVector(ClusterSnapshot cluster, List<String> node) {
-    return new Value.Vector(
-        ClockQueries.entryNames(cluster).stream()
-            .map(author -> seen(cluster, node.getFirst(), author))
-            .toList());
+    return byNode(cluster, history(cluster, node.getFirst()));
   }
 
-  private static long seen(ClusterSnapshot cluster, String reader, String author) {
-    var history =
-        cluster.node(reader).map(node -> node.state().history()).orElse(PnCounter.empty());
-    return PnOperations.byNode(PnOperations.missing(PnCounter.empty(), history))
+  /// Converts counts by replica into a vector with one entry for each node.
+  static Value byNode(ClusterSnapshot cluster, PnCounter counts) {
+    return new Value.Vector(
+        ClockQueries.entryNames(cluster).stream().map(author -> entry(counts, author)).toList());
+  }
+
+  private static PnCounter history(ClusterSnapshot cluster, String name) {
+    return cluster.node(name).map(node -> node.state().history()).orElse(PnCounter.empty());
+  }
+
+  private static long entry(PnCounter counts, String author) {
+    return PnOperations.byNode(PnOperations.missing(PnCounter.empty(), counts))
         .getOrDefault(author, Tally.ZERO)
         .increments();
   }

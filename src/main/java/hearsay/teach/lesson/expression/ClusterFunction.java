@@ -9,7 +9,7 @@ import static hearsay.teach.lesson.expression.Value.Type.NODES;
 import static hearsay.teach.lesson.expression.Value.Type.TRUTH;
 import static hearsay.teach.lesson.expression.Value.Type.VECTOR;
 
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -75,6 +75,8 @@ enum ClusterFunction {
   SEEN("seen(n1, n2)", COUNT, CartQueries::seen),
   VERSIONS("versions(n1)", VECTOR, CartQueries::versionVector),
   CLOCK("clock(n1)", COUNT, CartQueries::clockSeconds),
+  BUFFERED("buffered(n1)", COUNT, OperationQueries::buffered),
+  DELIVERED("delivered(n1)", VECTOR, OperationQueries::delivered),
   VANISHED("vanished", TRUTH, (all, _) -> AnomalyQueries.hasVanishedItem(all)),
   REVIVED("revived", TRUTH, (all, _) -> AnomalyQueries.hasRevivedItem(all)),
   PREMATURE("premature", AnomalyQueries::showsEffectBeforeCause),
@@ -156,8 +158,9 @@ enum ClusterFunction {
     return this == ITEMS || (this == HAS && index == 1) ? ITEM : NODE;
   }
 
-  /// Whether the function has a meaning in a cluster of this data type.
-  boolean appliesTo(DataType dataType) {
+  /// Whether the function has a meaning in a cluster with this rule.
+  boolean appliesTo(Rule rule) {
+    var dataType = rule.type();
     return switch (this) {
       case VALUE,
           TOTAL,
@@ -184,6 +187,7 @@ enum ClusterFunction {
             case CART -> true;
             case PN, VERSIONED, CUSTOM_COUNTER -> false;
           };
+      case BUFFERED, DELIVERED -> rule.isOperationBased();
       case CLOCK -> dataType.hasClocks();
       case VERSION,
           ACTORS_OF,

@@ -267,7 +267,14 @@ final class ClusterQueries {
   private static boolean canUpdate(ClusterSnapshot cluster, Link link) {
     var from = cluster.node(link.from()).filter(NodeSnapshot::isRunning);
     var to = cluster.node(link.to()).filter(NodeSnapshot::isRunning);
-    return from.isPresent() && to.isPresent() && changes(from.get().state(), to.get().state());
+    if (from.isEmpty() || to.isEmpty()) {
+      return false;
+    }
+    return cluster
+        .broadcasts()
+        .filter(_ -> !cluster.rule().hasAntiEntropy())
+        .map(broadcasts -> OperationQueries.isExpecting(broadcasts, to.get(), from.get()))
+        .orElseGet(() -> changes(from.get().state(), to.get().state()));
   }
 
   private static boolean changes(ReplicaState sent, ReplicaState known) {

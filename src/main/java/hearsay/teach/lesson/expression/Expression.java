@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import java.util.List;
 import java.util.Set;
 
@@ -43,8 +43,8 @@ public interface Expression {
 
   Set<String> snapshotNames();
 
-  /// Returns the names of the expression's functions that have no meaning for a data type.
-  List<String> functionsNotFor(DataType dataType);
+  /// Returns the names of the expression's functions that have no meaning for a rule.
+  List<String> functionsNotFor(Rule rule);
 
   /// Returns the names of the expression's functions that depend on the run's history.
   List<String> functionsOfHistory();

@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
@@ -64,9 +64,9 @@ record OptionsExpression(boolean isOrder, List<Expression> options) implements E
   }
 
   @Override
-  public List<String> functionsNotFor(DataType dataType) {
+  public List<String> functionsNotFor(Rule rule) {
     return options.stream()
-        .flatMap(option -> option.functionsNotFor(dataType).stream())
+        .flatMap(option -> option.functionsNotFor(rule).stream())
         .distinct()
         .toList();
   }

@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -39,8 +39,8 @@ record ParsedExpression(String text, Term term) implements Expression {
   }
 
   @Override
-  public List<String> functionsNotFor(DataType dataType) {
-    return functions(function -> !function.appliesTo(dataType));
+  public List<String> functionsNotFor(Rule rule) {
+    return functions(function -> !function.appliesTo(rule));
   }
 
   @Override

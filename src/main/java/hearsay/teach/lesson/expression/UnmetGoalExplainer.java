@@ -78,9 +78,9 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           Verdict.Diverged _,
           Verdict.CartDiverged _,
           Verdict.CounterDiverged _,
-          Verdict.Miscounted _,
           Verdict.MergeFailed _ ->
           "stuck";
+      case Verdict.Miscounted _ -> "miscounted";
       case Verdict.Overcounted _ -> "overcounted";
       case Verdict.HeldOnlyByCrashed _, Verdict.StoppedByError _ -> "held_by_crashed";
       case Verdict.AgreeButWrong _,

@@ -8,22 +8,35 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
+import hearsay.verify.rule.Step;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A static check that a lesson is about a counter or about a cart throughout, including its
-/// what-if scenarios.
-record DataTypeCheck(Lesson lesson, ParseContext context) {
+/// what-if scenarios, and that it uses only what the rule at each point supports.
+final class DataTypeCheck {
+  private final Lesson lesson;
+  private final ParseContext context;
+
+  /// The rule at the point being checked, which `start over with` changes.
+  private Rule rule;
+
+  DataTypeCheck(Lesson lesson, ParseContext context) {
+    this.lesson = lesson;
+    this.context = context;
+    rule = lesson.setup().rule();
+  }
+
   void run() {
-    require(
-        !lesson.setup().isLogged() || lesson.setup().rule().supportsLog(),
-        lesson.setup(),
-        "log: on");
+    require(!lesson.setup().isLogged() || rule.supportsLog(), lesson.setup(), "log: on");
     require(
         lesson.figure() != Lesson.Figure.ENTRIES || type().isCounter(), lesson, "show: entries");
     lesson.pages().forEach(this::checkPage);
     lesson.harms().forEach(harm -> checkExpression(harm.condition()));
     lesson.claims().forEach(claim -> checkExpression(claim.condition()));
-    lesson.failingScenarios().forEach(wrong -> checkScenario(wrong.scenario()));
+    rule = lesson.setup().rule();
+    lesson.failingScenarios().forEach(wrong -> checkScenario(wrong.scenario(), lesson.pages()));
   }
 
   private DataType type() {
@@ -48,19 +61,29 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
         }
         for (var option : question.options()) {
           checkExpression(option.isRight());
-          checkScenario(option.scenario());
+          checkScenario(
+              option.scenario(), lesson.pages().subList(0, lesson.pages().indexOf(page) + 1));
         }
       }
     }
   }
 
-  private void checkScenario(AlternativeSetup scenario) {
-    checkRule(scenario, scenario.rule());
-    require(
-        !Boolean.TRUE.equals(scenario.isLogged()) || lesson.setup().rule().supportsLog(),
-        scenario,
-        "log: on");
+  /// Checks a scenario and, if it changes to operations, the commands of the pages that it replays.
+  private void checkScenario(AlternativeSetup scenario, List<Page> replayed) {
+    var usual = rule;
+    changeRule(scenario, scenario.rule());
+    boolean isLogged =
+        Objects.requireNonNullElse(
+            scenario.isLogged(), scenario.rule() != null && lesson.setup().isLogged());
+    require(!isLogged || rule.supportsLog(), scenario, "log: on");
     scenario.commands().forEach(this::checkCommand);
+    if (scenario.rule() != null && rule.isOperationBased()) {
+      replayed.stream()
+          .flatMap(Page::commands)
+          .takeWhile(it -> !(it instanceof Command.StartOver(var next) && next != null))
+          .forEach(command -> require(isSupported(command), scenario, command.toString()));
+    }
+    rule = usual;
   }
 
   private void checkExpression(Expression expression) {
@@ -68,26 +91,44 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
   }
 
   private void checkExpression(Object part, Expression expression) {
-    expression.functionsNotFor(type()).forEach(name -> require(false, part, name));
+    for (var name : expression.functionsNotFor(rule)) {
+      if (type().isCounter()
+          && !expression.functionsNotFor(Rule.OPERATIONS_CAUSAL).contains(name)) {
+        context.failAt(part, "'%s' needs operations: use 'rule: operations'".formatted(name));
+      } else {
+        require(false, part, name);
+      }
+    }
   }
 
   private void checkCommand(Command command) {
     if (command instanceof Command.Wait(var condition)) {
       checkExpression(command, condition);
-    } else if (command instanceof Command.StartOver(var rule)) {
-      checkRule(command, rule);
+    } else if (command instanceof Command.StartOver(var next)) {
+      changeRule(command, next);
     }
-    require(isSupported(command), command, command.toString());
+    if (rule.isOperationBased() && sendsState(command)) {
+      var message = "'%s' sends a whole state: send an operation instead, as in 'n1+1>m1 m1>n2'";
+      context.failAt(command, message.formatted(command));
+    } else {
+      require(isSupported(command), command, command.toString());
+    }
+  }
+
+  private static boolean sendsState(Command command) {
+    return command instanceof Command.StoryStep it
+        && (it.step() instanceof Step.Send || it.step() instanceof Step.Merge);
   }
 
   private boolean isSupported(Command command) {
     return switch (command) {
+      case Command.StoryStep _ when sendsState(command) -> !rule.isOperationBased();
       case Command.Operate _, Command.Together _, Command.StoryStep _ ->
           command.updates().stream().allMatch(update -> type().accepts(update.operation()));
       case Command.SetClock _ -> type().hasClocks();
-      case Command.StartExternalNode _ -> lesson.setup().rule().supportsExternalNodes();
+      case Command.StartExternalNode _ -> rule.supportsExternalNodes();
       case Command.Read _, Command.SetConsistency _, Command.Amnesia _ ->
-          lesson.setup().rule().isStateBasedCounter();
+          rule.isStateBasedCounter();
       case Command.Cut _,
           Command.Split _,
           Command.Isolate _,
@@ -110,9 +151,11 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
     };
   }
 
-  private void checkRule(Object part, @Nullable Rule rule) {
-    if (rule != null) {
-      require(subject(rule.type()).equals(subject(type())), part, rule.keyword());
+  private void changeRule(Object part, @Nullable Rule next) {
+    if (next != null) {
+      boolean isSameSubject = subject(next.type()).equals(subject(type()));
+      require(isSameSubject, part, next.keyword());
+      rule = isSameSubject ? next : rule;
     }
   }
 
@@ -120,9 +163,13 @@ record DataTypeCheck(Lesson lesson, ParseContext context) {
     if (!isSupported) {
       context.failAt(
           part,
-          "'%s' does not apply to a %s: change it, or choose another rule under 'needs'"
-              .formatted(what, subject(type())));
+          "'%s' does not apply to %s: change it, or choose another rule under 'needs'"
+              .formatted(what, subject()));
     }
+  }
+
+  private String subject() {
+    return rule.isOperationBased() ? "an operation-based counter" : "a " + subject(type());
   }
 
   private static String subject(DataType type) {

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.Quantities;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.AlternativeSetup;
@@ -9,6 +10,7 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -164,7 +166,7 @@ final class LessonReader {
         defaults,
         value -> {
           var needs = value.section(KnownKeys.NEEDS);
-          var rule = needs.get("rule", defaults.rule(), LessonReader::rule);
+          var rule = rule(needs).orElse(defaults.rule());
           int maxNodes = Math.min(MAX_NODES, rule.maxNodes());
           var setup =
               new Lesson.Setup(
@@ -190,7 +192,19 @@ final class LessonReader {
     return DEFAULT_HOP_NANOS;
   }
 
-  private static Rule rule(YamlValue value) {
+  /// Reads the keys `rule` and `delivery`. A delivery order implies `rule: operations`.
+  private static Optional<Rule> rule(YamlSection section) {
+    var named = section.find("rule").map(LessonReader::namedRule);
+    var delivery = section.find("delivery");
+    if (delivery.isPresent() && named.filter(rule -> !rule.isOperationBased()).isPresent()) {
+      var message = "only operations have a delivery order: use 'rule: operations', or remove it";
+      section.mapping().context().fail(delivery.get().place(), message);
+      return named;
+    }
+    return delivery.map(value -> value.constant(DeliveryOrder.values()).rule()).or(() -> named);
+  }
+
+  private static Rule namedRule(YamlValue value) {
     return Rule.parse(value.oneOf(Command.StartOver.RULE_NAMES, name -> name)).orElseThrow();
   }
 
@@ -214,7 +228,7 @@ final class LessonReader {
   static AlternativeSetup scenario(YamlSection section) {
     var scenario =
         new AlternativeSetup(
-            section.find("rule").map(LessonReader::rule).orElse(null),
+            rule(section).orElse(null),
             section.find("log").map(YamlValue::isOn).orElse(null),
             section.find("topology").map(LessonReader::topology).orElse(null),
             section.commands("do"));

@@ -194,7 +194,7 @@ final class ReferenceCheck {
   private void checkConsistency(Command command, Consistency consistency) {
     int replicas = nodes - removedNodes.size();
     int required = Math.max(consistency.write().count(), consistency.read().count());
-    if (rule.type().isCounter() && !rule.supportsQuorums() && !consistency.isEventual()) {
+    if (rule.isStateBasedCounter() && !rule.supportsQuorums() && !consistency.isEventual()) {
       context.failAt(command, "the versioned counter does not support quorums: use 'rule: pn'");
     } else if (required > replicas) {
       context.failAt(

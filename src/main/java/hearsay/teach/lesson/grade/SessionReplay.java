@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.grade;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -37,6 +38,10 @@ final class SessionReplay {
 
   /// Grades a recording and returns one result for each hands-on task and each claim.
   static List<Grade.Criterion> mark(Lesson lesson, Journal journal) {
+    var recorded = journal.latest().rule();
+    if (isOtherDelivery(lesson, recorded)) {
+      return List.of(Grade.Criterion.byHand("file", TEXTS.get("other_rule", recorded.keyword())));
+    }
     var restarts =
         lesson.pages().stream()
             .flatMap(Page::commands)
@@ -49,6 +54,19 @@ final class SessionReplay {
                         ? Grade.Criterion.byHand(each.name(), TEXTS.get("restarts"))
                         : each)
             .toList();
+  }
+
+  /// Whether the lesson never delivers as the recording does, which could make its goals easier.
+  private static boolean isOtherDelivery(Lesson lesson, Rule recorded) {
+    var order = recorded.deliveryOrder();
+    return !lesson.setup().rule().deliveryOrder().equals(order)
+        && lesson.pages().stream()
+            .flatMap(Page::commands)
+            .noneMatch(
+                it ->
+                    it instanceof Command.StartOver(var rule)
+                        && rule != null
+                        && rule.deliveryOrder().equals(order));
   }
 
   private List<Grade.Criterion> mark() {

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.Command;
@@ -32,9 +33,14 @@ final class ActionMerger {
     return true;
   }
 
-  static List<RecordedAction> merge(List<RecordedAction> actions) {
+  /// Merges neighbouring actions. Updates stay apart if each is sent as an operation of its own.
+  static List<RecordedAction> merge(List<RecordedAction> actions, Rule rule) {
     var merged = new ArrayList<RecordedAction>();
     for (var act : actions) {
+      if (rule.isOperationBased() && act.command() instanceof Command.Operate) {
+        merged.add(act);
+        continue;
+      }
       var last = merged.isEmpty() ? null : merged.removeLast();
       var commands = last == null ? List.of(act.command()) : merge(last.command(), act.command());
       if (last != null && commands.size() == 1) {

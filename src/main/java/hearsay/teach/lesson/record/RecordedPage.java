@@ -33,12 +33,12 @@ record RecordedPage(
       var next = page + 1 < beginnings.size() ? beginnings.get(page + 1).position() : end;
       var own = acts.stream().filter(act -> act.begin() >= begin && act.begin() < next).toList();
       var commands = new ArrayList<Command>();
-      for (var act : ActionMerger.merge(own)) {
+      for (var act : ActionMerger.merge(own, journal.latest().rule())) {
         var before = journal.snapshotAt(act.begin());
         var isTimingRelevant =
             act.command() instanceof Command.Read
                 || !before.consistency().isEventual()
-                || !before.rule().type().isCounter();
+                || !before.rule().isStateBasedCounter();
         if (isTimingRelevant && !commands.isEmpty() && !before.isManual() && isSettled(before)) {
           commands.add(new Command.Wait());
         }

@@ -14,7 +14,14 @@ public final class Course {
           new Unit("crdts", List.of("partition-and-heal", "merge-maximum", "decrements")),
           new Unit(
               "consistency",
-              List.of("happens-before", "lamport-clocks", "vector-clocks", "cant-have-it-all")),
+              List.of(
+                  "happens-before",
+                  "lamport-clocks",
+                  "vector-clocks",
+                  "cant-have-it-all",
+                  "just-send-it",
+                  "overtaken",
+                  "two-senders")),
           new Unit(
               "quorums",
               List.of(
@@ -38,7 +45,8 @@ public final class Course {
                   "lose-an-update",
                   "bring-it-back",
                   "effect-before-cause",
-                  "back-in-time")),
+                  "back-in-time",
+                  "break-fifo")),
           new Unit("hunts", List.of("deaf-node", "mute-node", "dead-link", "which-rule")));
 
   /// The lessons of all units, in teaching order.

@@ -2,6 +2,7 @@ package hearsay.ui.model.lesson;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Move;
@@ -77,7 +78,7 @@ final class LessonStage implements LessonCluster {
     if (command instanceof Command.StartOver(var rule)) {
       isStartingOver = true;
       restartCaption = "";
-      choice.startOver(Objects.requireNonNullElse(rule, choice.ruleProperty().get()));
+      startOver(Objects.requireNonNullElse(rule, choice.ruleProperty().get()));
     } else {
       running.command(
           command + " …",
@@ -87,6 +88,19 @@ final class LessonStage implements LessonCluster {
           },
           done -> markUnwatched(),
           reason -> trouble = reason);
+    }
+  }
+
+  /// Keeps the cluster's size, which the window would reset between states and operations.
+  private void startOver(Rule rule) {
+    var now = snapshot();
+    if (rule.isOperationBased() == now.rule().isOperationBased()) {
+      choice.startOver(rule);
+    } else {
+      int count = Math.min(now.nodes().size(), rule.maxNodes());
+      var topology = running.settings().topology();
+      choice.start(
+          new LabSettings.Nodes(count, rule, topology, now.hopNanos(), false), now.isManual());
     }
   }
 

@@ -26,6 +26,7 @@ class DataTypeCheckTest {
         "do: amnesia on",
         "do: join 10",
         "do: start over with versioned",
+        "do: start over with operations",
         "do: wait until total = 1",
         "until: value(n1) = 1",
         "highlight: n1",

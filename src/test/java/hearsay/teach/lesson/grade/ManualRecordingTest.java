@@ -12,6 +12,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ManualRecordingTest {
   @ParameterizedTest
   @CsvSource({
+    "break-fifo, OPERATIONS_FIFO, n1+1>m1 n1+1>m2 m2>n2 m1>n3 n3-1>m3 m3>n2, true",
+    "break-fifo, OPERATIONS_FIFO, n1+1>m1 n1+1>m2 m2>n2, false",
+    "break-fifo, OPERATIONS_ARRIVAL, n1+1>m1 n1+1>m2 m2>n2, false",
+    "overtaken, OPERATIONS_FIFO, n1+9>m1 n1-1>m2 m2>n3 m1>n3, true",
+    "overtaken, OPERATIONS_FIFO, n1+9>m1 n1-1>m2 m2>n3, false"
+  })
+  void operationTaskIsMetOnlyInItsOwnDeliveryOrder(
+      String id, Rule rule, String story, boolean isMet) throws Exception {
+    var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
+    var journal = StoryStepper.record(rule, StoryParser.parse(story), 0).journal();
+
+    assertThat(SessionReplay.mark(lesson, journal).getFirst().isMet()).isEqualTo(isMet);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "n1+1>m1 m1>n2 n2-1>m2 m2>n3 m1>n3, true",
     "n1+1>m1 m1>n2 n2-1>m2 m1>n3 m2>n3, false"
   })

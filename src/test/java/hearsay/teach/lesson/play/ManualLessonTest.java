@@ -37,7 +37,14 @@ class ManualLessonTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lose-an-update", "bring-it-back", "effect-before-cause", "back-in-time"})
+  @ValueSource(
+      strings = {
+        "lose-an-update",
+        "bring-it-back",
+        "effect-before-cause",
+        "back-in-time",
+        "break-fifo"
+      })
   void challengePassesTheFullCheck(String id) {
     assertThat(LessonCheck.of(Path.of("assets", "lessons", id + ".yaml"), true)).isEmpty();
   }
@@ -62,6 +69,12 @@ class ManualLessonTest {
           effect-before-cause | false | n1+1>m1 m1>n2 n2-1 n2>n3
           effect-before-cause | false | n1+1>m1 n1-1>m2 m2>n3
           effect-before-cause | false | n1+1>m1 m1>n2 m1>n3 n2-1>m2 m2>n3
+          break-fifo | true | n2+1>m3 m3>n3 n3+1>m4 m4>n1
+          break-fifo | false | n3-1>m3 m3>n2 m3>n1
+          break-fifo | false | m2>n3
+          break-fifo | false | n2-1>m3 m3>n3
+          break-fifo | false | m1>n3 n3-1>m3 m3>n1
+          break-fifo | false | m2>n3 n3-1>m3 m3>n2
           back-in-time | true | n2-1; read at n2; m2>n1 m3>n2; read at n1; m5>n3 m6>n1
           back-in-time | false | n1+1; read at n1; read at n3; m2>n2 m4>n1 m3>n2 m6>n3
           back-in-time | false | n1+1; read at n3; m2>n2 m3>n3; read at n1; m4>n2 m5>n1

@@ -14,9 +14,11 @@ import hearsay.teach.lesson.play.LessonRun;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StoryStepper;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,10 +49,26 @@ class RecordedManualRunTest {
   @CsvSource({
     "PN, n1+1>m1 m1>n2 n2-1>m2 m2>n3",
     "PN, n1+1>m1 n1:restart n1+10 m1>n3 m1>n3 n1>n3",
+    "OPERATIONS_ARRIVAL, n1+1>m1 m1>n3 m1>n3",
+    "OPERATIONS_FIFO, n1+1>m1 m1>n2 n2-1>m2 m2>n3",
+    "OPERATIONS_CAUSAL, n1+1>m1 m1>n2 n2-1>m2 m2>n3",
     "LWW, n1+milk@9 n1>n2 n2+eggs@4 n2>n3"
   })
   void storyBecomesALessonWithTheSameResult(Rule rule, String story) throws Exception {
     assertLessonRepeats(StoryStepper.record(rule, StoryParser.parse(story), 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OPERATIONS_ARRIVAL", "OPERATIONS_CAUSAL"})
+  void eachClickStaysAnOperationOfItsOwn(Rule rule, @TempDir Path folder) throws IOException {
+    try (var run = new RecordedStory(rule, 3, Topology.MESH, false, 1)) {
+      run.tell("Clicks", "isolate n3", "add 1 at n1", "add 1 at n1")
+          .tell("Heal", "heal everything");
+
+      assertThat(LessonRecorder.text(run.session(), "recorded")).doesNotContain("add 2 at n1");
+      assertThat(LessonRecorder.record(run.session(), folder.resolve("recorded.yaml"))).isEmpty();
+      assertLessonRepeats(run.session());
+    }
   }
 
   @Test

@@ -2,10 +2,12 @@ package hearsay.ui.model.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Rule;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.LessonDriver;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CourseTest {
@@ -37,6 +39,18 @@ class CourseTest {
 
       assertThat(user.lessons.completed()).containsExactly("one-click");
       assertThat(user.lessons.nextLesson()).contains("two-at-once");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void changingBetweenOperationsAndStatesKeepsTheLessonsNodes() throws IOException {
+    try (var user = new LessonDriver("just-send-it")) {
+      user.skipTo(3);
+
+      assertThat(user.lessons.cluster().rule()).isEqualTo(Rule.PN);
+      assertThat(user.lessons.cluster().nodes()).hasSize(3);
+      assertThat(user.lessons.cluster().isManual()).isTrue();
     }
   }
 
