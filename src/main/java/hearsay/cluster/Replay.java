@@ -18,7 +18,22 @@ import java.util.List;
 public final class Replay {
   private static final Texts TEXTS = Texts.of(Replay.class);
 
+  /// How long ago the replayed moves seem, in real time, so that no card marks them as recent.
+  private static final long AGE_NANOS = 5_000_000_000L;
+
   private Replay() {}
+
+  /// Returns a factory whose clusters have played the run a while ago, and go on at the given
+  /// message delay.
+  public static ClusterFactory after(ManualRun run, long hopNanos) {
+    return settings -> {
+      var cluster = start(run, settings);
+      cluster.time().setHopNanos(hopNanos);
+      var clock = cluster.clock();
+      clock.advanceTo(clock.nowNanos() + (long) (AGE_NANOS * clock.pace().rate()));
+      return cluster;
+    };
+  }
 
   /// Starts a cluster with manual delivery and plays the run on it. The caller must close it.
   ///

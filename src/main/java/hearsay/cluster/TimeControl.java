@@ -101,9 +101,16 @@ public final class TimeControl {
   }
 
   boolean canPropagate() {
-    return stepCondition.hasUpdatesToSend(passable.get())
+    return stepCondition.hasUpdatesToSend(passable.get().filter(this::sendsWhatIsMissing))
         || isUpdateInFlight()
         || !journal.latest().requests().open().isEmpty();
+  }
+
+  /// Without anti-entropy, a link will carry only the operations that have yet to be sent.
+  private boolean sendsWhatIsMissing(Link link) {
+    var now = journal.latest();
+    return now.rule().hasAntiEntropy()
+        || now.broadcasts().orElseThrow().ledger().unsent().getOrDefault(link, 0) > 0;
   }
 
   /// Returns whether any message in flight would change its receiver's state. Messages from crashed

@@ -46,7 +46,10 @@ public final class Amnesia {
 
   public void onFrame(ClusterSnapshot snapshot, Iterable<JournalEntry> fresh) {
     on.set(snapshot.environment().isAmnesiac());
-    obstacle.set(obstacle(snapshot));
+    obstacle.set(
+        gate.snapshots().stream().anyMatch(side -> side.rule().isOperationBased())
+            ? TEXTS.get("amnesia.part0")
+            : obstacle(snapshot));
     for (var entry : fresh) {
       if (entry.event() instanceof JournalEvent.AmnesiaChanged(var isOn)) {
         captions.showText(TEXTS.phrase(isOn ? "amnesia.on" : "amnesia.off"));

@@ -65,8 +65,13 @@ public final class MessageCommands {
     }
   }
 
-  /// Makes a node send its whole state to some of its neighbours, during manual delivery.
+  /// Makes a node send its whole state to some of its neighbours, during manual delivery. If either
+  /// compared cluster sends only operations, neither moves.
   public void send(String node, List<String> to) {
+    if (gate.snapshots().stream().anyMatch(side -> side.rule().isOperationBased())) {
+      captions.showText(TEXTS.phrase("sending.operations"));
+      return;
+    }
     gate.command(
         MESSAGES.get("sending", node),
         cluster -> cluster.asCluster().manual().send(node, to),

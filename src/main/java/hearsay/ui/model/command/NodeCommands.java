@@ -2,7 +2,6 @@ package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
-import hearsay.engine.crdt.Rule;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.UpdatesAtRisk.Durability;
 import hearsay.ui.model.format.ConsistencyText;
@@ -42,7 +41,7 @@ public final class NodeCommands {
   }
 
   public boolean canRead() {
-    return gate.can(Capability.QUORUMS) && Rule.COUNTERS.contains(gate.latest().rule());
+    return gate.can(Capability.QUORUMS) && gate.latest().rule().isStateBasedCounter();
   }
 
   /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.

@@ -129,7 +129,7 @@ public final class Trials {
   }
 
   public void onFrame(ClusterSnapshot now, List<JournalEntry> fresh) {
-    var reason = now.rule().isCustom() ? "trials.custom" : "trials.counter";
+    var reason = now.rule().type().isCounter() ? "trials.custom" : "trials.counter";
     refusal.set(Rule.COUNTERS.contains(now.rule()) ? "" : TEXTS.get(reason));
     if (node.isEmpty()) {
       return;

@@ -6,6 +6,7 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.rule.CustomRule;
@@ -140,9 +141,33 @@ public final class ClusterChoice {
     return TEXTS.get("choice.fork.yes");
   }
 
-  /// Asks whether to start over with `rule`, unless that rule is already in use.
-  public void askFor(Rule rule) {
-    ask(setupOf(rule), () -> question(rule));
+  /// Asks whether to start over with `rule`, unless that rule is already in use. Another delivery
+  /// order repeats the steps of a manual run instead, so nothing is lost.
+  public void askFor(Rule wanted) {
+    if (wanted == rule.get() || !wanted.isOperationBased() || !replay(wanted)) {
+      ask(setupOf(wanted), () -> question(wanted));
+    }
+  }
+
+  private boolean replay(Rule wanted) {
+    return repeatableRun()
+        .filter(
+            run ->
+                launcher.replay(
+                    settings(setupOf(wanted)),
+                    Replay.after(run, pace.hopNanos()),
+                    notices::failedToStart))
+        .isPresent();
+  }
+
+  /// Returns the moves of an operation-based counter, if a new cluster can repeat them. They suit
+  /// every order and the PN-counter, because no delivery causes another message.
+  private Optional<ManualRun> repeatableRun() {
+    return running
+        .find()
+        .filter(_ -> rule.get().isOperationBased() && !running.isBusy() && gate.isOpen())
+        .flatMap(engine -> ManualRun.of(engine.journal()))
+        .filter(ManualRun::startsNew);
   }
 
   private RuleSetup setupOf(Rule wanted) {
@@ -169,8 +194,16 @@ public final class ClusterChoice {
     ask(wanted, () -> TEXTS.get(key, InjectedBugText.name(nextBug), wanted.isLogged() ? 0 : 1));
   }
 
-  /// Asks whether to start over with a comparison cluster beside the main cluster.
+  /// Asks whether to start over with a comparison cluster beside the main cluster. Both repeat the
+  /// steps so far instead, if they can.
   public void askFor(TwinVariant variant) {
+    if (repeatableRun().isPresent()) {
+      launcher.request(variant);
+      if (replay(rule.get())) {
+        return;
+      }
+      launcher.cancel();
+    }
     var key = rule.get().type().isCounter() ? "choice.beside" : "choice.beside.cart";
     askToReset(
         () -> TEXTS.get(key, variant.text(running.settings())),
@@ -528,6 +561,10 @@ public final class ClusterChoice {
     return TEXTS.get("rule." + rule.keyword());
   }
 
+  public static String name(DeliveryOrder order) {
+    return TEXTS.get("order." + order.keyword());
+  }
+
   /// Returns the name of a cluster's rule, which for a custom rule is that of its file.
   public static String name(ClusterSnapshot cluster) {
     return name(cluster.rule(), cluster.ruleName());
@@ -555,9 +592,10 @@ public final class ClusterChoice {
   /// Appends the rule to an export's title, because the rule can explain lost updates. Nothing is
   /// appended for the PN-counter.
   public static String titled(String title, ClusterSnapshot cluster) {
+    var named = title + " · " + name(cluster);
     return switch (cluster.rule().type()) {
-      case PN -> title;
-      case VERSIONED, CART, CUSTOM_COUNTER -> title + " · " + name(cluster);
+      case PN -> cluster.rule().isOperationBased() ? named : title;
+      case VERSIONED, CART, CUSTOM_COUNTER -> named;
     };
   }
 }

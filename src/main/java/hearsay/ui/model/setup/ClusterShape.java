@@ -157,9 +157,11 @@ public final class ClusterShape {
             .anyMatch(link -> !link.faults().withSevered(false).equals(LinkFaults.NONE));
   }
 
-  /// The most nodes that the running data type allows.
+  /// The most nodes that the running rule allows, and that of any comparison cluster.
   public int maxNodes() {
-    return running.settings().rule().maxNodes();
+    return running.engines().stream()
+        .map(engine -> engine.settings().rule().maxNodes())
+        .reduce(running.settings().rule().maxNodes(), Math::min);
   }
 
   public void addOne() {

@@ -45,13 +45,15 @@ public final class TwinLauncher implements AutoCloseable {
   }
 
   /// Whether these settings would end the comparison, because both clusters would be identical or
-  /// the user changes between a counter and a cart, or between a built-in rule and their own.
+  /// the user changes between a counter and a cart, states and operations, or a built-in rule and
+  /// their own.
   boolean endsWith(ClusterSettings settings) {
     var before = running.settings().rule();
     return wanted != null
         && (settings.rule().type().isCounter() != before.type().isCounter()
             || settings.rule().isCustom() != before.isCustom()
-            || wanted.isIdenticalTo(settings));
+            || settings.rule().isOperationBased() != before.isOperationBased()
+            || !wanted.suits(settings));
   }
 
   /// Replaces the main cluster and starts any comparison cluster in the same step, so that neither
@@ -73,6 +75,25 @@ public final class TwinLauncher implements AutoCloseable {
           wanted = comparison.isRunning() ? variant : null;
           failed.accept(reason);
         });
+  }
+
+  /// Like [#replace], but both clusters continue the present run, which `replay` plays again.
+  /// Returns false if the comparison cluster has other links, on which the moves may be impossible.
+  boolean replay(ClusterSettings settings, ClusterFactory replay, Consumer<String> failed) {
+    var variant = endsWith(settings) ? null : wanted;
+    var other = variant == null ? settings : variant.change().apply(settings);
+    if (other.topology() != settings.topology()) {
+      return false;
+    }
+    running.rewind(
+        TEXTS.get("starting.again"),
+        () ->
+            variant == null
+                ? replay.start(settings)
+                : startBoth(
+                    replay, settings, replay, other.withDiscovery(new DiscoveryChoice.None())),
+        failed);
+    return true;
   }
 
   /// Restarts the main cluster and any comparison cluster, keeping their state. Returns false if

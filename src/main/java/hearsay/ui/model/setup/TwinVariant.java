@@ -67,9 +67,13 @@ public record TwinVariant(
     return aspect.apply(change.apply(settings));
   }
 
-  /// Whether the comparison cluster would be identical to a main cluster with these settings.
-  boolean isIdenticalTo(ClusterSettings settings) {
-    return engine == null && change.apply(settings).equals(settings);
+  /// Whether a main cluster with these settings can be compared with this variant. The two must
+  /// differ, and operations allow neither a large cluster nor a bug as a second difference.
+  boolean suits(ClusterSettings settings) {
+    var other = change.apply(settings);
+    return (engine != null || !other.equals(settings))
+        && (!other.rule().isOperationBased()
+            || (other.nodes() == settings.nodes() && settings.bug() == InjectedBug.NONE));
   }
 
   /// Adjusts the main cluster's settings so that the compared clusters differ in one respect only.
@@ -81,6 +85,9 @@ public record TwinVariant(
       return other.withDiscovery(wanted.discovery());
     }
     var own = other.supportsQuorums() ? wanted : wanted.withConsistency(Consistency.EVENTUAL);
+    if (!other.rule().supportsLog()) {
+      return own.withLog(false);
+    }
     return other.bug() != InjectedBug.NONE
             && other.bug() != wanted.bug()
             && wanted.bug().appliesTo(wanted.rule(), other.isLogged())
@@ -146,17 +153,24 @@ public record TwinVariant(
     var offers = new ArrayList<TwinVariant>();
     offers.addAll(
         switch (settings.rule().type()) {
-          case PN, VERSIONED -> ofCounters();
+          case PN -> besidePn(settings.rule(), nodes);
+          case VERSIONED -> ofCounters();
           case CUSTOM_COUNTER -> Rule.COUNTERS.stream().map(TwinVariant::of).toList();
           case CART -> Rule.CARTS.stream().map(TwinVariant::of).toList();
         });
     offers.addAll(List.of(of(Topology.MESH), of(Topology.RING), of(Topology.STAR)));
-    if (nodes > NodeSettings.FEW_PEERS) {
+    if (nodes > NodeSettings.FEW_PEERS && !settings.rule().isOperationBased()) {
       var usual = settings.gossip();
       var fanoutOne = new GossipSettings(1, usual.syncIntervalMillis(), usual.maxSyncPeers());
       offers.add(new TwinVariant(Aspect.FANOUT, own -> own.withGossip(fanoutOne)));
     }
-    return offers.stream().filter(offer -> !offer.isIdenticalTo(settings)).toList();
+    return offers.stream().filter(offer -> offer.suits(settings)).toList();
+  }
+
+  private static List<TwinVariant> besidePn(Rule main, int nodes) {
+    var offers = new ArrayList<>(main.isOperationBased() ? List.of(of(Rule.PN)) : ofCounters());
+    Rule.OPERATIONS.stream().filter(it -> nodes <= it.maxNodes()).forEach(it -> offers.add(of(it)));
+    return offers;
   }
 
   private static List<TwinVariant> ofCounters() {

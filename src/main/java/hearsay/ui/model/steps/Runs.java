@@ -10,9 +10,6 @@ import java.util.List;
 /// The manual runs of the main cluster and of any comparison cluster, in that order. It is empty
 /// while delivery is automatic.
 record Runs(List<ManualRun> sides) {
-  /// How long ago the replayed moves seem, in real time, so that no card marks them as recent.
-  private static final long AGE_NANOS = 5_000_000_000L;
-
   Runs {
     sides = List.copyOf(sides);
   }
@@ -74,16 +71,6 @@ record Runs(List<ManualRun> sides) {
 
   /// Returns for each side a factory that plays its run again, at the given message delay.
   List<ClusterFactory> replays(long hopNanos) {
-    return sides.stream()
-        .<ClusterFactory>map(
-            run ->
-                settings -> {
-                  var cluster = Replay.start(run, settings);
-                  cluster.time().setHopNanos(hopNanos);
-                  var clock = cluster.clock();
-                  clock.advanceTo(clock.nowNanos() + (long) (AGE_NANOS * clock.pace().rate()));
-                  return cluster;
-                })
-        .toList();
+    return sides.stream().map(run -> Replay.after(run, hopNanos)).toList();
   }
 }

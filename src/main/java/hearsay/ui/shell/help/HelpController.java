@@ -137,7 +137,8 @@ public final class HelpController {
     var isEmpty = signs.getChildren().isEmpty() && keys.getChildren().isEmpty();
     var summary =
         switch (type) {
-          case PN, VERSIONED -> "help.about";
+          case PN, VERSIONED ->
+              rule.getValue().isOperationBased() ? "help.about.operations" : "help.about";
           case CUSTOM_COUNTER -> "help.about.custom";
           case CART -> "help.about.cart";
         };

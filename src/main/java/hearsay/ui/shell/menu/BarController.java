@@ -7,6 +7,7 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.ConsistencyText;
+import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.ActionMenus;
@@ -218,7 +219,12 @@ public final class BarController {
     var isHidden = lab.question().setupHiddenProperty();
     LocalizedBindings.bind(
         rule.textProperty(),
-        () -> isHidden.get() ? TEXTS.get("name.rule") : setup.get().ruleName(),
+        () ->
+            isHidden.get()
+                ? TEXTS.get("name.rule")
+                : cluster.order().isPresent()
+                    ? TEXTS.get("name.operations")
+                    : setup.get().ruleName(),
         setup,
         isHidden);
     rule.setMnemonicParsing(false); // a file's name may contain underscores
@@ -227,21 +233,37 @@ public final class BarController {
     rule.setOnShowing(event -> rule.getItems().setAll(ActionMenus.items(cluster.rules())));
   }
 
+  /// For the operation-based counter, this drop-down chooses the delivery order instead.
   private void bindConsistency() {
     var level = lab.snapshotProperty().map(ClusterSnapshot::consistency);
     var setup = lab.setupProperty();
+    var isHidden = lab.question().setupHiddenProperty();
     Runnable update =
-        () -> consistency.setText(ConsistencyText.name(level.getValue(), setup.get().nodes()));
+        () ->
+            consistency.setText(
+                cluster
+                    .order()
+                    .map(it -> isHidden.get() ? TEXTS.get("name.order") : ClusterChoice.name(it))
+                    .orElseGet(() -> ConsistencyText.name(level.getValue(), setup.get().nodes())));
+    isHidden.subscribe((_, _) -> update.run());
     level.subscribe((_, _) -> update.run());
     setup.subscribe((_, _) -> update.run());
     LocalizedBindings.onLanguageChange(consistency, update);
     LocalizedBindings.bindAccessibleText(consistency);
-    Supplier<String> tip = () -> TEXTS.get("tip.consistency");
+    Supplier<String> tip =
+        () -> TEXTS.get(cluster.order().isPresent() ? "tip.order" : "tip.consistency");
     // The tooltip belongs to the parent, because a disabled control gets no mouse events.
-    Tooltips.install(consistencyBox, tip);
-    LocalizedBindings.bind(consistency.accessibleHelpProperty(), tip);
+    Tooltips.install(consistencyBox, tip, setup);
+    LocalizedBindings.bind(consistency.accessibleHelpProperty(), tip, setup);
     consistency.setOnShowing(
-        event -> consistency.getItems().setAll(ActionMenus.items(cluster.consistencyLevels())));
+        event ->
+            consistency
+                .getItems()
+                .setAll(
+                    ActionMenus.items(
+                        cluster.order().isPresent()
+                            ? cluster.orders()
+                            : cluster.consistencyLevels())));
   }
 
   private void refresh() {
@@ -252,8 +274,9 @@ public final class BarController {
             toggle.setSelected(action.isChecked());
           }
         });
-    consistency.setDisable(!cluster.canChooseConsistency());
-    Visibility.set(consistencyBox, cluster.isBuiltInCounter());
+    var hasOrder = cluster.order().isPresent();
+    consistency.setDisable(!(hasOrder ? cluster.canChooseRule() : cluster.canChooseConsistency()));
+    Visibility.set(consistencyBox, hasOrder || cluster.isBuiltInCounter());
     rule.setDisable(!cluster.canChooseRule());
     Visibility.set(mistake, cluster.showsBug());
   }

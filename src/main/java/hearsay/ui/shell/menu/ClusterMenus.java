@@ -5,6 +5,7 @@ import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
@@ -14,6 +15,7 @@ import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -69,6 +72,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
         ActionGroup.dynamic("name.consistency", this::consistencyLevels)
             .enabledIf(this::canChooseConsistency),
+        ActionGroup.dynamic("name.order", this::orders).enabledIf(this::canChooseRule),
         ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
         Action.of("mistake.mend", this::removeBug)
             .enabledIf(allows(Control.EVERYTHING))
@@ -89,9 +93,16 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return Rule.COUNTERS.contains(lab.setupProperty().get().rule());
   }
 
+  /// The displayed cluster's delivery order; empty if its nodes send states.
+  Optional<DeliveryOrder> order() {
+    return lab.setupProperty().get().rule().deliveryOrder();
+  }
+
   /// Whether an entry applies to the displayed data type. Menus omit the others.
   boolean applies(MenuEntry entry) {
-    return isBuiltInCounter() || !COUNTER_ONLY.contains(entry.id());
+    return entry.id().equals("name.order")
+        ? order().isPresent()
+        : isBuiltInCounter() || !COUNTER_ONLY.contains(entry.id());
   }
 
   boolean isLive() {
@@ -124,6 +135,35 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   List<MenuEntry> consistencyLevels() {
     return new ConsistencyMenu(lab.choice()).entries();
+  }
+
+  /// The delivery orders, followed by the comparisons with another order and with the PN-counter.
+  List<MenuEntry> orders() {
+    if (isSetupHidden()) {
+      return List.of();
+    }
+    var choice = lab.choice();
+    var entries = new ArrayList<MenuEntry>();
+    for (var order : DeliveryOrder.values()) {
+      entries.add(
+          Action.of("order." + order.keyword(), () -> choice.askFor(order.rule()))
+              .withText(() -> TEXTS.get("order." + order.keyword(), ClusterChoice.name(order)))
+              .checkedIf(() -> order.rule() == choice.ruleProperty().get()));
+    }
+    entries.add(SEPARATOR);
+    if (lab.twin().shownProperty().get() != null) {
+      entries.addAll(comparisons());
+      return entries;
+    }
+    Stream.concat(Rule.OPERATIONS.stream(), Stream.of(Rule.PN))
+        .filter(other -> other != choice.ruleProperty().get())
+        .map(
+            other ->
+                Action.named(
+                    TEXTS.get("consistency.compare", ClusterChoice.name(other)),
+                    () -> choice.askFor(TwinVariant.of(other))))
+        .forEach(entries::add);
+    return entries;
   }
 
   boolean showsBug() {
@@ -186,6 +226,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     }
     var entries = new ArrayList<MenuEntry>();
     Rule.COUNTERS.forEach(rule -> entries.add(rule(rule)));
+    entries.add(operations());
     entries.add(SEPARATOR);
     Rule.CARTS.forEach(rule -> entries.add(rule(rule)));
     entries.add(SEPARATOR);
@@ -205,11 +246,13 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     var demonstration = lab.demonstration();
     return switch (type()) {
       case PN ->
-          List.of(
-              SEPARATOR,
-              inject,
-              Action.of("rule.show", () -> demonstration.show(bug))
-                  .enabledIf(() -> bug != InjectedBug.NONE));
+          order().isPresent()
+              ? List.of()
+              : List.of(
+                  SEPARATOR,
+                  inject,
+                  Action.of("rule.show", () -> demonstration.show(bug))
+                      .enabledIf(() -> bug != InjectedBug.NONE));
       case VERSIONED ->
           List.of(SEPARATOR, inject, Action.of("rule.show", demonstration::showVersioned));
       case CART, CUSTOM_COUNTER -> List.of();
@@ -243,6 +286,14 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return Action.of(key, () -> choice.askFor(rule))
         .withText(() -> TEXTS.get(key, ClusterChoice.name(rule)))
         .checkedIf(() -> isChosen);
+  }
+
+  /// One entry stands for all three orders, and keeps the present one.
+  private Action operations() {
+    var present = lab.choice().ruleProperty().get();
+    var rule = present.isOperationBased() ? present : Rule.OPERATIONS_CAUSAL;
+    return Action.of("rule.operations", () -> lab.choice().askFor(rule))
+        .checkedIf(present::isOperationBased);
   }
 
   private void removeBug() {

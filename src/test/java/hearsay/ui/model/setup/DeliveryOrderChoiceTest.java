@@ -1,0 +1,196 @@
+package hearsay.ui.model.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.command.MessageCommands;
+import hearsay.verify.rule.StoryException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Choosing and comparing delivery orders, starting from a logged PN-counter of five nodes.
+class DeliveryOrderChoiceTest {
+  private static final String STORY = "n1+1>m1 m1>n2 n2-1>m2 m2>n3";
+
+  private PulsedLab lab;
+  private LabViewModel model;
+
+  @BeforeEach
+  void start() throws IOException {
+    lab = new PulsedLab(ClusterSettings.of(5).withLog(true));
+    model = lab.model();
+    lab.pulse();
+  }
+
+  @AfterEach
+  void close() {
+    lab.close();
+  }
+
+  @Test
+  void operationsStartWithThreeNodesAndTheCounterGetsItsOwnSetupBack() {
+    choose(Rule.OPERATIONS_FIFO);
+    assertThat(lab.now().nodes()).hasSize(3);
+    assertThat(model.choice().shape().maxNodes()).isEqualTo(12);
+
+    choose(Rule.PN);
+    assertThat(lab.now().nodes()).hasSize(5);
+    assertThat(lab.now().environment().isLogged()).isTrue();
+  }
+
+  @Test
+  void anotherOrderRepeatsTheStepsAndTheStoryGoesOn() {
+    choose(Rule.OPERATIONS_FIFO);
+    play(STORY + " m1>n3", 4);
+    assertThat(atN3(lab.now())).isEqualTo("-1, 0 buffered");
+
+    choose(Rule.OPERATIONS_CAUSAL);
+    assertThat(atN3(lab.now())).isEqualTo("0, 1 buffered");
+
+    model.storyPlayer().next();
+    settle();
+    assertThat(atN3(lab.now())).isEqualTo("0, 0 buffered");
+    model.steps().undo();
+    settle();
+    assertThat(atN3(lab.now())).isEqualTo("0, 1 buffered");
+    var clipboard = new ArrayList<String>();
+    model.steps().copyStory(clipboard::add);
+    assertThat(clipboard).containsExactly(STORY);
+  }
+
+  @Test
+  void comparisonRepeatsTheStepsOnBothSidesAndNamesTheOrders() {
+    choose(Rule.OPERATIONS_FIFO);
+    play(STORY, 4);
+
+    compareWith(Rule.OPERATIONS_CAUSAL);
+
+    assertThat(atN3(lab.now())).isEqualTo("-1, 0 buffered");
+    assertThat(atN3(other())).isEqualTo("0, 1 buffered");
+    assertThat(model.twin().mainTitle()).isEqualTo(ClusterChoice.name(Rule.OPERATIONS_FIFO));
+    assertThat(model.twin().otherTitle()).isEqualTo(ClusterChoice.name(Rule.OPERATIONS_CAUSAL));
+
+    model.steps().undo();
+    settle();
+    choose(Rule.OPERATIONS_ARRIVAL);
+    assertThat(other().rule()).isEqualTo(Rule.OPERATIONS_CAUSAL);
+    assertThat(List.of(atN3(lab.now()), atN3(other()))).containsOnly("0, 0 buffered");
+
+    choose(Rule.OPERATIONS_CAUSAL);
+    assertThat(model.twin().isRunning()).isFalse();
+    assertThat(lab.now().waiting()).hasSize(1);
+  }
+
+  @Test
+  void pnCounterBesideOperationsIgnoresADuplicateAndSendsNoState() {
+    compareWith(Rule.OPERATIONS_ARRIVAL);
+    assertThat(lab.now().environment().isLogged()).isFalse();
+    assertThat(model.choice().shape().maxNodes()).isEqualTo(12);
+    assertThat(model.storyPlayer().open("n1+1>m1 n1>n2"))
+        .contains(Texts.of(StoryException.class).get("step.state", 2, "n1>n2", "m1>n2"));
+
+    play("n1+1>m1 m1>n3 m1>n3", 3);
+    new MessageCommands(model.gate(), model.captions(), model.links()).send("n1", List.of("n2"));
+    settle();
+
+    assertThat(lab.value("n3")).isEqualTo(1);
+    assertThat(atN3(other())).isEqualTo("2, 0 buffered");
+    assertThat(lab.now().waiting()).isEmpty();
+    assertThat(lab.caption().content())
+        .isEqualTo(Texts.of(MessageCommands.class).phrase("sending.operations"));
+  }
+
+  @Test
+  void forkKeepsTheOrderAndTheBuffer() {
+    choose(Rule.OPERATIONS_CAUSAL);
+    play(STORY, 4);
+    var moment = lab.now();
+    choose(Rule.OPERATIONS_FIFO);
+
+    model.choice().askForFork(moment, "then");
+    model.gate().confirmation().confirm();
+    settle();
+
+    assertThat(atN3(lab.now())).isEqualTo("0, 1 buffered");
+  }
+
+  @Test
+  void onlyComparisonsThatBothSidesSupportAreOffered() {
+    var fifo = ClusterSettings.of(3).withRule(Rule.OPERATIONS_FIFO);
+    assertThat(TwinVariant.offers(fifo, 3))
+        .map(offer -> offer.change().apply(fifo))
+        .containsExactly(
+            fifo.withRule(Rule.PN),
+            fifo.withRule(Rule.OPERATIONS_ARRIVAL),
+            fifo.withRule(Rule.OPERATIONS_CAUSAL),
+            fifo.withTopology(Topology.RING),
+            fifo.withTopology(Topology.STAR));
+
+    assertThat(offeredRules(ClusterSettings.of(12), 12)).containsAll(Rule.OPERATIONS);
+    assertThat(offeredRules(ClusterSettings.of(5), 13)).noneMatch(Rule::isOperationBased);
+    assertThat(offeredRules(ClusterSettings.of(5).withBug(InjectedBug.EARLY_ACK), 5))
+        .noneMatch(Rule::isOperationBased);
+  }
+
+  private static List<Rule> offeredRules(ClusterSettings settings, int nodes) {
+    return TwinVariant.offers(settings, nodes).stream()
+        .map(offer -> offer.change().apply(settings).rule())
+        .toList();
+  }
+
+  private void choose(Rule rule) {
+    model.choice().askFor(rule);
+    settleWithoutAQuestion();
+    assertThat(lab.now().rule()).isEqualTo(rule);
+  }
+
+  private void compareWith(Rule rule) {
+    model.choice().askFor(TwinVariant.of(rule));
+    settleWithoutAQuestion();
+  }
+
+  private void settleWithoutAQuestion() {
+    assertThat(model.gate().confirmation().questionProperty().get()).isEmpty();
+    settle();
+  }
+
+  private void play(String story, int steps) {
+    assertThat(model.storyPlayer().open(story)).isEmpty();
+    settle();
+    for (int step = 0; step < steps; step++) {
+      model.storyPlayer().next();
+    }
+    settle();
+  }
+
+  private void settle() {
+    lab.pulse();
+    lab.until(
+        () ->
+            !model.twin().isRunning()
+                || !Objects.requireNonNull(model.twin().shownProperty().get()).isBusy());
+    lab.pulse();
+  }
+
+  private ClusterSnapshot other() {
+    return model.twin().snapshot().orElseThrow();
+  }
+
+  private static String atN3(ClusterSnapshot snapshot) {
+    var n3 = snapshot.node("n3").orElseThrow();
+    int buffered = snapshot.broadcasts().orElseThrow().buffer(n3).buffered().size();
+    return n3.state().asCounter().value() + ", " + buffered + " buffered";
+  }
+}
