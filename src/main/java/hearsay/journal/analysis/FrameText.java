@@ -4,12 +4,15 @@ import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Handling;
+import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import java.util.ArrayList;
 
 /// Localized descriptions of frame events.
 public final class FrameText {
@@ -47,26 +50,46 @@ public final class FrameText {
     var from = delivered.link().from();
     var to = delivered.link().to();
     var kind = label(delivered.frame(), delivered.kind());
+    if (delivered.reason().isEmpty() && !delivered.handlings().isEmpty()) {
+      return handled(delivered, kind);
+    }
     return switch (delivered.reception()) {
       case CHANGED ->
           switch (delivered.after()) {
             case CounterState counter ->
-                TEXTS.get(
-                    delivered.handled() == null ? "frame.taught" : "frame.applied",
-                    to,
-                    from,
-                    kind,
-                    NodeNames.number(counter.value()));
+                TEXTS.get("frame.taught", to, from, kind, NodeNames.number(counter.value()));
             case CartState cart ->
                 TEXTS.get("frame.cart", to, from, kind, CartNames.items(cart.items()));
           };
-      case BUFFERED -> TEXTS.get("frame.buffered", to, from, kind);
-      case KNEW -> TEXTS.get("frame.knew", to, from, kind);
+      case KNEW, BUFFERED -> TEXTS.get("frame.knew", to, from, kind);
       case REFUSED ->
           EventText.withReason(TEXTS.get("frame.refused", to, from, kind), delivered.reason());
       case IGNORED ->
           EventText.withReason(TEXTS.get("frame.ignored", to, from, kind), delivered.reason());
     };
+  }
+
+  /// Lists what became of the operations, such as "delivered n1's +1; then from its buffer ...".
+  private static String handled(JournalEvent.FrameDelivered delivered, String kind) {
+    var parts = new ArrayList<String>();
+    for (var outcome : Handling.Outcome.values()) {
+      var operations =
+          Handlings.of(delivered, outcome).stream()
+              .map(
+                  it ->
+                      TEXTS.get("handled.whose", it.author().name(), NodeNames.signed(it.tally())))
+              .toList();
+      if (!operations.isEmpty()) {
+        parts.add(
+            TEXTS.get(EventText.key("handled.", outcome), NodeNames.joinTruncated(operations)));
+      }
+    }
+    if (delivered.reception() == Reception.CHANGED) {
+      parts.add(
+          TEXTS.get("handled.value", NodeNames.number(delivered.after().asCounter().value())));
+    }
+    var link = delivered.link();
+    return TEXTS.get("frame.handled", link.to(), link.from(), kind, String.join("; ", parts));
   }
 
   static String lost(JournalEvent.FrameLost lost) {

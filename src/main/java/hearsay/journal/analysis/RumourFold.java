@@ -1,5 +1,7 @@
 package hearsay.journal.analysis;
 
+import hearsay.engine.crdt.Handling;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -18,11 +20,16 @@ final class RumourFold {
   /// operation.
   private final Map<String, JournalEvent.FrameSent> firstSentTo = new HashMap<>();
 
+  /// The arrivals that put the operation into a buffer. Another message releases it later.
+  private final Map<String, JournalEvent.FrameDelivered> bufferedAt = new HashMap<>();
+
+  private final @Nullable StampedOperation operation;
   private final OperationTracker tracker;
   private final Stopwatch watch;
 
   /// Starts tracking an operation. `then` is the snapshot just before or after the operation.
   RumourFold(JournalEntry entry, JournalEvent.OperationsApplied applied, ClusterSnapshot then) {
+    operation = applied.broadcast();
     tracker = OperationTracker.of(applied, then);
     receipts.put(
         applied.node(), new Rumour.Receipt(0, entry.position(), entry.atNanos(), null, null, 0));
@@ -42,8 +49,14 @@ final class RumourFold {
     switch (entry.event()) {
       case JournalEvent.FrameSent sent when tracker.isCarried(sent) -> sent(entry, sent);
       case JournalEvent.FrameDelivered delivered
-          when delivered.reception() == Reception.CHANGED && tracker.isHeldAfter(delivered) ->
-          recordReceipt(delivered.link().to(), entry, delivered.frame(), delivered.link());
+          when delivered.reception() == Reception.CHANGED && tracker.isHeldAfter(delivered) -> {
+        var by = bufferedAt.getOrDefault(delivered.link().to(), delivered);
+        recordReceipt(by.link().to(), entry, by.frame(), by.link());
+      }
+      case JournalEvent.FrameDelivered delivered
+          when operation != null
+              && Handlings.of(delivered, Handling.Outcome.BUFFERED).contains(operation) ->
+          bufferedAt.put(delivered.link().to(), delivered);
       case JournalEvent.Paused _, JournalEvent.Resumed _, JournalEvent.PaceChanged _ ->
           watch.change(entry);
       case JournalEvent.ClusterEvent _,

@@ -12,7 +12,7 @@ public enum StepSize {
   /// Stops at each operation that is applied, is refused or has an unknown outcome, and at the end
   /// of each read or quorum write.
   OPERATION,
-  /// Stops at each change to a node's state or lifecycle.
+  /// Stops at each change to a node's state, buffer or lifecycle.
   STATE,
   /// Stops after each of the [VisibleSteps].
   VISIBLE;
@@ -38,7 +38,8 @@ public enum StepSize {
               || event instanceof JournalEvent.NodeFailed
               || event instanceof JournalEvent.NodeRemoved
               || (event instanceof JournalEvent.FrameDelivered delivered
-                  && delivered.reception() == Reception.CHANGED);
+                  && (delivered.reception() == Reception.CHANGED
+                      || delivered.reception() == Reception.BUFFERED));
     };
   }
 

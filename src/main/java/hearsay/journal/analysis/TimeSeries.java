@@ -102,8 +102,10 @@ public final class TimeSeries implements JournalCursor.Reader {
 
   private void delivered(JournalEvent.FrameDelivered frame) {
     delivered.put(bucket, 1);
-    if (frame.reception() == Reception.CHANGED) {
+    if (StepSize.STATE.stopsAt(frame)) {
       useful.put(bucket, 1);
+    }
+    if (frame.reception() == Reception.CHANGED) {
       nodes.changed(bucket, frame.link().to(), frame.after());
     }
   }

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Update;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Acknowledgement;
 import hearsay.journal.event.CartLedger;
+import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,17 +30,33 @@ final class PnHoldings implements MissingOperations.Holdings {
   private final PnCounter wanted;
   private final List<Acknowledgement> recent;
   private final CartLedger cart;
+  private final Optional<Broadcasts> inArrivalOrder;
 
   PnHoldings(ClusterSnapshot snapshot, MissingOperations.Scope scope) {
     var operations = snapshot.operations();
     this.scope = scope;
-    this.total = PnOperations.join(snapshot.running());
+    this.inArrivalOrder = snapshot.broadcasts().filter(_ -> !snapshot.rule().hasAntiEntropy());
+    this.total = totals(snapshot.running());
     this.wanted =
         scope == MissingOperations.Scope.HELD
             ? withoutOvercounts(total, snapshot)
             : PnOperations.of(operations.acknowledged());
-    this.recent = operations.recent();
+    // Totals tell which update is the first missing one only if updates are applied in order.
+    this.recent = inArrivalOrder.isPresent() ? List.of() : operations.recent();
     this.cart = snapshot.cartLedger();
+  }
+
+  /// In arrival order, a duplicate in a state would hide a loss, so each operation counts once.
+  private PnCounter totals(List<NodeSnapshot> nodes) {
+    if (inArrivalOrder.isEmpty()) {
+      return PnOperations.join(nodes);
+    }
+    var totals = PnCounter.empty();
+    var delivered = nodes.stream().flatMap(node -> inArrivalOrder.get().delivered(node).stream());
+    for (var operation : delivered.distinct().toList()) {
+      totals = operation.applyTo(totals);
+    }
+    return totals;
   }
 
   /// Limits each total to the acknowledged count. The merge-by-addition bug can inflate the totals.
@@ -54,7 +72,10 @@ final class PnHoldings implements MissingOperations.Holdings {
 
   @Override
   public PnCounter held(NodeSnapshot node) {
-    return scope == MissingOperations.Scope.HELD ? PnOperations.of(node.state()) : total;
+    if (scope == MissingOperations.Scope.UNHELD) {
+      return total;
+    }
+    return inArrivalOrder.isPresent() ? totals(List.of(node)) : PnOperations.of(node.state());
   }
 
   @Override

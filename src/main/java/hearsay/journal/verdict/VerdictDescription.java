@@ -54,8 +54,8 @@ final class VerdictDescription {
       case Verdict.Miscounted(var repeated, var missed) ->
           TEXTS.get(
               missed.isEmpty() ? "repeated" : repeated.isEmpty() ? "missed" : "repeated.missed",
-              named(repeated),
-              named(missed));
+              miscounted("repeated.at", repeated),
+              miscounted("missed.at", missed));
       case Verdict.Full(var nodes) -> TEXTS.get("full", nodes.size(), NodeNames.list(nodes));
       case Verdict.NoneRunning(var failed) ->
           failed.isEmpty()
@@ -109,6 +109,13 @@ final class VerdictDescription {
   /// Returns 1 if the items take a verb in the singular, and 2 otherwise.
   private static int grammaticalNumber(Set<Item> items) {
     return items.size() > 1 || items.contains(Item.EGGS) ? 2 : 1;
+  }
+
+  /// Names the nodes, and the amount too if it is the same for all of them.
+  private static String miscounted(String key, Map<String, Tally> byNode) {
+    var amounts = byNode.values().stream().distinct().toList();
+    var what = amounts.size() == 1 ? NodeNames.signed(amounts.getFirst()) : TEXTS.get("some");
+    return TEXTS.get(key, NodeNames.list(byNode.keySet()), byNode.size(), what);
   }
 
   private static String alsoLost(String text, Map<String, Tally> lost) {

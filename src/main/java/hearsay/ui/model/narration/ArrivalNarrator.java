@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import hearsay.engine.protocol.Message;
 import hearsay.journal.Journal;
+import hearsay.journal.analysis.Handlings;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -79,7 +80,7 @@ final class ArrivalNarrator {
   }
 
   private static boolean isBuiltInCounter(ClusterSnapshot now) {
-    return now.rule().type().isCounter() && !now.rule().isCustom();
+    return now.rule().isStateBasedCounter();
   }
 
   /// The merge of a cart or a custom rule outlasts a change of links, because a story cuts each
@@ -146,6 +147,9 @@ final class ArrivalNarrator {
             && !isPaused
             && shown.isChange() == arrival.isChange()
             && shown.message().equals(arrival.message());
+    if (arrival.delivery().handled() != null) {
+      return Handlings.isRemarkable(arrival.delivery());
+    }
     return !isRepeat
         && (arrival.isChange()
             || (isInstructive(arrival) && (waiting == null || !waiting.isChange())));

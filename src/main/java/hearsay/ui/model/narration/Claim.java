@@ -5,7 +5,7 @@ import java.util.List;
 /// One statement in the status bar. A claim holds the facts that it states, so that it can be
 /// checked against the snapshot.
 public sealed interface Claim
-    permits ClusterClaim, CounterClaim, CartClaim, CustomClaim, ManualClaim {
+    permits ClusterClaim, CounterClaim, CartClaim, CustomClaim, ManualClaim, OperationClaim {
   /// Returns the statement in the current language.
   String text();
 

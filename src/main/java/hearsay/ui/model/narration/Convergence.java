@@ -39,7 +39,10 @@ public record Convergence(
             now.external().isAllLocal());
     var verdict = verdict(now, !unconfirmed.isEmpty());
     var hasExternalNodes = now.nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
-    var joining = verdict instanceof Verdict.Spreading ? now.joining() : List.<String>of();
+    var joining =
+        verdict instanceof Verdict.Spreading && now.rule().hasAntiEntropy()
+            ? now.joining()
+            : List.<String>of();
     var wording =
         VerdictText.of(
                 verdict, total.increments(), total.decrements(), total.lost(), total.isAlone())

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the [CounterClaim]s that hold at one moment.
-final class CounterNarrator implements DataNarrator {
+sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
   private static final Texts TEXTS = Texts.of(CounterNarrator.class);
 
   /// The largest cluster whose nodes all have a + button in a window of the usual size.
@@ -161,7 +161,8 @@ final class CounterNarrator implements DataNarrator {
   private Optional<Claim> total() {
     var isDiffering =
         convergence.verdict() instanceof Verdict.Spreading
-            || convergence.verdict() instanceof Verdict.Partitioned;
+            || convergence.verdict() instanceof Verdict.Partitioned
+            || convergence.verdict() instanceof Verdict.Miscounted;
     var total = convergence.total();
     return isDiffering && (!now.consistency().waitsForWrites() || !total.lost().isEmpty())
         ? Optional.of(total)
@@ -190,7 +191,8 @@ final class CounterNarrator implements DataNarrator {
     if (now.environment().isLogged()) {
       return TEXTS.phrase("back.log", node, back.state().version());
     }
-    var willCatchUp = !now.isManual() && isBehindItsPeers(node) ? 1 : 0;
+    var willCatchUp =
+        !now.isManual() && now.rule().hasAntiEntropy() && isBehindItsPeers(node) ? 1 : 0;
     if (!now.rule().type().hasHistory()) {
       return TEXTS.phrase("back.empty", node, willCatchUp);
     }

@@ -9,6 +9,10 @@ import java.util.Optional;
 /// them.
 sealed interface DataNarrator permits CounterNarrator, CartNarrator, CustomNarrator {
   static DataNarrator of(Situation situation) {
+    var broadcasts = situation.now().broadcasts();
+    if (broadcasts.isPresent()) {
+      return new OperationNarrator(situation, broadcasts.get());
+    }
     var rule = situation.now().rule();
     DataNarrator ofType =
         switch (rule.type()) {
@@ -42,6 +46,21 @@ sealed interface DataNarrator permits CounterNarrator, CartNarrator, CustomNarra
   /// A headline for the result of a healed partition.
   default Optional<Claim> merged() {
     return Optional.empty();
+  }
+
+  /// A headline about the order of delivery, which outranks the verdict.
+  default Optional<Claim> ordering() {
+    return Optional.empty();
+  }
+
+  /// Whether the latest manual step matters more than a verdict that is not sound.
+  default boolean isVerdictBesideThePoint() {
+    return false;
+  }
+
+  /// What will happen now that a partition has been healed and its sides still differ.
+  default Optional<Claim> reconnected() {
+    return Optional.of(new ClusterClaim.Reconnected());
   }
 
   /// How the merge rule arrived at what the cards show.

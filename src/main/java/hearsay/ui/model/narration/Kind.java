@@ -12,6 +12,8 @@ public enum Kind {
   IN_PROGRESS(Shape.PIE, Tone.SPREADING),
   /// The nodes differ, and will until the user delivers messages.
   AWAITING_USER(Shape.PIE, Tone.SPREADING),
+  /// An operation waits in a buffer, or has just left it.
+  BUFFERING(Shape.PIE, Tone.SPREADING),
   /// The message that the user delivered brought no new update.
   REDUNDANT(Shape.EQUAL, Tone.NEUTRAL),
   PARTITIONED(Shape.SLASHES, Tone.APART),

@@ -19,9 +19,12 @@ import java.util.Set;
 final class ManualAnomalies {
   private ManualAnomalies() {}
 
-  /// A custom rule's defects are left to [RuleAudit], and a broken merge to the verdict.
+  /// A custom rule's defects are left to [RuleAudit], and a broken merge to the verdict. Operations
+  /// cannot be told apart by totals, and are left to [OperationFacts].
   static Optional<Anomaly> of(ManualStep step, ClusterSnapshot now) {
-    if (now.rule().isCustom() || now.environment().bug().affectsMerge()) {
+    if (now.rule().isCustom()
+        || now.rule().isOperationBased()
+        || now.environment().bug().affectsMerge()) {
       return Optional.empty();
     }
     return step.request()

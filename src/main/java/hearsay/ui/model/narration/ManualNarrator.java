@@ -58,6 +58,9 @@ final class ManualNarrator {
   }
 
   private ManualClaim.Step delivered(String name, FrameDelivered delivery) {
+    if (now.rule().isOperationBased()) {
+      return new ManualClaim.Received(name, delivery.link());
+    }
     var hasNewUpdates = !delivery.before().version().equals(delivery.after().version());
     if (!hasNewUpdates && step.isDuplicate()) {
       return new ManualClaim.Duplicate(name, delivery.link());
@@ -99,6 +102,10 @@ final class ManualNarrator {
       return new ManualClaim.Cause(it);
     } else if (headline instanceof ManualClaim.NewThenOld it) {
       return new ManualClaim.ReadOrder(it);
+    } else if (headline instanceof OperationClaim it) {
+      var also = data.delivered().filter(other -> !other.equals(it)).stream();
+      var outcome = Stream.of(new OperationClaim.Reason(it), shows(it.nodes().getLast()));
+      return new ManualClaim.Account(Stream.concat(also, outcome).toList());
     }
     var parts = new ArrayList<Claim>();
     if (!headline.equals(made)) {

@@ -40,6 +40,7 @@ final class Mentions {
               Stream.of(it.operations().keySet(), it.lost().keySet());
           case Verdict.LostWithCrash it -> Stream.of(it.operations().keySet());
           case Verdict.LostToAmnesia it -> Stream.of(it.operations().keySet(), it.lost().keySet());
+          case Verdict.Miscounted it -> Stream.of(it.repeated().keySet(), it.missed().keySet());
           case Verdict.Full it -> Stream.of(it.nodes());
           case Verdict.NoneRunning it -> Stream.of(it.failed());
           case Verdict.MergeFailed it -> Stream.of(it.nodes());
@@ -49,7 +50,6 @@ final class Mentions {
               Verdict.Stuck _,
               Verdict.Diverged _,
               Verdict.Overcounted _,
-              Verdict.Miscounted _,
               Verdict.NotChecked _,
               Verdict.OfCart _,
               Verdict.CounterDiverged _ ->

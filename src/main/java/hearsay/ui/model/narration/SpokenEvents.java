@@ -8,6 +8,7 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.FaultText;
+import hearsay.journal.analysis.Handlings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -59,7 +60,8 @@ public final class SpokenEvents {
       if (event instanceof JournalEvent.LinkFaultsChanged(var link, var faults)) {
         spoken.changed.computeIfAbsent(faults, _ -> new LinkedHashSet<>()).add(link);
       } else if (event instanceof JournalEvent.FrameDelivered frame
-          && frame.reception() == Reception.CHANGED) {
+          && frame.reception() == Reception.CHANGED
+          && !Handlings.isRemarkable(frame)) {
         var update = update(frame);
         spoken.receivers.computeIfAbsent(update, _ -> new ArrayList<>()).add(frame.link().to());
       } else if (event instanceof JournalEvent.NodeStarted node && !node.isExternal()) {
@@ -183,7 +185,7 @@ public final class SpokenEvents {
       case JournalEvent.FrameDelivered delivered ->
           switch (delivered.reception()) {
             case CHANGED, REFUSED, BUFFERED -> true;
-            case KNEW, IGNORED -> false;
+            case KNEW, IGNORED -> Handlings.isRemarkable(delivered);
           };
       // Failures repeat with every heartbeat, and the graph shows them.
       case JournalEvent.DiscoveryContacted contact ->

@@ -40,7 +40,7 @@ final class StatusRules {
     recent = situation.recent();
     audience = situation.audience();
     data = DataNarrator.of(situation);
-    kind = data.wording().kind();
+    kind = data.isVerdictBesideThePoint() ? Kind.IN_PROGRESS : data.wording().kind();
     down = recent.nodeChange().flatMap(StatusRules::down);
     step = situation.step();
     manual = step.map(it -> new ManualNarrator(it, situation, data));
@@ -136,6 +136,7 @@ final class StatusRules {
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
     return switch (topic) {
       case LESSON_HARM -> audience.harm().map(ClusterClaim.LessonHarm::new);
+      case ORDERING -> data.ordering();
       case STEP_ANOMALY -> manual.filter(_ -> !kind.isWrong()).flatMap(ManualNarrator::anomaly);
       case NO_QUORUM -> isSound || isPartitioned ? noQuorum() : Optional.empty();
       case UNSOUND_DATA -> when(!isSound, headline);
@@ -166,9 +167,9 @@ final class StatusRules {
       case SPREAD -> now.isManual() ? Optional.empty() : data.spread();
       case NODE_CHANGE -> nodeChange();
       case RECONNECTED ->
-          when(
-              isHealed && !now.isManual() && data.verdict() instanceof Verdict.Spreading,
-              new ClusterClaim.Reconnected());
+          data.reconnected()
+              .filter(
+                  _ -> isHealed && !now.isManual() && data.verdict() instanceof Verdict.Spreading);
       case QUORUM_SIZE -> headline instanceof NoQuorum it ? quorumSize(it) : Optional.empty();
       case INTRODUCTION ->
           data.introduction().filter(_ -> data.isUntouched() && kind == Kind.CONVERGED);

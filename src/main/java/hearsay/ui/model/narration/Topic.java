@@ -8,6 +8,7 @@ package hearsay.ui.model.narration;
 public enum Topic {
   // The headline. Only the last two can be green, so green means that none of the others holds.
   LESSON_HARM,
+  ORDERING,
   STEP_ANOMALY,
   NO_QUORUM,
   UNSOUND_DATA,

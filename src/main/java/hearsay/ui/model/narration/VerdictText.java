@@ -72,7 +72,8 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
     var detail =
         switch (verdict) {
           case Verdict.Converged(var nodes, _) -> TEXTS.get("verdict.agreed", nodes);
-          case Verdict.Spreading _, Verdict.NoneRunning _ -> joined(total, lost(lost));
+          case Verdict.Spreading _, Verdict.NoneRunning _, Verdict.Miscounted _ ->
+              joined(total, lost(lost));
           case Verdict.Partitioned(_, var lacks) ->
               joined(total, NodeNames.joinTruncated(lacks), lost(lost));
           // When the value is right by coincidence, the headline already names the lost updates.
@@ -88,7 +89,7 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
           case Verdict.Overcounted _, Verdict.Diverged _ -> lost(lost);
           case Verdict.Full _ -> TEXTS.get("verdict.full");
           case Verdict.NotChecked _ -> TEXTS.get("verdict.traced");
-          case Verdict.OfCart _, Verdict.CounterDiverged _, Verdict.Miscounted _ -> "";
+          case Verdict.OfCart _, Verdict.CounterDiverged _ -> "";
           case Verdict.MergeFailed(_, var reason) -> reason.text();
         };
     return of(verdict, detail);

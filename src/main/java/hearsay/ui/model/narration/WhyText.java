@@ -8,6 +8,7 @@ import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.event.StoredText;
+import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -32,6 +33,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
   private static final int MAX_FAILED = 2;
 
   private static final int MAX_EXCESSES = 3;
+  private static final int MAX_OPERATIONS = 3;
 
   /// Number of examples shown when the missing updates are too many to list.
   private static final int MAX_EXAMPLES = 2;
@@ -114,7 +116,20 @@ public record WhyText(List<String> lines, List<String> nodes) {
     if (snapshot.isManual() && verdict instanceof Verdict.Spreading) {
       lines.add(MANUAL.get("why.manual"));
     }
-    return new WhyText(lines, nodes(verdict, examples, snapshot));
+    var why = new WhyText(lines, nodes(verdict, examples, snapshot));
+    return snapshot.broadcasts().map(why::withOperations).orElse(why);
+  }
+
+  /// Puts duplicates, losses and buffered operations first, and the order's guarantee last.
+  private WhyText withOperations(Broadcasts broadcasts) {
+    var claims = new OperationFacts(broadcasts).standing().limit(MAX_OPERATIONS).toList();
+    var all = new ArrayList<String>();
+    claims.forEach(
+        it -> all.add(new ManualClaim.Account(List.of(it, new OperationClaim.Reason(it))).text()));
+    all.addAll(lines);
+    all.add(OperationClaim.principle(broadcasts.order()));
+    return new WhyText(
+        all, Mentions.all(Stream.concat(claims.stream().map(Claim::nodes), Stream.of(nodes))));
   }
 
   /// Puts what the status says of a manual step first, followed by the general reason for it.
@@ -123,10 +138,13 @@ public record WhyText(List<String> lines, List<String> nodes) {
     if (!(line instanceof ManualClaim)) {
       return this;
     }
-    var said = Stream.of(status.headline(), line).filter(ManualClaim.class::isInstance).toList();
+    var said =
+        Stream.of(status.headline(), line)
+            .filter(it -> it instanceof ManualClaim || it instanceof OperationClaim)
+            .toList();
     var all = new ArrayList<>(List.of(new ManualClaim.Account(said).text()));
     ManualClaim.principle(status.headline()).ifPresent(all::add);
-    all.addAll(lines);
+    lines.stream().filter(it -> !all.getFirst().startsWith(it)).forEach(all::add);
     return new WhyText(all, Mentions.all(Stream.of(new ManualClaim.Account(said).nodes(), nodes)));
   }
 
@@ -169,7 +187,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
 
   private static Optional<String> remedy(Verdict.Partitioned cut, ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
-    if (!cut.heal().isEmpty() && snapshot.isManual()) {
+    if (!cut.heal().isEmpty() && (snapshot.isManual() || !snapshot.rule().hasAntiEntropy())) {
       return Optional.of(MANUAL.get("why.heal", NodeNames.links(cut.heal())));
     } else if (!cut.heal().isEmpty()) {
       var isEnough =
@@ -220,7 +238,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
       var key = lost.equals(Tally.ZERO) ? "why.unheld" : "why.unheld.lost";
       return isLost ? text : TEXTS.get(key, text, NodeNames.signed(lost));
     }
-    if (snapshot.isManual()) {
+    if (snapshot.isManual() || !snapshot.rule().hasAntiEntropy()) {
       return text;
     }
     return heard == null
@@ -283,6 +301,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
           Verdict.Spreading _,
           Verdict.Partitioned _,
           Verdict.StoppedByError _,
+          Verdict.Miscounted _,
           Verdict.OfCart _,
           Verdict.CounterDiverged _ ->
           TEXTS.get("why.all");
@@ -293,8 +312,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
       case Verdict.HeldOnlyByCrashed _ -> TEXTS.get("why.held");
       case Verdict.LostWithCrash _ -> TEXTS.get("why.gone");
       case Verdict.LostToAmnesia _ -> amnesia(snapshot);
-      case Verdict.Overcounted _, Verdict.Miscounted _, Verdict.Diverged _ ->
-          TEXTS.get("why.differ");
+      case Verdict.Overcounted _, Verdict.Diverged _ -> TEXTS.get("why.differ");
       case Verdict.Full _ -> TEXTS.get("why.full", ActorLimit.MAX_ACTORS);
       case Verdict.NoneRunning _ ->
           TEXTS.get(isAnyLost(snapshot) ? "why.nobody.lost" : "why.nobody");

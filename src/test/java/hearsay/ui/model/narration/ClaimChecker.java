@@ -80,6 +80,7 @@ final class ClaimChecker {
                 case CounterClaim it -> check(it, status, now);
                 case ManualClaim it -> throw new AssertionError("not manual: " + it);
                 case CartClaim it -> throw new AssertionError("not a cart: " + it);
+                case OperationClaim it -> throw new AssertionError("sends states: " + it);
                 case CustomClaim it -> throw new AssertionError("not a custom rule: " + it);
               }
             });

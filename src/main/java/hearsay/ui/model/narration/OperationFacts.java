@@ -1,0 +1,165 @@
+package hearsay.ui.model.narration;
+
+import hearsay.engine.crdt.Handling.Outcome;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.StampedOperation;
+import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.analysis.Handlings;
+import hearsay.journal.analysis.Spread;
+import hearsay.journal.event.BroadcastLedger;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.Broadcasts;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.ui.model.entry.Replicas;
+import hearsay.ui.model.narration.OperationClaim.Named;
+import hearsay.ui.model.narration.OperationClaim.Prospect;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Finds the [OperationClaim]s that hold in a snapshot, for the message bar and for "Why?".
+record OperationFacts(Broadcasts broadcasts) {
+  private ClusterSnapshot now() {
+    return broadcasts.snapshot();
+  }
+
+  /// Returns what keeps nodes from the right value: duplicates, losses, and then [#misordered].
+  Stream<OperationClaim> standing() {
+    return Stream.of(
+            each(node -> first(broadcasts.repeated(node)).flatMap(it -> repeated(node, it))),
+            each(node -> first(broadcasts.missed(node)).map(it -> missed(node, it))),
+            misordered())
+        .flatMap(claims -> claims);
+  }
+
+  /// Returns the effects before their causes, and then each buffer's oldest operation.
+  Stream<OperationClaim> misordered() {
+    return Stream.concat(
+        each(this::premature),
+        each(node -> first(broadcasts.buffer(node).buffered()).flatMap(it -> holds(node, it))));
+  }
+
+  private Stream<OperationClaim> each(Function<NodeSnapshot, Optional<OperationClaim>> find) {
+    return now().running().stream().flatMap(node -> find.apply(node).stream());
+  }
+
+  /// Says what a delivery did, unless it simply applied one new operation.
+  Optional<OperationClaim> handled(FrameDelivered delivery) {
+    var node = now().node(delivery.link().to()).orElseThrow();
+    var delivered = Handlings.of(delivery, Outcome.DELIVERED);
+    var released = named(Handlings.of(delivery, Outcome.RELEASED));
+    if (delivery.kind() == MessageKind.RESEND && !delivered.isEmpty()) {
+      return Optional.of(new OperationClaim.Resent(delivery.link(), named(delivered), released));
+    } else if (!released.isEmpty()) {
+      return Optional.of(
+          new OperationClaim.Released(node.name(), named(delivered.getFirst()), released));
+    }
+    return first(delivered)
+        .flatMap(it -> repeated(node, it))
+        .or(() -> first(Handlings.of(delivery, Outcome.BUFFERED)).flatMap(it -> holds(node, it)))
+        .or(
+            () ->
+                first(Handlings.of(delivery, Outcome.DISCARDED))
+                    .map(it -> new OperationClaim.Discarded(node.name(), named(it))));
+  }
+
+  Optional<OperationClaim> premature(NodeSnapshot node) {
+    return broadcasts
+        .premature(node)
+        .map(
+            it -> new OperationClaim.Premature(node.name(), named(it.effect()), named(it.cause())));
+  }
+
+  OperationClaim broadcast(Spread spread, StampedOperation operation) {
+    var behind =
+        now().running().stream()
+            .filter(node -> now().rule().hasAntiEntropy() && !spread.directTargets().isEmpty())
+            .filter(node -> !broadcasts.buffer(node).isDuplicate(operation))
+            .filter(node -> !isOnItsWay(operation, node))
+            .map(NodeSnapshot::name)
+            .filter(it -> spread.cost().inFlight() == 0 || !spread.directTargets().contains(it));
+    return new OperationClaim.Broadcast(
+        named(operation), NodeNames.sorted(spread.directTargets()), behind.toList());
+  }
+
+  private Optional<OperationClaim> repeated(NodeSnapshot node, StampedOperation operation) {
+    int again = (int) broadcasts.repeated(node).stream().filter(operation::isSameAs).count();
+    return again == 0
+        ? Optional.empty()
+        : Optional.of(new OperationClaim.Repeated(node.name(), named(operation), again + 1));
+  }
+
+  private OperationClaim missed(NodeSnapshot node, StampedOperation operation) {
+    var author = operation.author().name();
+    var isUnlinked =
+        !author.equals(node.name())
+            && now().node(author).isPresent()
+            && now().link(new Link(author, node.name())).isEmpty();
+    return new OperationClaim.Missed(node.name(), named(operation), isUnlinked);
+  }
+
+  /// A lost cause is named before any other, because it blocks the operation for ever.
+  private Optional<OperationClaim> holds(NodeSnapshot node, StampedOperation held) {
+    var awaited = broadcasts.awaited(node, held);
+    var obtainable = PnOperations.inFlight(now());
+    var lost =
+        obtainable.covers(totalsUpTo(held))
+            ? Optional.<StampedOperation>empty()
+            : awaited.stream().filter(it -> !obtainable.covers(totalsUpTo(it))).findFirst();
+    return lost.or(() -> first(awaited))
+        .map(
+            cause ->
+                new OperationClaim.Holds(
+                    node.name(),
+                    named(held),
+                    named(cause),
+                    awaited.size() - 1,
+                    lost.isPresent() ? Prospect.LOST : prospect(cause, node)));
+  }
+
+  /// Returns the author's entry just after the operation.
+  private PnCounter totalsUpTo(StampedOperation last) {
+    var totals = PnCounter.empty();
+    for (BroadcastLedger.Entry entry : broadcasts.ledger().entries()) {
+      var it = entry.operation();
+      if (it.author().equals(last.author()) && it.number() <= last.number()) {
+        totals = it.applyTo(totals);
+      }
+    }
+    return totals;
+  }
+
+  private Prospect prospect(StampedOperation awaited, NodeSnapshot node) {
+    if (isOnItsWay(awaited, node)) {
+      return Prospect.ON_ITS_WAY;
+    }
+    return now().isManual() ? Prospect.ABSENT : Prospect.NEEDS_RESEND;
+  }
+
+  private boolean isOnItsWay(StampedOperation operation, NodeSnapshot node) {
+    return now().flights().values().stream()
+        .filter(it -> it.link().to().equals(node.name()) && now().canArrive(it))
+        .anyMatch(it -> it.message().operations().stream().anyMatch(operation::isSameAs));
+  }
+
+  private List<Named> named(List<StampedOperation> operations) {
+    return operations.stream().map(this::named).toList();
+  }
+
+  private Named named(StampedOperation operation) {
+    return new Named(
+        operation,
+        Replicas.of(now()).label(operation.author()),
+        broadcasts.name(operation),
+        broadcasts.text(operation.vector()));
+  }
+
+  private static Optional<StampedOperation> first(List<StampedOperation> operations) {
+    return operations.stream().findFirst();
+  }
+}
