@@ -42,13 +42,18 @@ final class CheckCommand implements Callable<Integer> {
   @Option(names = "--excel", paramLabel = "FILE")
   private @Nullable Path excel;
 
+  /// Accepted only to say why no order can be checked.
+  @Option(names = "--delivery", hidden = true)
+  private @Nullable String delivery;
+
   @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (Stream.concat(words.stream(), Stream.ofNullable(like))
-        .anyMatch(word -> Rule.parse(word).filter(Rule::isOperationBased).isPresent())) {
+    if (delivery != null
+        || Stream.concat(words.stream(), Stream.ofNullable(like))
+            .anyMatch(word -> Rule.parse(word).filter(Rule::isOperationBased).isPresent())) {
       throw RuleTexts.usage(spec, "rule.operations");
     }
     try {

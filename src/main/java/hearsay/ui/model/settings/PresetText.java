@@ -5,6 +5,7 @@ import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.settings.LabSettings.Nodes;
@@ -37,6 +38,7 @@ record PresetText(Map<String, Line> entries) {
           "hide",
           "nodes",
           "rule",
+          "delivery",
           "topology",
           "hop",
           "log",
@@ -158,7 +160,7 @@ record PresetText(Map<String, Line> entries) {
   }
 
   private Nodes nodes(Nodes first) {
-    var usual = first.withRule(find("rule").map(Line::rule).orElse(first.rule()));
+    var usual = first.withRule(rule(first.rule()));
     var rule = usual.rule();
     var count = find("nodes").map(Line::nodes).orElse(usual.count());
     if (count > rule.maxNodes()) {
@@ -175,6 +177,19 @@ record PresetText(Map<String, Line> entries) {
         word("topology", usual.topology()),
         find("hop").map(Line::hopNanos).orElse(usual.hopNanos()),
         isLogged);
+  }
+
+  /// As on the command line, a delivery order implies the rule `operations`.
+  private Rule rule(Rule first) {
+    var named = find("rule").map(Line::rule);
+    if (find("delivery").isEmpty()) {
+      return named.orElse(first);
+    }
+    var rule = word("delivery", DeliveryOrder.CAUSAL).rule();
+    if (named.filter(it -> it != Rule.OPERATIONS_CAUSAL && it != rule).isPresent()) {
+      throw unsupported("delivery", TEXTS.get("preset.delivery", named.get().keyword()));
+    }
+    return rule;
   }
 
   private IllegalArgumentException unsupported(String name, String reason) {
@@ -235,13 +250,14 @@ record PresetText(Map<String, Line> entries) {
                 yes(panes.isBottomShown()),
                 TABS.get(panes.bottomTab()),
                 nodes.count(),
-                nodes.rule().keyword(),
+                (nodes.rule().isOperationBased() ? Rule.OPERATIONS_CAUSAL : nodes.rule()).keyword(),
                 word(nodes.topology()),
                 nodes.hopNanos() / SECOND_NANOS,
                 yes(nodes.isLogged()));
     var hidden = WindowPreset.PARTS.stream().filter(preset.hidden()::contains).toList();
     var isDark = start.isDark();
     return text
+        + nodes.rule().deliveryOrder().map(order -> "delivery: " + word(order) + "\n").orElse("")
         + (isDark == null ? "" : "dark: " + yes(isDark) + "\n")
         + (hidden.isEmpty() ? "" : "hide: " + String.join(", ", hidden) + "\n")
         + (preset.lesson().isEmpty() ? "" : "lesson: " + preset.lesson() + "\n");
