@@ -74,18 +74,21 @@ class OperationRecordingTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "causal | OPERATIONS_CAUSAL | PN",
-        "causal | \"broadcast\":\\{[^}]*} | \"broadcast\":null",
-        "causal | \"amount\":10,\"vector\" | \"amount\":0,\"vector\"",
-        "compacted | \"runs\":\"0-0\" | \"runs\":\"0-7\""
+        "causal | OPERATIONS_CAUSAL | PN | suit the rule pn",
+        "causal | \"broadcast\":\\{[^}]*} | \"broadcast\":null | suit the rule operations",
+        "causal | \"amount\":10,\"vector\" | \"amount\":0,\"vector\" | must change the value",
+        "compacted | \"runs\":\"0-0\" | \"runs\":\"0-7\" | the recorded updates"
       })
-  void damagedRecordingIsRefused(String name, String pattern, String damage, @TempDir Path folder)
+  void damagedRecordingIsRefused(
+      String name, String pattern, String damage, String reason, @TempDir Path folder)
       throws Exception {
     var file = folder.resolve("damaged.hearsay");
     try (var out = new GZIPOutputStream(Files.newOutputStream(file))) {
       out.write(text(name).replaceAll(pattern, damage).getBytes(UTF_8));
     }
 
-    assertThatThrownBy(() -> SessionFile.read(file, _ -> {})).isInstanceOf(SessionException.class);
+    assertThatThrownBy(() -> SessionFile.read(file, _ -> {}))
+        .isInstanceOf(SessionException.class)
+        .hasMessageContaining(reason);
   }
 }
