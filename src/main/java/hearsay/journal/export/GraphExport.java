@@ -1,6 +1,7 @@
 package hearsay.journal.export;
 
 import hearsay.base.text.Printable;
+import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.FaultText;
@@ -8,6 +9,7 @@ import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -41,6 +43,24 @@ final class GraphExport {
 
   private static String version(NodeSnapshot node) {
     return node.hasKnownValue() && !node.isTraced() ? node.shownVersion().toString() : "?";
+  }
+
+  /// Returns a node's vector, as `(1, 0, 0)`. It is empty unless the nodes broadcast operations.
+  private static String vector(ClusterSnapshot snapshot, NodeSnapshot node) {
+    return snapshot.broadcasts().map(it -> it.text(it.buffer(node).vector())).orElse("");
+  }
+
+  /// Lists a node's buffered operations, as `m2: -1 (1, 1, 0); +1 (2, 1, 0)`.
+  private static String buffer(ClusterSnapshot snapshot, NodeSnapshot node) {
+    return snapshot.broadcasts().filter(_ -> node.isRunning()).stream()
+        .flatMap(it -> it.buffer(node).buffered().stream().map(waiting -> text(waiting, it)))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String text(StampedOperation operation, Broadcasts broadcasts) {
+    var name = broadcasts.name(operation).map(it -> it + ": ").orElse("");
+    var vector = broadcasts.text(operation.vector());
+    return String.format(Locale.ROOT, "%s%+d %s", name, operation.amount(), vector);
   }
 
   private static String state(ClusterSnapshot snapshot, NodeSnapshot node) {
@@ -131,8 +151,16 @@ final class GraphExport {
     var footnotes = new ArrayList<String>();
     for (var node : nodes(snapshot)) {
       var version = version(node);
+      var vector = vector(snapshot, node);
+      var buffer = buffer(snapshot, node);
+      var detail = version.equals("?") ? "" : " (v" + version + ")";
+      var attributes = "";
+      if (!vector.isEmpty()) {
+        detail = " " + vector + (buffer.isEmpty() ? "" : "\nbuffer: " + buffer.replace("; ", "\n"));
+        attributes = ", vector=%s, buffer=%s".formatted(quoted(vector), quoted(buffer));
+      }
       out.append(
-          "  %s [label=%s, value=%s, version=%s, state=%s%s];\n"
+          "  %s [label=%s, value=%s, version=%s, state=%s%s%s];\n"
               .formatted(
                   quoted(node.name()),
                   quoted(
@@ -140,10 +168,11 @@ final class GraphExport {
                       snapshot.displayName(node.name()).replace("&", "&amp;")
                           + "\n"
                           + value(node)
-                          + (version.equals("?") ? "" : " (v" + version + ")")),
+                          + detail),
                   quoted(value(node)),
                   quoted(version),
                   quoted(state(snapshot, node)),
+                  attributes,
                   isDown(snapshot, node.name()) ? ", style=\"rounded,dashed\", color=gray" : ""));
     }
     for (var link : links(snapshot)) {
@@ -199,7 +228,11 @@ final class GraphExport {
   static void graphml(ClusterSnapshot snapshot, Appendable out) throws IOException {
     out.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     out.append("<graphml xmlns=\"http://graphml.graphdrawing.org/xmlns\">\n");
-    for (var key : List.of("label", "value", "version", "state")) {
+    var keys = new ArrayList<>(List.of("label", "value", "version", "state"));
+    if (snapshot.rule().isOperationBased()) {
+      keys.addAll(List.of("vector", "buffer"));
+    }
+    for (var key : keys) {
       out.append(
           "  <key id=\"%s\" for=\"%s\" attr.name=\"%s\" attr.type=\"string\"/>\n"
               .formatted(key, key.equals("state") ? "all" : "node", key));
@@ -215,6 +248,10 @@ final class GraphExport {
       data(out, "value", value(node));
       data(out, "version", version(node));
       data(out, "state", state(snapshot, node));
+      if (snapshot.rule().isOperationBased()) {
+        data(out, "vector", vector(snapshot, node));
+        data(out, "buffer", buffer(snapshot, node));
+      }
       out.append("</node>\n");
     }
     for (var link : links(snapshot)) {
