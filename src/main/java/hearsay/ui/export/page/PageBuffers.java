@@ -1,10 +1,10 @@
 package hearsay.ui.export.page;
 
 import hearsay.engine.crdt.StampedOperation;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.model.entry.OperationLabel;
 import hearsay.ui.model.entry.Replicas;
 import java.util.HashMap;
 import java.util.List;
@@ -48,11 +48,11 @@ final class PageBuffers {
   }
 
   private ObjectNode add(String node, StampedOperation operation, Broadcasts now) {
-    var name = now.name(operation).map(it -> it + ": ").orElse("");
+    var label = OperationLabel.of(operation, now, Replicas.of(now.snapshot()));
     return of(node)
         .addObject()
-        .put("label", name + NodeNames.signed(operation.tally()))
-        .put("vector", now.text(operation.vector()))
+        .put("label", label.title())
+        .put("vector", label.vector())
         .put("colour", colour(operation));
   }
 

@@ -19,6 +19,7 @@ import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkDegradation;
+import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.PointInTime;
@@ -335,6 +336,9 @@ final class PageData {
             .snapped();
     page.put("card", plan.metrics().size().name().toLowerCase(Locale.ROOT));
     page.put("em", plan.metrics().em());
+    var hasBuffers = end.rule().isOperationBased() && plan.metrics().size() != CardSize.DOT;
+    page.put("bufferHeight", hasBuffers ? plan.metrics().bufferHeight() : 0);
+    page.put("bufferLines", plan.metrics().bufferLines());
     var cards = page.putArray("nodes");
     for (var node : nodes.keySet()) {
       var box = plan.boxes().get(node);

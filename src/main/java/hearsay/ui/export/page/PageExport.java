@@ -3,6 +3,7 @@ package hearsay.ui.export.page;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Session;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.format.PointInTime;
@@ -55,6 +56,7 @@ public final class PageExport {
           "digest",
           "reply",
           "buffer",
+          "more",
           "buffered",
           "released");
 
@@ -94,6 +96,7 @@ public final class PageExport {
         .put("language", Language.current().toLanguageTag());
     var texts = data.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
+    texts.put("empty", TEXTS.get(rule == Rule.OPERATIONS_ARRIVAL ? "none" : "empty"));
     var legend =
         switch (rule.type()) {
           case PN, VERSIONED -> TEXTS;

@@ -1,8 +1,6 @@
 package hearsay.ui.export.page;
 
 import hearsay.engine.node.peer.Reception;
-import hearsay.engine.protocol.Message;
-import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -67,7 +65,7 @@ final class PageMessages {
               new SentMessage(
                   nodeIndex.applyAsInt(from),
                   nodeIndex.applyAsInt(to),
-                  shape(message).ordinal(),
+                  MessageShape.of(message).ordinal(),
                   ticks,
                   ticks,
                   UNKNOWN,
@@ -89,12 +87,6 @@ final class PageMessages {
       }
       case JournalEvent.FrameUnsent _ -> {}
     }
-  }
-
-  /// An empty resend only answers a digest.
-  private static MessageShape shape(Message message) {
-    var isAnswer = message instanceof Message.Resend(var operations) && operations.isEmpty();
-    return MessageShape.of(isAnswer ? MessageKind.DIGEST_ACK : message.kind());
   }
 
   private void addWaiting(FrameKey frame, String name, Link link, int row) {

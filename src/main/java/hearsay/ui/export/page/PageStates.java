@@ -10,6 +10,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.style.NumberText;
+import hearsay.ui.model.entry.OperationLabel;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -92,7 +93,7 @@ final class PageStates {
   private static String version(NodeSnapshot node, ClusterSnapshot snapshot) {
     return snapshot
         .broadcasts()
-        .map(it -> it.text(it.buffer(node).vector()))
+        .map(it -> OperationLabel.vector(it.buffer(node).vector(), it))
         .orElseGet(() -> node.isTraced() ? "" : NodeNames.number(node.shownVersion()));
   }
 

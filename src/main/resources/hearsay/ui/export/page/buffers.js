@@ -1,28 +1,23 @@
 // Draws the operations in a node's buffer. Each waits from `since` to `until`, or from `begin` to `end` on the cluster clock.
-const MAX_CHIPS = 3;
 const bufferOf = (node, time) => node.buffered.filter(({ since, until = Infinity }) => since <= time && time < until);
 const bufferText = buffer => buffer.length ? `${say.buffer}: ${buffer.map(({ label, vector }) => `${label} ${vector}`).join(', ')}` : '';
 
-// The vector takes the place of the version. A small card has no such place, so its vector stands above it.
-function placeVector({ version, chip, box: [, , width] }, em) {
-  const isInside = data.card === 'full', room = isInside ? width - chip.getAttribute('width') - 1.5 * em : 1.2 * width;
-  if (!isInside) Object.entries({ x: width, y: -0.3 * em }).forEach(pair => version.setAttribute(...pair));
-  version.setAttribute('font-size', em);
-  version.setAttribute('font-size', em * Math.min(1, room / version.getComputedTextLength()));
-}
-
-// The buffer is a dashed tray below the card, or above it if there is no room.
-function drawBuffer(parent, buffer, [, top, width, height], em) {
-  if (!buffer.length) return;
-  const shown = buffer.slice(0, MAX_CHIPS), step = 1.35 * em, pad = 0.3 * em, tall = (shown.length + 1) * step + pad;
-  const view = graph.viewBox.baseVal, isBelow = top + height + tall < view.y + view.height;
-  const tray = svg('g', parent, { class: 'buffer', transform: `translate(0 ${isBelow ? height + pad : -tall - pad})` });
-  svg('rect', tray, { width, height: tall, rx: 0.4 * em, fill: 'var(--card)', stroke: 'var(--ink)', 'stroke-dasharray': '5 3' });
-  const write = (words, place, colour) => Object.assign(
-    writeWithin(tray, [words], '', [width / 2, (place + 0.8) * step], em, width - 2 * pad).style,
-    { fill: `var(--${colour})`, textAnchor: 'middle', fontWeight: place ? 700 : 400 });
-  write(buffer.length > shown.length ? `${say.buffer} (${buffer.length})` : say.buffer, 0, 'muted');
-  shown.forEach(({ label, vector, colour }, place) => write(`${label} ${vector}`, place + 1, colour));
+// The vector and the buffer fill the bottom of a card. A disc only has the number of its buffered operations above it.
+function drawBuffer(parent, { version: vector, buffer }, [, , width, height], em) {
+  const pad = 0.3 * em, top = height - data.bufferHeight - pad / 2, step = (data.bufferHeight - pad) / (data.bufferLines + 1);
+  const write = (words, y, colour, fontWeight) => Object.assign(
+    writeWithin(parent, [words], '', [width / 2, y], em, Math.max(5 * em, width - 3 * pad)).style,
+    { fill: `var(--${colour})`, textAnchor: 'middle', fontWeight });
+  if (!data.bufferHeight) return buffer.length && write(`${say.buffer}: ${buffer.length}`, -pad, 'ink', 700);
+  const row = place => top + (place + 0.75) * step, hidden = buffer.length - data.bufferLines;
+  write(vector, row(0), 'ink', 700);
+  svg('rect', parent, { x: pad, y: top + step, width: width - 2 * pad, height: data.bufferLines * step, rx: pad, fill: 'var(--back)' });
+  if (!buffer.length) write(say.empty, row((data.bufferLines + 1) / 2), 'muted', 400);
+  else if (hidden < 0) write(say.buffer, row(data.bufferLines), 'muted', 400);
+  buffer.slice(0, data.bufferLines).forEach(({ label, vector, colour }, place) => {
+    const isLast = hidden > 0 && place === data.bufferLines - 1;
+    write(`${label} ${isLast ? filled(say.more, hidden) : vector}`, row(place + 1), colour, 700);
+  });
 }
 
 // In the diagram, a dotted line leads from a ring at the arrival to a diamond at the delivery.

@@ -21,9 +21,9 @@ if (links.length > 150) {
 }
 const nodes = data.nodes.map(node => {
   if (!node.box) return { ...node, card: svg('g', null) };
-  const [x, y, width, height] = node.box, isFull = data.card === 'full', isDot = data.card === 'dot';
+  const [x, y, width, bottom] = node.box, height = bottom - data.bufferHeight, isFull = data.card === 'full', isDot = data.card === 'dot';
   const card = svg('g', cards, { transform: `translate(${x} ${y})` });
-  svg('rect', card, { class: 'card', width, height, rx: isDot ? width / 2 : 0.8 * em });
+  svg('rect', card, { class: 'card', width, height: bottom, rx: isDot ? width / 2 : 0.8 * em });
   const hasRow = !isDot && data.rows.length > 0 && height > 3 * em, pad = (isFull ? 0.55 : 0.25) * em;
   const rowHeight = hasRow ? (isFull ? 0.29 : 0.44) * height : 0, rowBox = hasRow && [pad, height - pad - rowHeight, width - 2 * pad, rowHeight];
   const size = isFull ? 0.38 * height : isDot ? Math.max(8, 0.4 * width) : 1.8 * em;
@@ -35,8 +35,8 @@ const nodes = data.nodes.map(node => {
   const chip = svg('rect', isDot ? null : card, { x: pad, y: pad, height: 1.5 * em, rx: 4, fill: `var(--${node.colour})` });
   const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name chip', pad + 0.4 * em, header, em);
   const version = text('version', isFull || !isDot && !data.hasValues ? width - pad : -1e4, header, em);
-  const life = text('life loss', width / 2, height + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
-  const request = text('life loss', width / 2, height + 1.1 * em, em);
+  const life = text('life loss', width / 2, bottom + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
+  const request = text('life loss', width / 2, bottom + 1.1 * em, em);
   const room = isDot ? 0.85 * width : isInline ? 0.4 * width : width - (isFull ? 5 : 1.4) * em, entries = card.insertBefore(svg('g'), life);
   return { ...node, card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, request, isDot, room, size, whole: svg('title', card) };
 });
@@ -70,12 +70,11 @@ function showNode(node, time) {
   node.value.textContent = !cart ? state.value : node.isDot ? cart.initials : '';
   node.value.setAttribute('font-size', node.size);
   node.value.setAttribute('font-size', node.size * Math.min(1, node.valueRoom / node.value.getComputedTextLength()));
-  node.version.textContent = data.hasVectors ? state.version : state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
+  node.version.textContent = data.hasVectors ? '' : state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
   node.life.textContent = state.life === 'running' || data.card !== 'full' ? '' : say[state.life];
   node.chip.setAttribute('width', node.label.getComputedTextLength() + 0.8 * em);
   node.entries.replaceChildren();
-  if (data.hasVectors) placeVector(node, em);
-  drawBuffer(node.entries, state.buffer, node.box, em);
+  if (data.hasVectors && !isDown(state)) drawBuffer(node.entries, state, node.box, em);
   if (cart && !node.isDot) drawCart(node.entries, cart, cartOf(state.before) ?? cart, node.box, em, data.card === 'full');
   else if (node.rowBox && printed) drawPrinted(node.entries, printed, node.rowBox, em);
   else if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);

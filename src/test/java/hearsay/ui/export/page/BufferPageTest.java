@@ -27,9 +27,10 @@ class BufferPageTest {
     var page = page("n1+10>m1 m1>n2 n2-1>m2 m2>n3 m1>n3");
 
     var wait = n3(page).get("buffered").get(0);
-    assertThat(wait.get("label").asString()).isEqualTo("m2: −1");
+    assertThat(wait.get("label").asString()).isEqualTo("m2 −1");
     assertThat(wait.get("vector").asString()).isEqualTo("(1, 1, 0)");
     assertThat(wait.get("isDelivered").asBoolean()).isTrue();
+    assertThat(page.get("bufferHeight").asDouble()).isPositive();
     assertThat(n3(page).get("states").toString()).contains("(1, 1, 0)");
     assertThat(page.get("rows").toString()).contains("[\"+10\",\"(1, 0, 0)\"]");
   }
