@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class LessonHintsTest {
           entry("(add|subtract) 1 at (n\\d)", LessonHintsTest::edit),
           entry("read at (n\\d)", (user, found) -> user.model.nodes().read(found.group(1))),
           entry("deliver [^.,]*? to (n\\d)", (user, found) -> deliverNewest(user, found.group(1))),
+          entry("let (?:(m\\d)|that message) arrive at (n\\d)", LessonHintsTest::letArrive),
           entry("the reply", (user, _) -> deliverNewest(user, "")),
           entry("heal all", (user, _) -> user.model.links().healAll()),
           entry(
@@ -138,9 +140,18 @@ class LessonHintsTest {
 
   /// Delivers the newest message that waits for a node, or for any node if `to` is empty.
   private static void deliverNewest(LessonDriver user, String to) {
+    deliverNewest(user, to, null);
+  }
+
+  private static void letArrive(LessonDriver user, MatchResult found) {
+    deliverNewest(user, found.group(2), found.group(1));
+  }
+
+  private static void deliverNewest(LessonDriver user, String to, @Nullable String name) {
     var waiting =
         user.lessons.cluster().waiting().stream()
             .filter(message -> to.isEmpty() || message.link().to().equals(to))
+            .filter(message -> name == null || message.name().equals(name))
             .toList();
     new MessageCommands(user.model.gate(), user.model.captions(), user.model.links())
         .deliver(waiting.getLast());

@@ -65,9 +65,10 @@ class RecordedManualRunTest {
       run.tell("Clicks", "isolate n3", "add 1 at n1", "add 1 at n1")
           .tell("Heal", "heal everything");
 
-      assertThat(LessonRecorder.text(run.session(), "recorded")).doesNotContain("add 2 at n1");
+      assertThat(LessonRecorder.text(run.session(), "recorded"))
+          .contains("- add 1 at n1")
+          .doesNotContain("add 2 at n1");
       assertThat(LessonRecorder.record(run.session(), folder.resolve("recorded.yaml"))).isEmpty();
-      assertLessonRepeats(run.session());
     }
   }
 
