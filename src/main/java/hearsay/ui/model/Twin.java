@@ -74,6 +74,7 @@ public final class Twin implements Comparison, AutoCloseable {
   private Supplier<String> otherTitle = () -> "";
 
   private @Nullable RunningCluster other;
+  private ReplayedMoves replayed = ReplayedMoves.NONE;
 
   Twin(
       RunningCluster running,
@@ -174,6 +175,7 @@ public final class Twin implements Comparison, AutoCloseable {
     var variant = started.variant();
     var paired = new RunningCluster(beside);
     var own = running.cluster();
+    replayed = new ReplayedMoves(own.journal(), beside.journal());
     var model = new LabViewModel(paired, LabSettings.DEFAULT);
     running.pair(paired, captions);
     paired.pair(running, model.captions());
@@ -327,18 +329,21 @@ public final class Twin implements Comparison, AutoCloseable {
     launcher.close();
   }
 
-  /// Moves the comparison cluster's timeline to the wall-clock time that the main view shows.
+  /// Moves the comparison cluster's timeline to the time or replayed move that the main view shows.
   private void alignRunning(Timeline beside, ShownMoment showing) {
     if (showing.isLive()) {
       beside.backToLive();
       return;
     }
-    var to = beside.positionAt(showing.wallNanos() / 1_000_000);
+    var byMove = replayed.otherPosition(showing.snapshot().position());
+    long to = byMove.orElseGet(() -> beside.positionAt(showing.wallNanos() / 1_000_000));
     beside.playback().setHoldTime(showing.wallNanos());
     var at = beside.positionProperty().get();
     // The twin has different changes, so playing them one by one would drift apart.
     var isPlaying =
-        timeline.playingProperty().get() && timeline.speedProperty().get() != Playback.ONE_BY_ONE;
+        byMove.isEmpty()
+            && timeline.playingProperty().get()
+            && timeline.speedProperty().get() != Playback.ONE_BY_ONE;
     // During playback the twin may be one frame ahead.
     if (beside.isLive() || to > at || (to < at && (showing.isJump() || !isPlaying))) {
       beside.seek(to);

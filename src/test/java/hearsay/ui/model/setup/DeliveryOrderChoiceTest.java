@@ -6,6 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabViewModel;
@@ -91,6 +92,24 @@ class DeliveryOrderChoiceTest {
     choose(Rule.OPERATIONS_CAUSAL);
     assertThat(model.twin().isRunning()).isFalse();
     assertThat(lab.now().waiting()).hasSize(1);
+  }
+
+  @Test
+  void historyShowsBothSidesAfterTheSameRepeatedStep() {
+    choose(Rule.OPERATIONS_FIFO);
+    play(STORY, 4);
+    compareWith(Rule.OPERATIONS_CAUSAL);
+    var moves = ManualRun.of(model.timeline().journal()).orElseThrow().moves();
+    var n2 = new ArrayList<Integer>();
+
+    for (var made : moves) {
+      model.timeline().seek(made.position());
+      lab.pulse();
+      n2.add(other().node("n2").orElseThrow().state().version().intValue());
+    }
+
+    assertThat(n2).containsExactly(0, 0, 1, 2);
+    assertThat(atN3(other())).isEqualTo("0, 0 buffered");
   }
 
   @Test
