@@ -13,7 +13,7 @@ import javafx.scene.layout.Region;
 /// The bottom of an operation-based counter's card: the node's vector, above a tray of fixed size
 /// with its buffered operations. They are outlined, whereas messages on links are filled.
 final class BufferBox extends Pane {
-  private static final Texts TEXTS = Texts.of(BufferBox.class, "state");
+  private static final Texts STATE = Texts.of(BufferBox.class, "state");
 
   // Lengths in em.
   private static final double MARGIN = 0.45;
@@ -30,7 +30,7 @@ final class BufferBox extends Pane {
     setId("buffer-" + node);
     getStyleClass().add("buffer-box");
     setManaged(false);
-    Tooltips.install(this, () -> TEXTS.get("buffer.tip"));
+    Tooltips.install(this, () -> STATE.get("buffer.tip"));
   }
 
   void show(BufferContent content, CardMetrics card) {
@@ -43,10 +43,9 @@ final class BufferBox extends Pane {
         Math.rint(card.height() - card.bufferHeight() - PADDING * em),
         width,
         (lines + 1) * line);
-    var tray = place(new Region(), "buffer-tray", 0, line, width, lines * line + 2);
-    Styles.toggle(tray, "occupied", !content.operations().isEmpty());
-    getChildren().setAll(tray);
-    var word = TEXTS.get("vector");
+    Styles.toggle(this, "occupied", !content.operations().isEmpty());
+    getChildren().setAll(place(new Region(), "buffer-tray", 0, line, width, lines * line + 2));
+    var word = STATE.get("vector");
     var wordWidth = (FittedText.ems(word, false) * 0.9 + 2 * PADDING) * em;
     var hasWord = wordWidth + 0.8 * em * FittedText.ems(content.vector(), true) <= width;
     if (hasWord) {
@@ -67,7 +66,7 @@ final class BufferBox extends Pane {
   private void fill(BufferContent content, int lines, double width) {
     var total = content.released() + content.buffered();
     var listed = total <= lines ? total : Math.max(1, lines - 1);
-    var more = total > listed ? TEXTS.get("buffer.more", total - listed) : "";
+    var more = total > listed ? STATE.get("buffer.more", total - listed) : "";
     for (var i = 0; i < listed; i++) {
       var suffix = listed == lines ? more : "";
       var row = row(content.operations().get(i), i < content.released(), suffix, width - 4);
@@ -104,7 +103,7 @@ final class BufferBox extends Pane {
     var rest = more.isEmpty() ? operation.vector() : more;
     var room = width - x - title.width() - PADDING * em;
     if (!more.isEmpty() || MIN_VECTOR_SIZE * em * FittedText.ems(rest, false) <= room) {
-      row.getChildren().add(rightAligned(rest, false, width + 2, 1.05 * em, room));
+      row.getChildren().add(rightAligned(rest, false, width, 1.05 * em, room));
     }
     return row;
   }

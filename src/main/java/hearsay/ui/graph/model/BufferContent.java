@@ -25,7 +25,7 @@ public record BufferContent(
     int buffered,
     double slide,
     String note) {
-  private static final Texts TEXTS = Texts.of(BufferContent.class, "state");
+  private static final Texts STATE = Texts.of(BufferContent.class, "state");
 
   private static final int MAX_LISTED = 4;
 
@@ -38,15 +38,15 @@ public record BufferContent(
     Function<StampedOperation, OperationLabel> label = it -> OperationLabel.of(it, all, replicas);
     var buffer = all.buffer(node);
     var release = marks.releases().getOrDefault(node.name(), BufferRelease.NONE);
-    var note = TEXTS.get(all.order() == DeliveryOrder.ARRIVAL ? "buffer.none" : "buffer.empty");
+    var note = STATE.get(all.order() == DeliveryOrder.ARRIVAL ? "buffer.none" : "buffer.empty");
     if (!release.operations().isEmpty()) {
-      note = TEXTS.get("buffer.released");
+      note = STATE.get("buffer.released");
     } else if (!buffer.buffered().isEmpty()) {
       var awaited = all.awaited(node, buffer.buffered().getFirst());
       note =
           awaited.isEmpty()
               ? ""
-              : TEXTS.get("buffer.until", label.apply(awaited.getFirst()).name());
+              : STATE.get("buffer.until", label.apply(awaited.getFirst()).name());
     }
     return new BufferContent(
         OperationLabel.vector(buffer.vector(), all),
@@ -65,18 +65,18 @@ public record BufferContent(
     return buffered == 0
         ? this
         : new BufferContent(
-            vector, operations, released, buffered, slide, TEXTS.get("buffer.count", buffered));
+            vector, operations, released, buffered, slide, STATE.get("buffer.count", buffered));
   }
 
   /// The badge of a disc, which has no room for the buffer; empty if nothing is buffered.
   public String countText() {
-    return buffered == 0 ? "" : TEXTS.get("buffer.count", buffered);
+    return buffered == 0 ? "" : STATE.get("buffer.count", buffered);
   }
 
   public String description() {
     var listed = operations.stream().skip(released).map(OperationLabel::text).toList();
     var held = listed.isEmpty() ? countText() : countText() + ": " + String.join("; ", listed);
-    return Stream.of(TEXTS.get("vector") + " " + vector, held, note)
+    return Stream.of(STATE.get("vector") + " " + vector, held, note)
         .filter(part -> !part.isEmpty())
         .distinct()
         .collect(Collectors.joining(", "));

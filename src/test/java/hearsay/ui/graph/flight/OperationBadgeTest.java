@@ -1,0 +1,55 @@
+package hearsay.ui.graph.flight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.StampedOperation;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.entry.Replicas;
+import hearsay.verify.rule.StoryParser;
+import hearsay.verify.rule.StoryStepper;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class OperationBadgeTest {
+  private static ClusterSnapshot snapshot;
+  private static List<StampedOperation> operations;
+
+  @BeforeAll
+  static void play() throws Exception {
+    var story = StoryParser.parse("n1+1>m1 m1>n2 n2-1>m2 n2+5>m3 n2+7>m4 m2>n3");
+    snapshot = StoryStepper.record(Rule.OPERATIONS_CAUSAL, story, 0).journal().latest();
+    operations = snapshot.broadcasts().orElseThrow().delivered(snapshot.node("n2").orElseThrow());
+  }
+
+  @Test
+  void broadcastShowsItsAmountAndItsVector() {
+    assertThat(lines(new Message.Broadcast(operations.get(1)))).containsExactly("−1 (1, 1, 0)");
+  }
+
+  @Test
+  void resendNamesItsFirstOperationsAndCountsTheRest() {
+    assertThat(lines(new Message.Resend(operations)))
+        .containsExactly(
+            "m1 +1 (1, 0, 0)",
+            "m2 −1 (1, 1, 0)",
+            Texts.of(MessageContent.class, "badges").get("more", 2));
+  }
+
+  @Test
+  void emptyResendIsDrawnAsAControlMessage() {
+    assertThat(MessageShape.of(new Message.Resend(List.of()))).isEqualTo(MessageShape.CONTROL);
+    assertThat(MessageShape.of(new Message.Resend(operations)).transfersState()).isTrue();
+  }
+
+  private static List<String> lines(Message message) {
+    return MessageContent.of(message, Replicas.of(snapshot), Replicas.MAX_ROW_ENTRIES)
+        .cells()
+        .stream()
+        .map(cell -> (cell.figure() + " " + cell.label()).strip())
+        .toList();
+  }
+}

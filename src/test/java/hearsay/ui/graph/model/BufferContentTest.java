@@ -1,0 +1,108 @@
+package hearsay.ui.graph.model;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
+import hearsay.ui.model.entry.OperationLabel;
+import hearsay.verify.rule.StoryParser;
+import hearsay.verify.rule.StoryStepper;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BufferContentTest {
+  private static final Texts STATE = Texts.of(BufferContent.class, "state");
+  private static final String TWO_AUTHORS = "n1+1>m1 m1>n2 n2-1>m2 m2>n3";
+  private static final long LATER_MILLIS = 60_000;
+
+  @Test
+  void causalOrderShowsTheBufferedOperationAndWhatItNeeds() throws Exception {
+    var card = n3(play(Rule.OPERATIONS_CAUSAL, TWO_AUTHORS), LATER_MILLIS);
+
+    var buffer = requireNonNull(card.buffer());
+    assertThat(buffer.vector()).isEqualTo("(0, 0, 0)");
+    assertThat(buffer.operations())
+        .extracting(OperationLabel::text)
+        .containsExactly("m2 −1 (1, 1, 0)");
+    assertThat(card.accessibleText()).contains("m2 −1", STATE.get("buffer.until", "m1"));
+    assertThat(card.withoutConclusions().accessibleText()).contains("m2").doesNotContain("m1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OPERATIONS_FIFO, buffer.empty", "OPERATIONS_ARRIVAL, buffer.none"})
+  void weakerOrdersCountTheOperationInTheVector(Rule rule, String note) throws Exception {
+    assertThat(n3(play(rule, TWO_AUTHORS), 0).buffer())
+        .isEqualTo(new BufferContent("(0, 1, 0)", List.of(), 0, 0, 0, STATE.get(note)));
+  }
+
+  @Test
+  void bufferEmptiesInTheOrderOfDeliveryAndKeepsWhatIsStillEarly() throws Exception {
+    var journal =
+        play(
+            Rule.OPERATIONS_FIFO,
+            "n1+1>m1 n1+2>m2 n1+3>m3 n1+4>m4 n1+5>m5 m5>n3 m3>n3 m2>n3 m1>n3");
+
+    assertThat(
+            LongStream.range(0, 40)
+                .mapToObj(tenths -> requireNonNull(n3(journal, 100 * tenths).buffer()))
+                .map(it -> it.released() + " of " + names(it))
+                .distinct())
+        .containsExactly("2 of [m2, m3, m5]", "1 of [m3, m5]", "0 of [m5]");
+  }
+
+  @Test
+  void longBufferListsItsOldestOperationsAndCountsAll() throws Exception {
+    var story = new StringBuilder("n1+1>m1");
+    for (var i = 2; i <= 8; i++) {
+      story.append(" n1+1>m%d m%d>n3".formatted(i, i));
+    }
+
+    var buffer = requireNonNull(n3(play(Rule.OPERATIONS_FIFO, story.toString()), 0).buffer());
+
+    assertThat(names(buffer)).containsExactly("m2", "m3", "m4", "m5");
+    assertThat(buffer.countText()).isEqualTo(STATE.get("buffer.count", 7));
+  }
+
+  @Test
+  void neitherACrashedNodeNorAStateBasedCounterShowsABuffer() throws Exception {
+    var journal = new Journal(() -> 0);
+    for (var entry : play(Rule.OPERATIONS_CAUSAL, TWO_AUTHORS).read(0, Integer.MAX_VALUE)) {
+      journal.append(entry.event());
+    }
+    assertThat(n3(journal, 0).buffer()).isNotNull();
+
+    journal.append(new JournalEvent.NodeCrashed("n3"));
+
+    assertThat(n3(journal, 0).buffer()).isNull();
+    assertThat(n3(play(Rule.PN, TWO_AUTHORS), 0).buffer()).isNull();
+  }
+
+  private static Journal play(Rule rule, String story) throws Exception {
+    return StoryStepper.record(rule, StoryParser.parse(story), 0).journal();
+  }
+
+  private static List<String> names(BufferContent buffer) {
+    return buffer.operations().stream().map(OperationLabel::name).toList();
+  }
+
+  /// Returns n3's card at a time after the last arrival.
+  private static CardModel n3(Journal journal, long afterMillis) {
+    var snapshot = journal.latest();
+    var arrivals =
+        journal.read(0, Integer.MAX_VALUE).stream()
+            .filter(it -> it.event() instanceof JournalEvent.FrameDelivered)
+            .toList();
+    var wallNanos = (arrivals.getLast().wallMillis() + afterMillis) * 1_000_000;
+    var marks = CardMarks.NONE.withReleases(journal, snapshot, wallNanos, false);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks, Map.of());
+    return requireNonNull(
+        CardModels.of(snapshot, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, 0).get("n3"));
+  }
+}
