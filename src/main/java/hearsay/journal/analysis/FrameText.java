@@ -80,8 +80,13 @@ public final class FrameText {
                       TEXTS.get("handled.whose", it.author().name(), NodeNames.signed(it.tally())))
               .toList();
       if (!operations.isEmpty()) {
-        parts.add(
-            TEXTS.get(EventText.key("handled.", outcome), NodeNames.joinTruncated(operations)));
+        var isCounted =
+            operations.size() > NodeNames.MAX_NAMED && outcome != Handling.Outcome.RELEASED;
+        var what =
+            isCounted
+                ? TEXTS.get("handled.count", operations.size())
+                : NodeNames.joinTruncated(operations);
+        parts.add(TEXTS.get(EventText.key("handled.", outcome), what));
       }
     }
     if (delivered.reception() == Reception.CHANGED) {

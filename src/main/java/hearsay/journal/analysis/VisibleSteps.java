@@ -1,5 +1,6 @@
 package hearsay.journal.analysis;
 
+import hearsay.engine.crdt.Handling;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -10,7 +11,8 @@ import java.util.OptionalLong;
 
 /// Divides a journal into the steps that an audience would notice: updates, results of requests,
 /// changes of state and faults. Events of one kind that happen together are one step, and so is a
-/// manual move with all its effects.
+/// manual move with all its effects. A release from a buffer is a step of its own, so that the
+/// buffer is seen before it empties.
 public final class VisibleSteps {
   /// Events of one kind that follow each other within this time happen together.
   private static final long TOGETHER_MILLIS = 100;
@@ -68,8 +70,15 @@ public final class VisibleSteps {
 
   private static boolean areTogether(Step step, JournalEntry next) {
     return !isMove(next.event())
+        && !isRelease(next.event())
+        && !isRelease(step.first().event())
         && step.first().event().getClass() == next.event().getClass()
         && next.wallMillis() - step.last().wallMillis() < TOGETHER_MILLIS;
+  }
+
+  private static boolean isRelease(JournalEvent event) {
+    return event instanceof JournalEvent.FrameDelivered it
+        && !Handlings.of(it, Handling.Outcome.RELEASED).isEmpty();
   }
 
   /// Whether the event changes the nodes, the links or the way in which they work.

@@ -103,7 +103,13 @@ final class ManualNarrator {
     } else if (headline instanceof ManualClaim.NewThenOld it) {
       return new ManualClaim.ReadOrder(it);
     } else if (headline instanceof OperationClaim it) {
-      var also = data.delivered().filter(other -> !other.equals(it)).stream();
+      var isOldNews = it instanceof OperationClaim.Premature early && !isOfThisStep(early.effect());
+      var also =
+          data
+              .delivered()
+              .or(() -> Optional.<Claim>of(made).filter(_ -> isOldNews))
+              .filter(other -> !other.equals(it))
+              .stream();
       var outcome = Stream.of(new OperationClaim.Reason(it), shows(it.nodes().getLast()));
       return new ManualClaim.Account(Stream.concat(also, outcome).toList());
     }
@@ -117,6 +123,10 @@ final class ManualNarrator {
         .ifPresent(parts::add);
     parts.addAll(effects());
     return new ManualClaim.Account(List.copyOf(parts));
+  }
+
+  private boolean isOfThisStep(OperationClaim.Named named) {
+    return arrival.filter(it -> it.message().operations().contains(named.operation())).isPresent();
   }
 
   private List<Claim> effects() {

@@ -23,8 +23,9 @@ public sealed interface OperationClaim extends Claim {
       return brief() + " " + vector;
     }
 
+    /// Such as "n2's -1 (m2)". The number tells apart equal amounts whose messages have no name.
     String full() {
-      return whose() + name.map(it -> " (" + it + ")").orElse("");
+      return whose() + " (" + name.orElseGet(() -> say("number", operation.number())) + ")";
     }
 
     private String whose() {
@@ -119,7 +120,7 @@ public sealed interface OperationClaim extends Claim {
               released.isEmpty() ? "resent" : "resent.released",
               link.from(),
               link.to(),
-              list(resent),
+              resent.size() > NodeNames.MAX_NAMED ? say("count", resent.size()) : list(resent),
               list(released));
       case Discarded(var node, var it) -> say("discarded", node, it.stamped());
       case Repeated(var node, var it, int times) -> say("repeated", node, it.brief(), times);

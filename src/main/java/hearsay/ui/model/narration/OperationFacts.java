@@ -76,13 +76,14 @@ record OperationFacts(Broadcasts broadcasts) {
   }
 
   OperationClaim broadcast(Spread spread, StampedOperation operation) {
+    var unsent = broadcasts.ledger().unsent();
     var behind =
         now().running().stream()
             .filter(node -> now().rule().hasAntiEntropy() && !spread.directTargets().isEmpty())
             .filter(node -> !broadcasts.buffer(node).isDuplicate(operation))
             .filter(node -> !isOnItsWay(operation, node))
             .map(NodeSnapshot::name)
-            .filter(it -> spread.cost().inFlight() == 0 || !spread.directTargets().contains(it));
+            .filter(it -> !unsent.containsKey(new Link(spread.origin(), it)));
     return new OperationClaim.Broadcast(
         named(operation), NodeNames.sorted(spread.directTargets()), behind.toList());
   }

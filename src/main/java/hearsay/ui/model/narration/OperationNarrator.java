@@ -87,10 +87,13 @@ final class OperationNarrator extends CounterNarrator {
     return Optional.empty();
   }
 
-  /// The reason for the headline, unless a recent delivery or a restart has more to say.
+  /// A recent release or resend, or else the reason for the headline.
   @Override
   public Optional<Claim> merging() {
-    if (ordering().orElse(null) instanceof OperationClaim headline) {
+    var released = delivered().filter(it -> it.kind() == Kind.BUFFERING);
+    if (released.isPresent()) {
+      return released;
+    } else if (ordering().orElse(null) instanceof OperationClaim headline) {
       return Optional.of(new OperationClaim.Reason(headline));
     } else if (verdict() instanceof Verdict.Miscounted) {
       var isRestart =

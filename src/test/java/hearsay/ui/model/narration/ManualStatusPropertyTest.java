@@ -6,6 +6,7 @@ import hearsay.cluster.Cluster;
 import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
@@ -21,6 +22,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Move;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -68,7 +70,13 @@ class ManualStatusPropertyTest {
     assertThat(seen)
         .contains(ManualClaim.Redundant.class.getPermittedSubclasses())
         .contains(ManualClaim.Anomaly.class.getPermittedSubclasses())
-        .contains(ManualClaim.NotHigher.class, ManualClaim.Unconverged.class);
+        .contains(ManualClaim.NotHigher.class, ManualClaim.Unconverged.class)
+        .contains(
+            OperationClaim.Holds.class,
+            OperationClaim.Released.class,
+            OperationClaim.Discarded.class,
+            OperationClaim.Repeated.class,
+            OperationClaim.Premature.class);
   }
 
   private void checkSeeds(int runsEach) throws IOException {
@@ -126,6 +134,8 @@ class ManualStatusPropertyTest {
     /// What each update's node had seen, by the entry that the update produced.
     private final Map<PnCounter, PnCounter> causes = new HashMap<>();
 
+    private final DeliveryOracle oracle;
+
     private ClusterSnapshot before;
     private ClusterSnapshot now;
     private Move move;
@@ -135,12 +145,17 @@ class ManualStatusPropertyTest {
       this.cluster = cluster;
       this.random = random;
       now = cluster.journal().latest();
+      oracle =
+          new DeliveryOracle(now.broadcasts().map(Broadcasts::order).orElse(DeliveryOrder.ARRIVAL));
     }
 
     void move() throws IOException {
       before = now;
       move = play(pick(NODES), random.nextInt(21));
       now = cluster.journal().snapshotAt(cluster.journal().end());
+      if (now.rule().isOperationBased()) {
+        oracle.accept(move, "u" + before.position());
+      }
       var status = StoryLine.at(cluster.journal(), now.position());
       var claims = new ArrayList<>(ClaimChecker.claims(status).toList());
       if (status.line().orElseThrow() instanceof ManualClaim.Account(var parts)) {
@@ -162,7 +177,7 @@ class ManualStatusPropertyTest {
     private Move play(String node, int choice) throws IOException {
       if (choice < 10 && !now.waiting().isEmpty()) {
         return onMessage(pick(now.waiting()), choice);
-      } else if (choice < 15) {
+      } else if (choice < 15 || (choice > 15 && choice < 20 && now.rule().isOperationBased())) {
         var operation =
             state(now, node) instanceof CartState cart
                 ? operation(cart, pick(List.of(Item.values())))
@@ -210,6 +225,10 @@ class ManualStatusPropertyTest {
     }
 
     private void checkNothingIsOmitted(List<Claim> claims) {
+      if (now.rule().isOperationBased() && move instanceof Move.Deliver delivery) {
+        oracle.checkIsTold(delivery, claims);
+        return;
+      }
       if (!(move instanceof Move.Restart || move instanceof Move.Configure)) {
         assertThat(claims)
             .anyMatch(it -> it instanceof ManualClaim.Step || it instanceof ManualClaim.Anomaly);
@@ -248,6 +267,8 @@ class ManualStatusPropertyTest {
                     assertThat(it instanceof ManualClaim.Account ? node : it.text())
                         .contains(node));
         check(it);
+      } else if (claim instanceof OperationClaim it) {
+        oracle.check(it);
       }
     }
 

@@ -59,7 +59,8 @@ class ManualStatusTest {
   @Test
   void lateMessageIsOutdatedAndItsSecondCopyIsADuplicate() throws Exception {
     var link = new Link("n1", "n2");
-    for (var rule : Rule.BUILT_IN) {
+    // A later operation does not contain an earlier one. See OperationStatusTest.
+    for (var rule : Rule.BUILT_IN.stream().filter(it -> !it.isOperationBased()).toList()) {
       var updates = rule.type().isCounter() ? "n1+1>m1 n1+2>m2" : "n1+milk>m1 n1+eggs>m2";
       var story = updates + " m2>n2 m1>n2 m1>n2";
 

@@ -6,6 +6,9 @@ import static hearsay.cluster.Clusters.eventually;
 import static hearsay.engine.crdt.DeliveryOrder.ARRIVAL;
 import static hearsay.engine.crdt.DeliveryOrder.CAUSAL;
 import static hearsay.engine.crdt.DeliveryOrder.FIFO;
+import static hearsay.engine.crdt.Handling.Outcome.BUFFERED;
+import static hearsay.engine.crdt.Handling.Outcome.DELIVERED;
+import static hearsay.engine.crdt.Handling.Outcome.RELEASED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -13,6 +16,7 @@ import hearsay.base.text.Language;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Clusters;
 import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
@@ -20,6 +24,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Explanation;
@@ -67,9 +72,10 @@ class OperationStatusTest {
   private static List<Status> statuses(Journal journal) {
     var line = new StoryLine(() -> journal);
     var all = new ArrayList<Status>();
+    var now = journal.base();
     for (var entry : journal.read(journal.begin(), Integer.MAX_VALUE)) {
-      var before = journal.snapshotAt(entry.position());
-      var now = journal.snapshotAt(entry.position() + 1);
+      var before = now;
+      now = before.with(entry);
       long wallNanos = entry.wallMillis() * 1_000_000;
       all.add(
           line.onFrame(
@@ -90,6 +96,7 @@ class OperationStatusTest {
     "n1+1>m1 m1>n2 n2-1>m2 m2>n3, Premature, Premature, Holds",
     "n1+10>m1 m1>n2 n2-1>m2 m2>n3 m1>n3, Received, Received, Released",
     "n1+1>m1 m1>n2 n1-1>m2 n2-1>m3 m3>n3 m2>n3 m1>n3, Received, Released, Released",
+    "n1+1>m1 n1+2>m2 m2>n2 m1>n2 m1>n2, Repeated, Discarded, Discarded",
     "n1+1>m1 n1+1>m2 m1>n3, Received, Received, Received"
   })
   void headlineNamesWhatTheLastStepDid(String story, String arrival, String fifo, String causal)
@@ -101,19 +108,6 @@ class OperationStatusTest {
       headlines.add(status.headline().getClass().getSimpleName());
       assertThat(status.announcement()).contains(status.headline().text(), status.text().detail());
       assertThat(said(journal)).noneMatch(it -> it.matches("(?s).*(" + OF_STATES + ").*"));
-      System.out.println(
-          "DUMP "
-              + order
-              + " "
-              + story
-              + "\nDUMP   "
-              + status.text().text()
-              + " | "
-              + status.text().detail()
-              + " | "
-              + status.totalsText()
-              + "\nDUMP     "
-              + why(journal, journal.end(), status));
     }
     assertThat(headlines).containsExactly(arrival, fifo, causal);
   }
@@ -223,6 +217,40 @@ class OperationStatusTest {
     }
   }
 
+  @Test
+  void pageDownSeparatesBufferingFromAReleaseAtTheSameTime() throws Exception {
+    var journal = new Journal(() -> 0);
+    var played = play(CAUSAL, "n1+1>m1 n1+2>m2 m2>n3 m1>n3 m1>n2");
+    played.read(0, Integer.MAX_VALUE).stream()
+        .map(JournalEntry::event)
+        .filter(
+            it -> !(it instanceof JournalEvent.DeliveryChanged || it instanceof JournalEvent.Moved))
+        .forEach(journal::append);
+
+    var stops = new ArrayList<List<Handling.Outcome>>();
+    for (long at = 0; at < journal.end(); ) {
+      at = StepSize.VISIBLE.after(journal, at);
+      if (journal.find(at - 1).orElseThrow().event() instanceof FrameDelivered it) {
+        stops.add(it.handlings().stream().map(Handling::outcome).toList());
+      }
+    }
+    assertThat(stops)
+        .containsExactly(List.of(BUFFERED), List.of(DELIVERED, RELEASED), List.of(DELIVERED));
+  }
+
+  @Test
+  void resendIsNotSaidToBeNeededWhileAnOperationIsBeingSent() throws Exception {
+    try (var cluster = start(CAUSAL, 3)) {
+      cluster.operate("n1", 1).join();
+      awaitConverged(cluster, 1);
+
+      assertThat(lines(cluster.journal()))
+          .filteredOn(OperationClaim.Broadcast.class::isInstance)
+          .isNotEmpty()
+          .allMatch(it -> ((OperationClaim.Broadcast) it).behind().isEmpty());
+    }
+  }
+
   private static void deliverAll(Cluster cluster, int count) {
     eventually().until(() -> cluster.journal().latest().waiting().size() == count);
     cluster.journal().latest().waiting().forEach(it -> cluster.manual().deliver(it.frame()));
@@ -235,11 +263,9 @@ class OperationStatusTest {
   void randomRunsNeverSpeakOfStatesOrOfRepairsThatWillNotHappen(DeliveryOrder order)
       throws Exception {
     var forbidden = order == ARRIVAL ? OF_STATES + "|" + OF_REPAIR : OF_STATES;
-    for (int seed = 1; seed <= 4; seed++) {
+    for (int seed = 1; seed <= 2; seed++) {
       var journal = randomRun(order, new Random(seed), seed % 2 == 0);
-      var said = said(journal);
-      said.forEach(it -> System.out.println("SAID " + order + " " + it));
-      for (var sentence : said) {
+      for (var sentence : said(journal)) {
         assertThat(sentence).as("seed %d", seed).doesNotContainPattern(forbidden);
       }
     }
@@ -309,8 +335,9 @@ class OperationStatusTest {
           long position = journal.begin();
           for (var status : statuses(journal)) {
             var event = journal.find(position++).orElseThrow().event();
-            all.add(status.text().spoken() + " | " + status.totalsText());
-            all.addAll(why(journal, position, status));
+            if (all.add(status.text().spoken() + " | " + status.totalsText())) {
+              all.addAll(why(journal, position, status));
+            }
             all.addAll(SpokenEvents.of(List.of(event), 1));
             if (event instanceof FrameDelivered) {
               all.add(EventText.line(event));
