@@ -115,7 +115,7 @@ final class VerdictDescription {
   private static String miscounted(String key, Map<String, Tally> byNode) {
     var amounts = byNode.values().stream().distinct().toList();
     var what = amounts.size() == 1 ? NodeNames.signed(amounts.getFirst()) : TEXTS.get("some");
-    return TEXTS.get(key, NodeNames.list(byNode.keySet()), byNode.size(), what);
+    return TEXTS.get(key, NodeNames.list(byNode.keySet()), what);
   }
 
   private static String alsoLost(String text, Map<String, Tally> lost) {
