@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -143,6 +144,7 @@ final class PlayCommand implements Callable<Integer> {
 
   private void print(Situation<?> end, @Nullable DeliveryReport report) {
     var story = end.story();
+    IntUnaryOperator released = report == null ? _ -> 0 : report::released;
     var out = spec.commandLine().getOut();
     if (output.isJson()) {
       var json = json(end);
@@ -150,13 +152,13 @@ final class PlayCommand implements Callable<Integer> {
         addBuffers(json.putObject("buffered"), report, end.size());
       }
       if (hasClocks) {
-        ClockTable.addTo(json, StoryClocks.of(story));
+        ClockTable.addTo(json, StoryClocks.of(story, released));
       }
       ConsoleWriter.printJson(out, json);
       return;
     }
     if (hasClocks) {
-      ClockTable.lines(StoryClocks.of(story)).forEach(out::println);
+      ClockTable.lines(StoryClocks.of(story, released)).forEach(out::println);
       out.println();
     }
     for (int node = 1; node <= end.size(); node++) {

@@ -26,6 +26,7 @@ public final class DeliveryReport {
   private record Origin(String name, List<StampedOperation> causes) {}
 
   private final Map<StampedOperation, Origin> origins = new LinkedHashMap<>();
+  private final List<Integer> released = new ArrayList<>();
   private final Situation<OperationModel.State> end;
 
   /// Plays the story.
@@ -34,12 +35,18 @@ public final class DeliveryReport {
     for (var step : story.steps()) {
       var before = now.state(step.node()).applied();
       now = now.then(step);
+      released.add(Math.max(0, now.state(step.node()).applied().size() - before.size() - 1));
       if (step instanceof Step.Apply) {
         var name = step.sent().isPresent() ? Step.messageName(step.sent().getAsInt()) : "" + step;
         origins.put(now.state(step.node()).applied().get(before.size()), new Origin(name, before));
       }
     }
     end = now;
+  }
+
+  /// Returns how many operations the step with this index delivered from a buffer.
+  public int released(int step) {
+    return released.get(step);
   }
 
   /// Returns the messages in a node's buffer, oldest arrival first.

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /// The events of a story with their logical times, as the space–time diagram shows them. An update
@@ -23,10 +24,18 @@ public record StoryClocks(List<String> nodes, List<Event> events) {
 
   /// Counts the events of a story that [StoryParser] accepts.
   public static StoryClocks of(Story story) {
+    return of(story, _ -> 0);
+  }
+
+  /// Also counts each delivery from a buffer, as a local event after the arrival that causes it.
+  ///
+  /// @param released gives the number of such deliveries for the index of a step
+  public static StoryClocks of(Story story, IntUnaryOperator released) {
     var clocks = new LogicalClocks();
     var messages = new HashMap<Integer, Timestamp>();
     var events = new ArrayList<Event>();
-    for (var step : story.steps()) {
+    for (int index = 0; index < story.steps().size(); index++) {
+      var step = story.steps().get(index);
       var node = Step.nodeName(step.node());
       switch (step) {
         case Step.Apply _, Step.Send _ -> {
@@ -37,6 +46,9 @@ public record StoryClocks(List<String> nodes, List<Event> events) {
         case Step.Deliver(int message, _) -> {
           var sent = Objects.requireNonNull(messages.get(message), "the message was never sent");
           events.add(new Event(step, node, clocks.tick(node, List.of(sent)).time()));
+          for (int left = released.applyAsInt(index); left > 0; left--) {
+            events.add(new Event(step, node, clocks.tick(node).time()));
+          }
         }
         case Step.Merge(int from, _) -> {
           var send = clocks.tick(Step.nodeName(from));

@@ -2,6 +2,7 @@ package hearsay.verify.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.DeliveryOrder;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -28,6 +29,16 @@ class StoryClocksTest {
             "n2 4 (2, 2, 0)",
             "n1 3 (3, 0, 0)",
             "n3 5 (2, 2, 2)");
+  }
+
+  @Test
+  void aDeliveryFromTheBufferIsAnEvent() throws StoryException {
+    var story = StoryParser.parse("n1+1>m1 n1-1>m2 m2>n2 m1>n2 n2+1");
+    var report = new DeliveryReport(DeliveryOrder.FIFO, story);
+
+    assertThat(StoryClocks.of(story, report::released).events())
+        .map(it -> it.time().lamport())
+        .containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
   }
 
   @Test
