@@ -95,7 +95,7 @@ public final class CardMenu {
           var clock = ClockMenu.of(snapshot.node(node).orElseThrow(), nodes);
           menu.getItems().add(lockable(NodeCommands.CLOCK_CONTROL, clock));
         }
-        if (nodes.canRead() && snapshot.rule().type().isCounter()) {
+        if (nodes.canRead() && snapshot.rule().isStateBasedCounter()) {
           var read = item(REQUESTS.get("read.node", node), () -> nodes.read(node));
           menu.getItems().add(lockable(Control.PLUS_MINUS, read));
         }

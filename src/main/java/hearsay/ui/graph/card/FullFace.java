@@ -164,7 +164,8 @@ final class FullFace implements CardFace {
     minus.setDisable(model.isPast());
     plus.setDisable(model.isPast());
     read.setDisable(model.isPast());
-    Visibility.set(read, nodes.canRead() && hasRoomForRead(model, metrics));
+    Visibility.set(
+        read, nodes.canRead() && model.buffer() == null && hasRoomForRead(model, metrics));
   }
 
   private static boolean hasRoomForRead(CardModel model, CardMetrics metrics) {

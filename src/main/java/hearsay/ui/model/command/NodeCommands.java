@@ -41,7 +41,8 @@ public final class NodeCommands {
   }
 
   public boolean canRead() {
-    return gate.can(Capability.QUORUMS) && gate.latest().rule().isStateBasedCounter();
+    return gate.can(Capability.QUORUMS)
+        && gate.snapshots().stream().allMatch(side -> side.rule().isStateBasedCounter());
   }
 
   /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.

@@ -117,6 +117,7 @@ class DeliveryOrderChoiceTest {
     compareWith(Rule.OPERATIONS_ARRIVAL);
     assertThat(lab.now().environment().isLogged()).isFalse();
     assertThat(model.choice().shape().maxNodes()).isEqualTo(12);
+    assertThat(model.nodes().canRead()).isFalse();
     assertThat(model.storyPlayer().open("n1+1>m1 n1>n2"))
         .contains(Texts.of(StoryException.class).get("step.state", 2, "n1>n2", "m1>n2"));
 
