@@ -111,7 +111,9 @@ public final class VerdictController {
     var verdict = viewModel.verdict().verdictProperty();
     words.textProperty().bind(verdict.map(VerdictText::text));
     detail.textProperty().bind(verdict.map(VerdictText::detail));
-    totals.textProperty().bind(viewModel.verdict().totalsProperty());
+    totals
+        .textProperty()
+        .bind(viewModel.verdict().totalsProperty().map(VerdictController::withUnbrokenSums));
     cost.textProperty().bind(viewModel.story().costProperty().map(CostText::text));
     pill.accessibleTextProperty().bind(verdict.map(VerdictText::spoken));
     pill.setAccessibleRole(AccessibleRole.TEXT);
@@ -120,6 +122,11 @@ public final class VerdictController {
           selectPseudoClass(pill, VerdictText.Tone.values(), now.tone());
           selectPseudoClass(shape, VerdictText.Shape.values(), now.shape());
         });
+  }
+
+  /// Keeps an equation such as "1 − 1 = 0" on one line when the totals wrap.
+  private static String withUnbrokenSums(String totals) {
+    return totals.replaceAll(" ([−=]) ", "\u00a0$1\u00a0");
   }
 
   private void bindWidth() {
