@@ -177,8 +177,8 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":6",
-            "\"version\":10,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "10", "9"))),
+            "\"version\":11,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "11", "10"))),
         Arguments.of(
             "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
@@ -191,7 +191,8 @@ class BrokenSessionTest {
                     + RECORDING.text(
                         "value.none_of",
                         "XX",
-                        "PN, PART0, LWW, SIBLINGS, OR_SET, CUSTOM_COUNTER, CUSTOM_CART"))),
+                        "PN, PART0, LWW, SIBLINGS, OR_SET, CUSTOM_COUNTER, CUSTOM_CART,"
+                            + " OPERATIONS_ARRIVAL, OPERATIONS_FIFO, OPERATIONS_CAUSAL"))),
         Arguments.of(
             "\"x\":0.5",
             "\"x\":\"NaN\"",
