@@ -169,6 +169,12 @@ public final class NodeCommands {
         .command(
             TEXTS.get("round.starting"),
             cluster -> {
+              var now = cluster.journal().latest();
+              if (!now.rule().hasAntiEntropy()) {
+                return TEXTS.phrase("round.none");
+              } else if (now.isManual()) {
+                return TEXTS.phrase("round.manual");
+              }
               (node.isEmpty() ? cluster.nodes() : List.of(node))
                   .forEach(cluster.asCluster()::runRound);
               return node.isEmpty() ? TEXTS.phrase("round.all") : TEXTS.phrase("round", node);

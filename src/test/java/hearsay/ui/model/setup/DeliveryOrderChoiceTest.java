@@ -170,6 +170,25 @@ class DeliveryOrderChoiceTest {
         .toList();
   }
 
+  @Test
+  void roundIsAnnouncedOnlyIfItRuns() {
+    var texts = Texts.of(MessageCommands.class);
+    choose(Rule.OPERATIONS_ARRIVAL);
+    assertThat(runRound()).isEqualTo(texts.phrase("round.none"));
+
+    choose(Rule.OPERATIONS_FIFO);
+    assertThat(runRound()).isEqualTo(texts.phrase("round.all"));
+
+    play(STORY, 1);
+    assertThat(runRound()).isEqualTo(texts.phrase("round.manual"));
+  }
+
+  private Object runRound() {
+    model.nodes().runRound("");
+    settle();
+    return lab.caption().content();
+  }
+
   private void choose(Rule rule) {
     model.choice().askFor(rule);
     settleWithoutAQuestion();
