@@ -92,6 +92,19 @@ class OperationClusterTest {
     }
   }
 
+  @Test
+  void inArrivalOrderAHealedPartitionHasNoSides() throws Exception {
+    try (var cluster = start(DeliveryOrder.ARRIVAL, 3)) {
+      cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")), "");
+      cluster.operate("n3", 1).join();
+
+      cluster.steps().healAll();
+
+      assertThat(cluster.journal().latest().isAgreed()).isFalse();
+      assertThat(cluster.journal().latest().sides()).hasSize(1);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"FIFO, 1", "FIFO, 2", "CAUSAL, 1", "CAUSAL, 2"})
   @Tag("long")

@@ -447,8 +447,10 @@ final class ClusterFold {
       var before = reachability.groups();
       reachability = reachability.withLink(event.link(), link.isPassable());
       var after = reachability.groups();
-      // These bugs may prevent agreement, so the sides would be displayed forever.
-      if (before != after && bug() != InjectedBug.ADDITION && bug() != InjectedBug.SILENCE) {
+      // Unless the nodes repair what they missed, the sides would be displayed forever.
+      var isRepaired =
+          rule.hasAntiEntropy() && bug() != InjectedBug.ADDITION && bug() != InjectedBug.SILENCE;
+      if (before != after && isRepaired) {
         partitionMerge = PartitionMerge.next(partitionMerge, before, after, nodes);
       }
       if (bug() != InjectedBug.NONE || nodes.isDown(event.link().from())) {
