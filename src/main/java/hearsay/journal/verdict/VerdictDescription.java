@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -111,9 +112,10 @@ final class VerdictDescription {
     return items.size() > 1 || items.contains(Item.EGGS) ? 2 : 1;
   }
 
-  /// Names the nodes, and the amount too if it is the same for all of them.
+  /// Names the nodes, and the amount of a single node. Equal amounts at several nodes may come from
+  /// different operations.
   private static String miscounted(String key, Map<String, Tally> byNode) {
-    var amounts = byNode.values().stream().distinct().toList();
+    var amounts = List.copyOf(byNode.values());
     var what = amounts.size() == 1 ? NodeNames.signed(amounts.getFirst()) : TEXTS.get("some");
     return TEXTS.get(key, NodeNames.list(byNode.keySet()), what);
   }

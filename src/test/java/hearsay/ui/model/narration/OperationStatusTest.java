@@ -145,6 +145,16 @@ class OperationStatusTest {
   }
 
   @Test
+  void equalAmountsAtSeveralNodesAreNotNamedAsOneOperation() {
+    var one = new Tally(1, 0);
+
+    assertThat(new Verdict.Miscounted(Map.of(), Map.of("n1", one)).text()).contains("+1");
+    assertThat(new Verdict.Miscounted(Map.of(), Map.of("n1", one, "n3", one)).text())
+        .contains("n1", "n3")
+        .doesNotContain("+1");
+  }
+
+  @Test
   void duplicateDoesNotHideALoss() throws Exception {
     var end = play(ARRIVAL, "n1+1>m1 n1+1>m2 m1>n2 m2>n2 m2>n3 m2>n3").latest();
 
