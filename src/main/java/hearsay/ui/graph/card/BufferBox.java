@@ -62,22 +62,22 @@ final class BufferBox extends Pane {
     fill(content, lines, width);
   }
 
-  /// Lists the operations. A free line has the note, and the last line counts those left out.
+  /// Lists the operations. A free line has the note, and the last row counts those left out.
   private void fill(BufferContent content, int lines, double width) {
     var total = content.released() + content.buffered();
     var listed = total <= lines ? total : Math.max(1, lines - 1);
     var more = total > listed ? STATE.get("buffer.more", total - listed) : "";
     for (var i = 0; i < listed; i++) {
-      var suffix = listed == lines ? more : "";
+      var suffix = i == listed - 1 ? more : "";
       var row = row(content.operations().get(i), i < content.released(), suffix, width - 4);
       row.relocate(2, Math.rint((i + 1 - content.slide()) * line) + 2);
       row.setOpacity(i == 0 ? 1 - content.slide() : 1);
       getChildren().add(row);
     }
     if (listed < lines) {
-      var note = more.isEmpty() ? content.note() : more;
       var middle = (listed + lines + 2) * line / 2 + 1;
-      var text = new FittedText(note, false, 0, middle, 0.95 * em, width - 2 * PADDING * em);
+      var text =
+          new FittedText(content.note(), false, 0, middle, 0.95 * em, width - 2 * PADDING * em);
       text.setLayoutX(Math.rint((width - text.width()) / 2));
       getChildren().add(Styles.styled(text, "buffer-note"));
     }
