@@ -116,7 +116,12 @@ public final class NodeNames {
   /// of more than [#MAX_DIGITS] digits is rounded, as in "1.235e+60".
   public static String number(BigInteger number) {
     var size = number.abs();
-    return (number.signum() < 0 ? "−" : "")
+    var sign = number.signum() < 0 ? "−" : "";
+    // Most numbers need no grouping, and the formatter is slow for text drawn in every frame.
+    if (size.bitLength() < 10) {
+      return sign + size;
+    }
+    return sign
         + (size.bitLength() > Long.SIZE && size.toString().length() > MAX_DIGITS
             ? String.format(Language.current(), "%.3e", new BigDecimal(size))
             : String.format(Language.current(), "%,d", size));

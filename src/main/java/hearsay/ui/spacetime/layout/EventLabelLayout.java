@@ -140,9 +140,9 @@ final class EventLabelLayout {
 
   private static String caption(DiagramEvent event) {
     var mark = event.mark();
-    if (mark != null && mark.isEvent() && !mark.text().isEmpty()) {
-      var isOnArrow = event.sent().stream().anyMatch(arrow -> arrow.name().equals(mark.text()));
-      return isOnArrow ? "" : mark.text();
+    var text = mark != null && mark.isEvent() ? mark.text() : "";
+    if (!text.isEmpty()) {
+      return event.sent().stream().anyMatch(arrow -> arrow.name().equals(text)) ? "" : text;
     }
     return event.received().isEmpty() ? "" : event.received().getFirst().arrivalText();
   }
