@@ -56,11 +56,13 @@ final class ArrowRouter {
 
   /// Returns the course of an arrow. One that ends in the air may also end higher or lower.
   Polyline route(Point from, Point to, boolean endsInAir) {
-    var near =
-        events.stream()
-            .filter(it -> it.x() > from.x() - clearance && it.x() < to.x() + clearance)
-            .filter(it -> it.distanceTo(from) > 1 && it.distanceTo(to) > 1)
-            .toList();
+    var near = new ArrayList<Point>();
+    for (var it : events) {
+      var isBetween = it.x() > from.x() - clearance && it.x() < to.x() + clearance;
+      if (isBetween && it.distanceTo(from) > 1 && it.distanceTo(to) > 1) {
+        near.add(it);
+      }
+    }
     var candidates = new ArrayList<Supplier<Polyline>>();
     var ends = new ArrayList<Point>();
     for (int i = 0; i < (endsInAir ? CHANNELS.length : 1); i++) {
@@ -138,8 +140,9 @@ final class ArrowRouter {
     if (cost < limit) {
       var profile = new Profile(line, plot);
       var shared = Math.min(SHARED_EM * plot.em(), 0.4 * line.length());
-      for (var other : routed) {
-        cost += Math.max(0, profile.lengthBeside(other, GAP_EM * plot.em()) - shared);
+      // The latest arrows are the likeliest to run beside this one.
+      for (int i = routed.size() - 1; i >= 0 && cost < limit; i--) {
+        cost += Math.max(0, profile.lengthBeside(routed.get(i), GAP_EM * plot.em()) - shared);
       }
     }
     return cost;
