@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -289,7 +290,7 @@ final class CommandParser {
       return rule;
     }
     var orders = Stream.of(DeliveryOrder.values()).map(DeliveryOrder::keyword).toList();
-    return DeliveryOrder.values()[orders.indexOf(line.oneOf(orders))].rule();
+    return DeliveryOrder.valueOf(line.oneOf(orders).toUpperCase(Locale.ROOT)).rule();
   }
 
   private Topology topology() {
