@@ -108,8 +108,10 @@ final class DataTypeCheck {
       changeRule(command, next);
     }
     if (rule.isOperationBased() && sendsState(command)) {
-      var message = "'%s' sends a whole state: send an operation instead, as in 'n1+1>m1 m1>n2'";
-      context.failAt(command, message.formatted(command));
+      context.failAt(
+          command,
+          "'%s' sends a whole state: send an operation instead, as in 'n1+1>m1 m1>n2'"
+              .formatted(command));
     } else {
       require(isSupported(command), command, command.toString());
     }
