@@ -1,12 +1,8 @@
 package hearsay.verify.rule.program.jvm;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.math.BigInteger;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A compiled rule: finds its methods, calls them and checks what they return.
+/// A compiled rule: calls its methods and checks what they return.
 final class JavaRule {
   private static final List<String> ITEMS = List.of("milk", "eggs", "bread");
   private static final int MAX_VALUE_BITS = 3_318; // 999 digits
@@ -23,10 +19,8 @@ final class JavaRule {
   private static final int REPEAT_INTERVAL = 16;
 
   private final RuleLoader loader;
-  private final Map<String, Method> methods = new HashMap<>();
   private final States states = new States();
-  private boolean isCart;
-  private @Nullable OpRecord op;
+  private @Nullable RuleClass rule;
   private long calls;
   private volatile @Nullable Method running;
 
@@ -41,7 +35,8 @@ final class JavaRule {
         if (request.containsKey("asksEqual")) {
           states.endSearchAfterTrial();
         }
-        yield load();
+        rule = new RuleClass(loader);
+        yield Map.of("type", rule.type());
       }
       case "equal" -> Map.of("equal", states.areEqual(request.get("a"), request.get("b")));
       default -> result(name, request);
@@ -56,58 +51,8 @@ final class JavaRule {
         : Map.of("line", loader.firstLine(method), "function", method.getName());
   }
 
-  private Map<String, Object> load() throws ReflectiveOperationException {
-    var classes = loader.classes();
-    boolean hasMain = classes.stream().anyMatch(type -> declares(type, "main"));
-    var field =
-        classes.stream()
-            .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
-            .filter(it -> it.getName().equals("TYPE") && Modifier.isStatic(it.getModifiers()))
-            // A helper class may have a TYPE of its own.
-            .max(Comparator.comparing((Field it) -> declares(it.getDeclaringClass(), "apply")))
-            .orElseThrow(() -> new Mistake(hasMain ? "java.program" : "java.type"));
-    field.setAccessible(true);
-    var type = String.valueOf(field.get(null));
-    isCart = type.equals("cart");
-    if (!isCart && !type.equals("counter")) {
-      throw new Mistake("java.type");
-    }
-    var owner = field.getDeclaringClass();
-    var state = find(owner, "empty", 0, "static State empty()").getReturnType();
-    var name = state == void.class ? "State" : state.getSimpleName();
-    find(owner, "merge", 2, "static %s merge(%1$s a, %1$s b)".formatted(name));
-    find(
-        owner,
-        "value",
-        1,
-        "static %s value(%s state)".formatted(isCart ? "Set<String>" : "long", name));
-    var apply = find(owner, "apply", 2, "static %s apply(%1$s state, Op op)".formatted(name));
-    op = new OpRecord(apply.getParameterTypes()[1], isCart);
-    return Map.of("type", type);
-  }
-
-  private static boolean declares(Class<?> type, String method) {
-    return Arrays.stream(type.getDeclaredMethods()).anyMatch(it -> it.getName().equals(method));
-  }
-
-  private Method find(Class<?> owner, String name, int parameters, String signature) {
-    var found = methods.get("empty");
-    var state = found == null ? Object.class : found.getReturnType();
-    var method =
-        Arrays.stream(owner.getDeclaredMethods())
-            .filter(it -> it.getName().equals(name) && it.getParameterCount() == parameters)
-            .filter(it -> Modifier.isStatic(it.getModifiers()))
-            // An overload for a part of the state is a helper.
-            .max(
-                Comparator.comparing(
-                        (Method it) -> parameters > 0 && it.getParameterTypes()[0] == state)
-                    .thenComparing(Method::toString))
-            .orElseThrow(
-                () ->
-                    new Mistake(declares(owner, name) ? "java.signature" : "function", signature));
-    method.setAccessible(true);
-    methods.put(name, method);
-    return method;
+  private RuleClass rule() {
+    return Objects.requireNonNull(rule);
   }
 
   private Map<String, Object> result(String name, Map<String, String> request)
@@ -134,20 +79,20 @@ final class JavaRule {
     if (!value.equals(again)) {
       throw new Mistake("unrepeatable", value.toString(), again.toString());
     }
-    running = methods.get(name);
+    running = rule().method(name);
     return states.add(state, outline, value);
   }
 
   private @Nullable Object call(String name, Map<String, String> request)
       throws ReflectiveOperationException {
-    var method = Objects.requireNonNull(methods.get(name));
+    var method = rule().method(name);
     running = method;
     @Nullable Object[] arguments;
     switch (name) {
       case "apply" -> {
         var id = request.get("node") + " " + request.get("number");
         StandIns.start(id, Long.parseLong(request.get("time")));
-        var update = Objects.requireNonNull(op).create(request);
+        var update = rule().op().create(request);
         arguments = new @Nullable Object[] {states.copy(request.get("state")), update};
       }
       case "merge" -> {
@@ -171,14 +116,14 @@ final class JavaRule {
   }
 
   private Object value(@Nullable Object state) throws ReflectiveOperationException {
-    var method = Objects.requireNonNull(methods.get("value"));
+    var method = rule().method("value");
     running = method;
     StandIns.jump();
     var value = method.invoke(null, new @Nullable Object[] {Copier.copyOf(state)});
     if (value == null) {
       throw new Mistake("java.null");
     }
-    return isCart ? items(value) : total(value);
+    return rule().isCart() ? items(value) : total(value);
   }
 
   private static Object total(Object value) throws ReflectiveOperationException {
