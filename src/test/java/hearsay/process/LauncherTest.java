@@ -2,6 +2,7 @@ package hearsay.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.platform.AotCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +120,12 @@ class LauncherTest {
   void aLanguageChangesNothingOfHowJavaIsSetUp(String job) throws Exception {
     assertThat(options("--lang de " + job)).isEqualTo(options(job));
     assertThat(options("--lang=de " + job)).isEqualTo(options(job));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "maelstrom", "simulate", "rule check", "lab"})
+  void noCommandRunsMachineCodeFromItsCache(String job) throws Exception {
+    assertThat(options(job)).containsSequence(AotCache.ANY_PROCESSOR);
   }
 
   @Test

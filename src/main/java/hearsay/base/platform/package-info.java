@@ -1,2 +1,2 @@
-/// Identifies the operating system that Hearsay runs on.
+/// What depends on the operating system and the processor that Hearsay runs on.
 package hearsay.base.platform;

@@ -1,6 +1,7 @@
 package hearsay.cluster.process;
 
 import hearsay.base.file.TextFile;
+import hearsay.base.platform.AotCache;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,10 +31,7 @@ final class EngineLauncher {
     }
     var java = environment.getOrDefault("HEARSAY_JAVA", "");
     var command = new ArrayList<>(List.of(java.isEmpty() ? configuredJava(home) : java));
-    var cache = home.resolve("node.aot");
-    if (Files.exists(cache)) {
-      command.add("-XX:AOTCache=" + cache);
-    }
+    command.addAll(AotCache.options(home.resolve("node.aot")));
     command.addAll(List.of("-cp", home.resolve("lib") + File.separator + "*", "@" + arguments));
     return List.copyOf(command);
   }

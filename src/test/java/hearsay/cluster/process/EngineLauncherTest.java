@@ -24,6 +24,7 @@ class EngineLauncherTest {
 
     assertThat(EngineLauncher.command(home, Map.of()))
         .startsWith("C:\\Program Files\\java.exe", "-XX:AOTCache=" + cache)
+        .containsSequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching")
         .endsWith("@" + arguments);
     assertThat(EngineLauncher.command(home, Map.of("HEARSAY_JAVA", "other"))).startsWith("other");
   }

@@ -1,11 +1,11 @@
 package hearsay.verify.rule.program;
 
+import hearsay.base.platform.AotCache;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.program.Launcher.Started;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,11 @@ final class JavaLauncher {
           "-XX:+UseSerialGC",
           // A check is over before the optimising compiler pays off.
           "-XX:TieredStopAtLevel=1",
+          // Replaying a cache's profiles would compile much of javac, which runs only once.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTReplayTraining",
           "-XX:-UsePerfData",
+          "-ea",
           "-Xlog:disable",
           "-Duser.language=en",
           "-Duser.timezone=UTC");
@@ -55,13 +59,13 @@ final class JavaLauncher {
     var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
     command.addAll(OPTIONS);
     // The Linux package has the compiler's classes ready, which saves most of the start-up time.
-    var cache = home.resolveSibling("app").resolve("rule.aot");
-    if (Files.exists(cache)) {
-      command.add("-XX:AOTCache=" + cache);
-      // Replaying the cache's profiles would compile much of javac, which runs only once.
-      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"));
-    }
+    command.addAll(AotCache.options(home.resolveSibling("app").resolve("rule.aot")));
     var module = JavaLauncher.class.getModule();
+    // The runner copies states with final fields, which needs permission from JDK 26 on (JEP 500).
+    if (Runtime.version().feature() >= 26) {
+      command.add(
+          "--enable-final-field-mutation=" + (module.isNamed() ? module.getName() : "ALL-UNNAMED"));
+    }
     if (!module.isNamed()) {
       command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
       return command;
