@@ -3,6 +3,7 @@ package hearsay.verify.rule.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.platform.OperatingSystem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /// A process that exchanges lines of UTF-8 text. Threads of its own serve the three pipes, so the
@@ -54,8 +56,15 @@ final class ChildProcess implements AutoCloseable {
   private volatile String errors = "";
   private volatile boolean isClosed;
 
+  /// Whether the system reports the processor time of a child. macOS does not.
+  private final boolean isTimed;
+
+  /// The time that [#next] has spent waiting.
+  private final AtomicLong waitedNanos = new AtomicLong();
+
   ChildProcess(ProcessBuilder builder) throws IOException {
     process = builder.start();
+    isTimed = !OperatingSystem.MAC.isCurrent();
     OPEN.add(this);
     reader = Thread.ofPlatform().daemon().name("hearsay-rule-output").start(this::readLines);
     errorReader = Thread.ofPlatform().daemon().name("hearsay-rule-errors").start(this::readErrors);
@@ -81,7 +90,10 @@ final class ChildProcess implements AutoCloseable {
     var afterExit = Duration.ZERO;
     Duration used = null;
     while (spent.compareTo(limit) < 0) {
+      long startNanos = System.nanoTime();
       var output = lines.poll(TICK.toMillis(), TimeUnit.MILLISECONDS);
+      // A pause of this process or of the machine costs only one tick.
+      waitedNanos.addAndGet(Math.min(System.nanoTime() - startNanos, TICK.toNanos()));
       if (isClosed) {
         return NoLine.CLOSED;
       }
@@ -94,7 +106,7 @@ final class ChildProcess implements AutoCloseable {
         return NoLine.ENDED;
       }
       var before = used;
-      used = processorTime();
+      used = reportedTime();
       boolean hasComputed = before != null && used.compareTo(before) > 0;
       spent = spent.plus(hasComputed ? used.minus(before) : TICK.dividedBy(2));
     }
@@ -142,8 +154,13 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /// Returns the processor time of the process and its descendants, as far as they are alive.
+  /// Returns the processor time of the process and its descendants, as far as they are alive. Where
+  /// the system does not report it, the time spent waiting for the process stands in.
   Duration processorTime() {
+    return isTimed ? reportedTime() : Duration.ofNanos(waitedNanos.get());
+  }
+
+  private Duration reportedTime() {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants())
         .flatMap(handle -> handle.info().totalCpuDuration().stream())
         .reduce(Duration.ZERO, Duration::plus);
