@@ -27,8 +27,8 @@
     <fx.test.platform>Headless</fx.test.platform>
     <!-- Program arguments: mvn javafx:run "-Dhearsay.args=discovery -h" -->
     <hearsay.args/>
-    <!-- JVM options: mvn javafx:run "-Dhearsay.java=-Xmx16g" -->
-    <hearsay.java>@src/main/launcher/window.options</hearsay.java>
+    <!-- JVM options: mvn javafx:run "-Dhearsay.java=-Xmx16g". A newer JDK may lack some of the default ones. -->
+    <hearsay.java>-XX:+IgnoreUnrecognizedVMOptions @src/main/launcher/window.options</hearsay.java>
     <!-- Lets the application set its window class and open files on macOS. The launcher passes the same option. -->
     <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 

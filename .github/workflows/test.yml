@@ -1,4 +1,4 @@
-# Runs the README's test command on Linux, Windows and macOS.
+# Runs the README's test command on Linux, Windows and macOS, and on a newer JDK.
 name: test
 on:
   push:
@@ -15,6 +15,9 @@ jobs:
       fail-fast: false
       matrix:
         runner: [ubuntu-24.04, windows-2025, macos-15]
+        java: ['25']
+        include:
+          - {runner: ubuntu-24.04, java: '26'}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 40
     steps:
@@ -24,7 +27,8 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: '25'
+          java-version: ${{ matrix.java }}
           cache: maven
       - run: mvn -B -Plint
+        if: matrix.java == '25'
       - run: mvn -B verify
