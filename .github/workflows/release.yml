@@ -1,5 +1,5 @@
-# Builds and smoke-tests the download for each system with src/deploy/release/pack. A tag such as
-# v1.2.3 also creates a draft release; a manual run only uploads the archives.
+# Builds and smoke-tests the download for each system. A tag such as v1.2.3 also creates a draft
+# release; a manual run only uploads the archives.
 name: release
 on:
   push:
@@ -35,7 +35,10 @@ jobs:
           java-version: '25'
           cache: maven
       - run: mvn -B -ntp -Pdist package
-      - run: src/deploy/release/pack ${{ matrix.platform }}
+      - run: src/deploy/release/pack ${{ matrix.platform }} "$TAG"
+        env:
+          TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
+      - run: src/deploy/release/try target/release/hearsay-*.zip
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: ${{ matrix.platform }}
