@@ -1,15 +1,19 @@
 package hearsay.released;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
+import hearsay.engine.net.http.Json;
 import hearsay.teach.lesson.file.LessonFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +31,14 @@ class ReleasedCommandsTest {
 
   static List<Path> lessons() throws IOException {
     return Samples.endingWith(".yaml");
+  }
+
+  static List<Path> programs() throws IOException {
+    return Samples.endingWith(".java.txt");
+  }
+
+  static Stream<JsonNode> stories() throws IOException {
+    return Samples.json(Samples.ROOT.resolve("d2558802/stories.json")).valueStream();
   }
 
   @ParameterizedTest
@@ -72,11 +84,36 @@ class ReleasedCommandsTest {
     assertThat(output.toString()).contains("Student One,1 of 2,page 3; page 4,page 4,");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "vector-clocks",
+        "src/test/resources/hearsay/released/d2558802/lessons/vector-clocks.yaml"
+      })
+  void savedAnswersToALessonInManualModeKeepTheirMarks(String lesson) {
+    var answers = Samples.ROOT.resolve("d2558802/vector-clocks-answers.txt");
+
+    assertThat(run("lesson", "grade", lesson, answers.toString())).as("%s", output).isZero();
+    assertThat(output.toString())
+        .contains("Student One,2 of 4,page 3; page 4; page 5; page 6,page 3; page 5,");
+  }
+
+  @ParameterizedTest
+  @MethodSource("stories")
+  void aStoryGivesTheReleasedJson(JsonNode story) throws IOException {
+    var command = new ArrayList<>(List.of("rule", "play", "--json"));
+    story.get("arguments").forEach(word -> command.add(word.asString()));
+
+    assertThat(run(command.toArray(String[]::new))).as("%s", output).isZero();
+    Samples.assertContains(Json.parse(output.toString().getBytes(UTF_8)), story.get("json"));
+  }
+
   @Tag("long")
-  @Test
-  void aProgramThatSpeaksRuleProtocol1StillPasses(@TempDir Path scratch) throws IOException {
-    var program = scratch.resolve("Counter.java");
-    Files.copy(Samples.ROOT.resolve("e1b6e21c/Counter.java.txt"), program);
+  @ParameterizedTest
+  @MethodSource("programs")
+  void aProgramThatSpeaksRuleProtocol1StillPasses(Path sample, @TempDir Path scratch)
+      throws IOException {
+    var program = Files.copy(sample, scratch.resolve("Counter.java"));
     var java = '"' + Path.of(System.getProperty("java.home"), "bin", "java").toString() + '"';
 
     assertThat(run("rule", "check", "--command", java, program.toString()))

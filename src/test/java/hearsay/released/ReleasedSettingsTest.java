@@ -33,6 +33,16 @@ class ReleasedSettingsTest {
   }
 
   @Test
+  void completedLessonsSurviveLoadingAndSaving(@TempDir Path scratch) throws IOException {
+    var stored = Samples.ROOT.resolve("d2558802/settings.json");
+    var file = new SettingsFile(Files.copy(stored, scratch.resolve("settings.json")));
+
+    file.save(file.load().settings());
+
+    Samples.assertContains(Samples.json(file.path()), Samples.json(stored));
+  }
+
+  @Test
   void aPresetKeepsEveryChoice() throws IOException {
     var preset = WindowPreset.read(RELEASE.resolve("class.preset"));
 

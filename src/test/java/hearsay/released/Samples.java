@@ -1,5 +1,7 @@
 package hearsay.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.engine.net.http.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,5 +24,20 @@ final class Samples {
 
   static JsonNode json(Path file) throws IOException {
     return Json.parse(Files.readAllBytes(file));
+  }
+
+  /// Checks that the JSON has everything that a release wrote. Its objects may have more fields.
+  static void assertContains(JsonNode actual, JsonNode released) {
+    assertThat(actual.getNodeType()).as("%s", released).isEqualTo(released.getNodeType());
+    if (released.isObject()) {
+      released.forEachEntry((name, value) -> assertContains(actual.path(name), value));
+    } else if (released.isArray()) {
+      assertThat(actual).hasSameSizeAs(released);
+      for (int i = 0; i < released.size(); i++) {
+        assertContains(actual.get(i), released.get(i));
+      }
+    } else {
+      assertThat(actual).isEqualTo(released);
+    }
   }
 }

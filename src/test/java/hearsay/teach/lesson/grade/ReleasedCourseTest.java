@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,17 +20,18 @@ class ReleasedCourseTest {
   private static final Path RELEASED = Path.of("src/test/resources/hearsay/released");
 
   @ParameterizedTest
-  @ValueSource(strings = {"c486eb53", "e1b6e21c"})
+  @ValueSource(strings = {"c486eb53", "e1b6e21c", "d2558802"})
   void builtInLessonsAreGradedAsInTheRelease(String release) throws IOException {
     compare(
         release, (released, current) -> assertThat(graded(current)).isEqualTo(graded(released)));
   }
 
   /// With a hash that does not fit, every saved answer to the lesson has to be checked by hand.
-  @Test
-  void builtInLessonsAcceptAnswersSavedWithTheRelease() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"e1b6e21c", "d2558802"})
+  void builtInLessonsAcceptAnswersSavedWithTheRelease(String release) throws IOException {
     compare(
-        "e1b6e21c",
+        release,
         (released, current) ->
             assertThat(RevisedLessons.fits(LessonHash.of(released), current)).isTrue());
   }
