@@ -97,7 +97,7 @@ record MetricsPage(
         .counter("hearsay_rounds_total", "Anti-entropy rounds started.", metrics.rounds.sum())
         .counter(
             "hearsay_repairs_total",
-            "Messages that delivered missing updates through anti-entropy.",
+            "Messages that brought missing updates through anti-entropy.",
             metrics.repairs.sum());
   }
 
@@ -181,7 +181,7 @@ record MetricsPage(
             LongAdder::sum)
         .counters(
             "hearsay_frames_lost_total",
-            "Messages known to be lost before delivery.",
+            "Messages known to be lost before arrival.",
             "reason",
             metrics.lost,
             LongAdder::sum)

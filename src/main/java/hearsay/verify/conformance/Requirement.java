@@ -4,8 +4,8 @@ package hearsay.verify.conformance;
 /// `ProtocolRulesTest` keeps the two the same.
 enum Requirement {
   STREAM(
-      "A connection is a stream of frames without separators. TCP may deliver several"
-          + " frames at once, or one frame in pieces that arrive seconds apart."),
+      "A connection is a stream of frames without separators. Several"
+          + " frames may arrive at once, or one frame in pieces that are seconds apart."),
   CONNECTIONS(
       "A node reads all its connections concurrently, each as a separate stream. A peer may"
           + " close its connection after any frame."),

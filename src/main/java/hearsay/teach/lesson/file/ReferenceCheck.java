@@ -105,7 +105,7 @@ final class ReferenceCheck {
     if (expression.readsLogicalClocks() && (!isManual || hasUncountedEvents)) {
       context.failAt(
           part,
-          "logical clocks count only manual delivery: start with 'manual on', and use no quorums");
+          "logical clocks count only in manual mode: start with 'manual on', and use no quorums");
     }
     if (!expression.snapshotNames().isEmpty()) {
       for (var name : expression.functionsOfHistory()) {
@@ -177,7 +177,7 @@ final class ReferenceCheck {
   private void checkMove(Command command, List<String> names) {
     checkNodes(command, names);
     if (!isManual) {
-      context.failAt(command, "this command needs manual delivery: add 'manual on' before it");
+      context.failAt(command, "this command needs manual mode: add 'manual on' before it");
     }
   }
 
