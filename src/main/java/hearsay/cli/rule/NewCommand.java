@@ -68,12 +68,7 @@ final class NewCommand implements Callable<Integer> {
         }
         yield RuleTemplate.COUNTER;
       }
-      case "cart" -> {
-        if (isJava && !isPlain) {
-          throw RuleTexts.usage(spec, "new.java.cart");
-        }
-        yield isJava ? RuleTemplate.PLAIN_JAVA_CART : RuleTemplate.CART;
-      }
+      case "cart" -> isJava ? RuleTemplate.PLAIN_JAVA_CART : RuleTemplate.CART;
       default -> throw RuleTexts.usage(spec, "new.type", type);
     };
   }

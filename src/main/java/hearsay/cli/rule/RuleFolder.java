@@ -1,19 +1,22 @@
 package hearsay.cli.rule;
 
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
 import hearsay.base.file.SubmissionFolder;
 import hearsay.base.file.SubmissionFolder.Item;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
+import hearsay.verify.rule.program.RuleSource;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -48,16 +51,26 @@ final class RuleFolder implements AutoCloseable {
     }
     var root = PathConverter.of(spec, word);
     var items = list(root).stream().filter(item -> !item.isGenerated()).toList();
-    var helpers = program.command() == null ? helpers(items) : Set.<Item>of();
+    var realNames = realNames(items);
+    var helpers =
+        program.command() == null
+            ? HelperFiles.among(items.stream().filter(RuleFolder::isSource).toList(), realNames)
+            : Map.<Item, Optional<Item>>of();
     var rules = new ArrayList<NamedRule>();
     for (var item : items) {
       var name = root + File.separator + item.name().replace('/', File.separatorChar);
-      var isRule = isCandidate(item) && !helpers.contains(item);
+      var user = helpers.get(item);
+      var isRule = isCandidate(item) && user == null;
       if (isRule) {
-        rules.add(new NamedRule.Custom(name, program.source(item.content()), List.of(name)));
+        var source = program.source(item.content()).withRealNames(realNames);
+        rules.add(new NamedRule.Custom(name, source, List.of(name)));
       }
       if (!isRule || !item.problem().isEmpty()) {
-        var role = RuleTexts.get(helpers.contains(item) ? "table.helper" : "table.type");
+        var role =
+            user == null
+                ? RuleTexts.get("table.type")
+                : user.map(it -> RuleTexts.get("table.used", it.lastName()))
+                    .orElseGet(() -> RuleTexts.get("table.helper"));
         var reason = item.problem().isEmpty() ? role : item.problem();
         RuleTexts.warn(spec, RuleTexts.get("table.skipped", name, reason));
       }
@@ -66,6 +79,14 @@ final class RuleFolder implements AutoCloseable {
       throw RuleTexts.usage(spec, "table.empty", root.toString());
     }
     return rules;
+  }
+
+  /// A long or unusual name is replaced when a zip file is unpacked, but says whose file it is.
+  private static Map<Path, String> realNames(List<Item> items) {
+    return items.stream()
+        .filter(RuleFolder::isSource)
+        .filter(item -> !item.lastName().equals(String.valueOf(item.content().getFileName())))
+        .collect(toUnmodifiableMap(Item::content, Item::lastName, (first, _) -> first));
   }
 
   private List<Item> list(Path root) {
@@ -83,53 +104,9 @@ final class RuleFolder implements AutoCloseable {
   }
 
   private static boolean isSource(Item item) {
-    return SubmittedFile.isSource(item.name())
+    return RuleSource.isRuleFile(item.name())
         && !item.isHidden()
         && (item.problem().isEmpty() || !Files.exists(item.content()));
-  }
-
-  /// Returns the source files that only accompany a rule. A file that is no rule and accompanies
-  /// none is a student's failed attempt, and so not a helper.
-  private static Set<Item> helpers(List<Item> items) {
-    var files = items.stream().filter(RuleFolder::isSource).map(SubmittedFile::read).toList();
-    var rules = files.stream().filter(SubmittedFile::looksLikeRule).toList();
-    int shared = sharedFolder(items).length();
-    var students = new HashSet<String>();
-    rules.forEach(rule -> students.add(student(rule.item(), shared)));
-    var helpers = new HashSet<Item>();
-    for (var file : files) {
-      var isHelper =
-          file.looksLikeRule()
-              ? !file.isComplete() && rules.stream().anyMatch(rule -> rule.imports(file))
-              : file.isTestOrSetup()
-                  || students.contains(student(file.item(), shared))
-                  || rules.stream().anyMatch(rule -> rule.imports(file) || file.imports(rule));
-      if (isHelper) {
-        helpers.add(file.item());
-      }
-    }
-    return helpers;
-  }
-
-  /// Returns the folder that holds all source files, with its final slash, or an empty string.
-  private static String sharedFolder(List<Item> items) {
-    return items.stream()
-        .filter(RuleFolder::isSource)
-        .map(Item::folder)
-        .reduce(
-            (shared, folder) -> {
-              var both = shared;
-              while (!folder.startsWith(both)) {
-                both = both.substring(0, both.lastIndexOf('/', both.length() - 2) + 1);
-              }
-              return both;
-            })
-        .orElse("");
-  }
-
-  /// Each file or folder directly inside the shared folder is one student's.
-  private static String student(Item item, int sharedLength) {
-    return item.name().substring(sharedLength).split("/", 2)[0];
   }
 
   @Override

@@ -96,6 +96,19 @@ class RuleFileCommandTest {
 
     assertThat(file).content(UTF_8).isEqualTo(RuleExamples.java());
     assertThat(out.toString()).contains("--command java");
+    assertThat(rule("play", file, "n1+10 n2-1 n1>n2 n1>n2", "--json")).isZero();
+    assertThat(output()).contains("{\"n1\":10,\"n2\":9}");
+  }
+
+  @Test
+  void javaCartIsPlainWithoutTheOption() {
+    var file = directory.resolve("Cart.java");
+    var plain = directory.resolve("Plain.java");
+
+    assertThat(rule("new", file, "--type", "cart")).isZero();
+    assertThat(rule("new", plain, "--type", "cart", "--plain")).isZero();
+
+    assertThat(file).hasSameTextualContentAs(plain);
   }
 
   /// Each template is wrong: the counter adds a repeated state, and the cart takes the other's.
@@ -260,7 +273,6 @@ class RuleFileCommandTest {
     "play --command a, STORY",
     "new DIR/cart, cart.py",
     "new DIR/a.py --type set, counter",
-    "new DIR/A.java --type cart, --plain",
     "new DIR/gone/a.py, a.py"
   })
   void badInputExitsWithTwo(String command, String mentioned) {

@@ -19,6 +19,12 @@ record Faults(String name, boolean isLoading) {
 
   private static final Pattern COMPLAINT = Pattern.compile("(?i)error|exception");
 
+  /// How the runners print an object that has nothing but its identity.
+  private static final Pattern MARKER = Pattern.compile("<object object>|Object#\\d+");
+
+  /// Precedes the name of a JDK class that the Java runner replaces.
+  private static final String STAND_IN = ".*\\.StandIns\\$";
+
   /// The exit code after `SIGPROF`, the signal that a process has used up its processor time.
   private static final int OUT_OF_TIME = 128 + 27;
 
@@ -32,8 +38,8 @@ record Faults(String name, boolean isLoading) {
     return of(Kind.STOPPED, Detail.of("rule.stopped"));
   }
 
-  RuleFault unrepeatable(String first, String second) {
-    return at(0, "", problem("unrepeatable", List.of(first, second)));
+  RuleFault unrepeatable(String first, String second, boolean isApply) {
+    return at(0, "", difference(List.of(first, second), isApply));
   }
 
   RuleFault badReply(Detail why, String line) {
@@ -44,7 +50,14 @@ record Faults(String name, boolean isLoading) {
   /// runners' codes. Without them it is the program's own sentence.
   RuleFault reported(String error, Reply reply) {
     var arguments = reply.texts("arguments");
-    var problem = arguments == null ? exception(error) : problem(error, arguments);
+    Problem problem;
+    if (arguments == null) {
+      problem = exception(error);
+    } else if (error.equals("unrepeatable") && !arguments.isEmpty()) {
+      problem = difference(arguments, "apply".equals(reply.text("function")));
+    } else {
+      problem = problem(error, arguments);
+    }
     var helper = reply.text("helperFile");
     if (helper != null) {
       var place =
@@ -95,6 +108,24 @@ record Faults(String name, boolean isLoading) {
     return new Problem(Kind.EXCEPTION, Detail.literal(Printable.shortened(message)));
   }
 
+  /// Explains the two results of one call. Two texts that look alike are no evidence.
+  private static Problem difference(List<String> results, boolean isApply) {
+    var first = Printable.shortened(results.getFirst());
+    var last = Printable.shortened(results.getLast());
+    var marker = MARKER.matcher(results.getFirst());
+    Detail detail;
+    if (marker.find()
+        && marker.replaceAll("").equals(MARKER.matcher(results.getLast()).replaceAll(""))) {
+      var code = results.getFirst().contains("<object object>") ? "object()" : "new Object()";
+      detail = Detail.of(isApply ? "rule.marker.apply" : "rule.marker", code);
+    } else if (first.equals(last)) {
+      detail = Detail.of(isApply ? "rule.unseen.apply" : "rule.unseen", first);
+    } else {
+      detail = Detail.of(isApply ? "rule.unrepeatable.apply" : "rule.unrepeatable", first, last);
+    }
+    return new Problem(Kind.UNREPEATABLE, detail);
+  }
+
   private static Problem problem(String code, List<String> arguments) {
     var first = arguments.isEmpty() ? "" : Printable.shortened(arguments.getFirst());
     var last = arguments.isEmpty() ? "" : Printable.shortened(arguments.getLast());
@@ -112,14 +143,14 @@ record Faults(String name, boolean isLoading) {
       case "item" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.item", first));
       case "copy" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.copy", first));
       case "nan" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.nan"));
-      case "unrepeatable" ->
-          new Problem(Kind.UNREPEATABLE, Detail.of("rule.unrepeatable", first, last));
       case "timeout" -> new Problem(Kind.TIMEOUT, Detail.of("rule.timeout"));
       case "large" -> new Problem(Kind.TOO_LARGE, StateTable.TOO_LARGE);
       case "digits" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.digits"));
       case "memory" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.memory"));
       case "exit" -> new Problem(Kind.EXIT, Detail.of("rule.exit"));
       case "java.type" -> new Problem(Kind.MISSING, Detail.of("rule.java.type"));
+      case "java.classes" -> new Problem(Kind.MISSING, Detail.of("rule.java.classes", first));
+      case "java.unfinished" -> new Problem(Kind.MISSING, Detail.of("rule.java.unfinished", first));
       case "java.program" -> new Problem(Kind.MISSING, Detail.of("rule.java.program"));
       case "java.signature" -> new Problem(Kind.MISSING, Detail.of("rule.java.signature", first));
       case "java.op" -> new Problem(Kind.MISSING, Detail.of("rule.java.op", first, last));
@@ -127,7 +158,9 @@ record Faults(String name, boolean isLoading) {
           new Problem(Kind.MISSING, Detail.of("rule.java.constant", first, last));
       case "java.narrow" -> new Problem(Kind.TOO_LARGE, Detail.of("rule.java.narrow", first, last));
       case "java.null" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.java.null"));
-      case "java.copy" -> new Problem(Kind.RETURN_TYPE, Detail.of("rule.java.copy", first));
+      case "java.copy" ->
+          new Problem(
+              Kind.RETURN_TYPE, Detail.of("rule.java.copy", first.replaceFirst(STAND_IN, "")));
       default -> exception(code);
     };
   }

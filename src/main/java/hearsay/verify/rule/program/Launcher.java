@@ -6,6 +6,8 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
+import hearsay.verify.rule.project.Project;
+import hearsay.verify.rule.project.Sources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The start of a rule's process, up to the point at which it expects the protocol's first request.
 final class Launcher {
-  static final int MAX_FILE_BYTES = 1 << 20;
-
   /// Begins the line with which a runner announces its interpreter.
   private static final String READY = "hearsay-ready ";
 
@@ -38,13 +39,31 @@ final class Launcher {
       return new Started(startCommand(command, source), null);
     }
     var file = Objects.requireNonNull(source.file());
-    var settings = Requests.settings(file.toAbsolutePath(), read(file, source.name()), callLimit);
+    var text = read(file, source.name());
+    var sources = new Sources(source.realNames());
+    var project = Project.of(sources.scan(file, text), sources);
+    requireUnambiguous(project, source.name());
+    var settings = Requests.settings(project, text, callLimit);
     if (RuleSource.isJava(file)) {
       return JavaLauncher.start(settings, source.name());
     }
     var started = PythonLauncher.start(source.python());
     started.child().send(settings);
     return started;
+  }
+
+  private static void requireUnambiguous(Project project, String name) {
+    var first = project.ambiguous().entrySet().stream().findFirst();
+    if (first.isPresent()) {
+      var folder = Objects.requireNonNull(project.rule().path().getParent());
+      var files =
+          first.get().getValue().stream()
+              .map(it -> it.shownFrom(folder))
+              .map(Printable::shortened)
+              .collect(Collectors.joining(", "));
+      var detail = Detail.of("rule.helper.ambiguous", first.get().getKey(), files);
+      throw new Faults(name, true).of(Kind.MISSING, detail);
+    }
   }
 
   static String text(String resource) {
@@ -101,7 +120,7 @@ final class Launcher {
 
   private static String read(Path file, String name) {
     try {
-      return TextFile.read(file, MAX_FILE_BYTES).text();
+      return TextFile.read(file, Sources.MAX_FILE_BYTES).text();
     } catch (IOException e) {
       var detail = Detail.of("rule.unreadable", name, AtomicFile.reason(e));
       throw new RuleFault(Kind.UNREADABLE, detail, 0, true);

@@ -19,7 +19,7 @@ final class PythonLauncher {
 
   /// Each module imports only earlier ones.
   private static final List<String> MODULES =
-      List.of("faults", "outline", "states", "chance", "rule", "limits", "main");
+      List.of("faults", "outline", "states", "chance", "rule", "limits", "helpers", "main");
 
   private PythonLauncher() {}
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import hearsay.engine.crdt.Operation;
 import hearsay.verify.rule.Call;
 import hearsay.verify.rule.Step;
-import java.nio.file.Path;
+import hearsay.verify.rule.project.Project;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -33,11 +33,21 @@ final class Requests {
     return line.append("}\n").toString().getBytes(UTF_8);
   }
 
-  /// Returns the line that a runner reads before the protocol starts.
-  static byte[] settings(Path file, String source, Duration callLimit) {
+  /// Returns the line that a runner reads before the protocol starts. A helper class or module `X`
+  /// has its path in the field `file:X` and its file's real name in `name:X`.
+  static byte[] settings(Project project, String source, Duration callLimit) {
     var line = new StringBuilder("{\"seconds\":").append(callLimit.toMillis() / 1000.0);
-    field(line, "file", file.toString());
+    field(line, "file", project.rule().path().toString());
+    field(line, "name", project.rule().name().text());
     field(line, "source", source);
+    field(line, "packages", String.join(" ", project.packages()));
+    project
+        .helpers()
+        .forEach(
+            (name, file) -> {
+              field(line, "file:" + name, file.path().toString());
+              field(line, "name:" + name, file.name().text());
+            });
     return line.append("}\n").toString().getBytes(UTF_8);
   }
 
@@ -80,8 +90,8 @@ final class Requests {
   }
 
   private static void field(StringBuilder line, String name, String text) {
-    line.append(",\"").append(name).append("\":\"");
-    JsonStringEncoder.getInstance().quoteAsString(text, line);
+    JsonStringEncoder.getInstance().quoteAsString(name, line.append(",\""));
+    JsonStringEncoder.getInstance().quoteAsString(text, line.append("\":\""));
     line.append('"');
   }
 }

@@ -309,7 +309,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
       var state = states.read(withoutError(reply, faults), line);
       var earlier = failures.containsKey(call) ? null : results.putIfAbsent(call, state);
       if (earlier != null && !earlier.isEqualTo(state)) {
-        throw faults.unrepeatable(earlier.text(), state.text());
+        throw faults.unrepeatable(earlier.text(), state.text(), call instanceof Call.Apply);
       }
     } catch (RuleFault fault) {
       if (isFatal(fault, reply)) {

@@ -6,6 +6,7 @@ import hearsay.base.text.Printable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,17 @@ import org.jspecify.annotations.Nullable;
 /// @param file the rule file, which a command gets as its last argument
 /// @param python the value of `--python`, or null to search for Python
 /// @param command the value of `--command`, or null to run the file by itself
-public record RuleSource(@Nullable Path file, @Nullable String python, @Nullable String command) {
+/// @param realNames the names of the files nearby that were unpacked under other names
+public record RuleSource(
+    @Nullable Path file,
+    @Nullable String python,
+    @Nullable String command,
+    Map<Path, String> realNames) {
   public static final List<String> EXTENSIONS = List.of(".py", ".java");
 
   public RuleSource {
     require(file != null || command != null, "a rule needs a file or a command");
+    realNames = Map.copyOf(realNames);
   }
 
   /// Whether a name is that of a file which runs without a command.
@@ -33,7 +40,7 @@ public record RuleSource(@Nullable Path file, @Nullable String python, @Nullable
   }
 
   public static RuleSource ofFile(Path file, @Nullable String python) {
-    return new RuleSource(file, python, null);
+    return new RuleSource(file, python, null, Map.of());
   }
 
   /// Returns the source for a command.
@@ -41,7 +48,11 @@ public record RuleSource(@Nullable Path file, @Nullable String python, @Nullable
   /// @throws hearsay.engine.rule.RuleFault if the command is empty or has an unclosed quotation
   public static RuleSource ofCommand(String command, @Nullable Path file) {
     CommandWords.split(command);
-    return new RuleSource(file, null, command);
+    return new RuleSource(file, null, command, Map.of());
+  }
+
+  public RuleSource withRealNames(Map<Path, String> names) {
+    return new RuleSource(file, python, command, names);
   }
 
   /// Returns the file's name or, without a file, the command's last word that is not an option. The
@@ -49,7 +60,7 @@ public record RuleSource(@Nullable Path file, @Nullable String python, @Nullable
   public String name() {
     var path =
         file != null
-            ? file.toString()
+            ? realNames.getOrDefault(file, file.toString())
             : CommandWords.split(String.valueOf(command)).stream()
                 .reduce((earlier, word) -> word.startsWith("-") ? earlier : word)
                 .orElseThrow();

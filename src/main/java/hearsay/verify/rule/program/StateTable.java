@@ -52,7 +52,7 @@ final class StateTable {
     var known = states.get(id);
     if (known != null) {
       if (reply.fields().containsKey("value") && !value(reply, line).equals(known.value())) {
-        throw faults.unrepeatable(known.value().text(), value(reply, line).text());
+        throw faults.unrepeatable(known.value().text(), value(reply, line).text(), false);
       }
       return known;
     }

@@ -199,7 +199,7 @@ class JavaStatesTest {
   @CsvSource({
     "null, RETURN_TYPE, 48, rule.java.null",
     "thread, RETURN_TYPE, 48, rule.java.copy",
-    "global, UNREPEATABLE, 48, rule.unrepeatable",
+    "global, UNREPEATABLE, 48, rule.unrepeatable.apply",
     "large, TOO_LARGE, 48, rule.large",
     "tags, RETURN_TYPE, 26, rule.item",
     "text, RETURN_TYPE, 26, rule.collection"

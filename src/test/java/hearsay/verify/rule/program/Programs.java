@@ -8,10 +8,13 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.project.Project;
+import hearsay.verify.rule.project.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /// Small rules for tests.
@@ -36,6 +39,11 @@ final class Programs {
 
   static RuleProgram start(Path file) {
     return RuleProgram.start(RuleSource.ofFile(file, null), GENEROUS);
+  }
+
+  static byte[] settings(Path file, String source) {
+    var sources = new Sources(Map.of());
+    return Requests.settings(Project.of(sources.scan(file, source), sources), source, GENEROUS);
   }
 
   static Update increment(int amount) {

@@ -256,7 +256,7 @@ class PythonStatesTest {
           op.amount              ; EXCEPTION    ; 7 ; rule.op
           op.count               ; EXCEPTION    ; 7 ; rule.op
           "['milk'][:time.time_ns() // 10 ** 6 % 2]" ; UNREPEATABLE ; 8 ; rule.unrepeatable
-          next(calls)            ; UNREPEATABLE ; 6 ; rule.unrepeatable
+          next(calls)            ; UNREPEATABLE ; 6 ; rule.unrepeatable.apply
           [0] * 20000            ; TOO_LARGE    ; 6 ; rule.large
           10 ** 40000            ; TOO_LARGE    ; 6 ; rule.large
           """)

@@ -150,8 +150,7 @@ class RuleProcessTest {
       requests.flush();
       assertThat(parent.inputReader().lines().filter(line -> !line.isEmpty()).findFirst())
           .isPresent();
-      requests.write(
-          Requests.settings(folder.resolve("rule.py"), SPINNER + "spin()", Programs.GENEROUS));
+      requests.write(Programs.settings(folder.resolve("rule.py"), SPINNER + "spin()"));
       requests.write(Requests.hello());
       requests.flush();
       pids = spinningProcesses();

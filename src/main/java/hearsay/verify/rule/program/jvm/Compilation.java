@@ -3,14 +3,15 @@ package hearsay.verify.rule.program.jvm;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.base.file.TextFile;
+import hearsay.verify.rule.project.Sources;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Writer;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
-import javax.lang.model.SourceVersion;
+import java.util.StringTokenizer;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
@@ -31,44 +31,61 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/// The compilation of a rule in memory, with those files of its folder that it refers to.
+/// The compilation of a rule in memory, with those of its helper files that the compiler asks for.
 final class Compilation extends ForwardingJavaFileManager<StandardJavaFileManager> {
   /// What the rule's file is called in class files and stack traces, whatever its real name.
   static final String RULE_FILE = "$Rule.java";
 
-  private static final int MAX_HELPER_BYTES = 1 << 20;
+  private static final String HELPER_FIELD = "file:";
   private static final List<String> OPTIONS =
       List.of("-g", "-proc:none", "-Xlint:none", "-XDstringConcat=inline");
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([^\\s;]+)\\s*;");
 
-  private final Path file;
-  private final String packageName;
+  /// The result of a compilation.
+  ///
+  /// @param files the class files by their binary names
+  /// @param own the binary names of the classes in the rule's own file
+  /// @param fileName the name of that file
+  record Classes(Map<String, byte[]> files, List<String> own, String fileName) {}
+
+  private final List<Source> helpers = new ArrayList<>();
   private final Map<String, byte[]> classes = new LinkedHashMap<>();
+  private final List<String> own = new ArrayList<>();
 
-  private Compilation(StandardJavaFileManager standard, Path file, String source) {
+  private Compilation(StandardJavaFileManager standard, Map<String, String> settings) {
     super(standard);
-    this.file = file;
-    packageName = PACKAGE.matcher(source).results().findFirst().map(it -> it.group(1)).orElse("");
+    settings.forEach(
+        (field, path) -> {
+          if (field.startsWith(HELPER_FIELD)) {
+            var type = field.substring(HELPER_FIELD.length());
+            Text text = () -> TextFile.read(Path.of(path), Sources.MAX_FILE_BYTES).text();
+            helpers.add(new Source(settings.getOrDefault("name:" + type, type), type, text));
+          }
+        });
+    // For the compiler, a package exists if it lists a class.
+    new StringTokenizer(settings.getOrDefault("packages", ""))
+        .asIterator()
+        .forEachRemaining(name -> helpers.add(new Source("$.java", name + ".$", () -> "")));
   }
 
-  /// Returns the class files by their binary names.
+  /// Compiles the rule that the runner's settings describe.
   ///
   /// @throws Mistake the compiler's first error
-  static Map<String, byte[]> compile(Path file, String source) throws IOException {
+  static Classes compile(Map<String, String> settings) throws IOException {
     var compiler = ToolProvider.getSystemJavaCompiler();
     var diagnostics = new DiagnosticCollector<JavaFileObject>();
     var standard = compiler.getStandardFileManager(diagnostics, Locale.ROOT, UTF_8);
     standard.setLocation(StandardLocation.CLASS_PATH, List.of());
     standard.setLocation(StandardLocation.SOURCE_PATH, List.of());
-    try (var files = new Compilation(standard, file, source)) {
-      var sources = List.of(new Source(RULE_FILE, () -> source));
+    try (var files = new Compilation(standard, settings)) {
+      var source = Objects.requireNonNull(settings.get("source"));
+      var sources = List.of(new Source(RULE_FILE, "", () -> source));
       compiler.getTask(Writer.nullWriter(), files, diagnostics, OPTIONS, null, sources).call();
       for (var diagnostic : diagnostics.getDiagnostics()) {
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
           throw mistake(diagnostic);
         }
       }
-      return files.classes;
+      return new Classes(files.classes, files.own, settings.getOrDefault("name", ""));
     }
   }
 
@@ -93,34 +110,26 @@ final class Compilation extends ForwardingJavaFileManager<StandardJavaFileManage
   @Override
   public Iterable<JavaFileObject> list(
       Location location, String packageName, Set<Kind> kinds, boolean recurse) throws IOException {
-    if (location != StandardLocation.SOURCE_PATH || !packageName.equals(this.packageName)) {
+    if (location != StandardLocation.SOURCE_PATH) {
       return super.list(location, packageName, kinds, recurse);
     }
-    var siblings = file.resolveSibling(".").toFile().listFiles(this::isHelper);
-    return Arrays.stream(Objects.requireNonNullElse(siblings, new File[0]))
-        .<JavaFileObject>map(
-            it ->
-                new Source(it.getName(), () -> TextFile.read(it.toPath(), MAX_HELPER_BYTES).text()))
+    return helpers.stream()
+        .filter(it -> packageName.equals(it.type.replaceFirst("\\.?[^.]*$", "")))
+        .map(JavaFileObject.class::cast)
         .toList();
-  }
-
-  private boolean isHelper(File sibling) {
-    var name = sibling.getName();
-    return name.endsWith(".java")
-        && !file.endsWith(name)
-        && SourceVersion.isIdentifier(name.substring(0, name.lastIndexOf('.')));
   }
 
   @Override
   public String inferBinaryName(Location location, JavaFileObject object) {
-    return object instanceof Source source
-        ? (packageName.isEmpty() ? "" : packageName + ".") + source.name.replace(".java", "")
-        : super.inferBinaryName(location, object);
+    return object instanceof Source source ? source.type : super.inferBinaryName(location, object);
   }
 
   @Override
   public JavaFileObject getJavaFileForOutput(
       Location location, String className, Kind kind, FileObject sibling) {
+    if (sibling instanceof Source source && source.name.equals(RULE_FILE)) {
+      own.add(className);
+    }
     return new SimpleJavaFileObject(URI.create("memory:///output"), kind) {
       @Override
       public OutputStream openOutputStream() {
@@ -140,11 +149,16 @@ final class Compilation extends ForwardingJavaFileManager<StandardJavaFileManage
 
   private static final class Source extends SimpleJavaFileObject {
     private final String name;
+    private final String type;
     private final Text text;
 
-    Source(String name, Text text) {
-      super(URI.create("memory:///" + name), Kind.SOURCE);
+    /// Creates the file of a name, as the source of the class with the binary name `type`.
+    Source(String name, String type, Text text) {
+      super(
+          URI.create("memory:///" + URLEncoder.encode(name, UTF_8).replace("+", "%20")),
+          Kind.SOURCE);
       this.name = name;
+      this.type = type;
       this.text = text;
     }
 

@@ -11,7 +11,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,9 +51,7 @@ public final class JavaRunner {
     var ready = "\nhearsay-ready Java " + System.getProperty("java.version");
     JavaRule rule;
     try {
-      var source = Objects.requireNonNull(settings.get("source"));
-      rule =
-          new JavaRule(new RuleLoader(Compilation.compile(Path.of(settings.get("file")), source)));
+      rule = new JavaRule(new RuleLoader(Compilation.compile(settings)));
     } catch (Mistake mistake) {
       send(ready + "\n" + JsonLines.write(mistake.reply()));
       replies.flush();
@@ -86,10 +83,7 @@ public final class JavaRunner {
       return rule.answer(JsonLines.read(request));
     } catch (Throwable thrown) {
       reserve = null;
-      boolean isWrapper =
-          thrown instanceof InvocationTargetException
-              || thrown instanceof ExceptionInInitializerError;
-      var error = isWrapper ? Objects.requireNonNullElse(thrown.getCause(), thrown) : thrown;
+      var error = unwrapped(thrown);
       var mistake =
           switch (error) {
             case Mistake it -> it;
@@ -98,6 +92,13 @@ public final class JavaRunner {
           };
       return placed(mistake, error.getStackTrace(), rule);
     }
+  }
+
+  private static Throwable unwrapped(Throwable thrown) {
+    boolean isWrapper =
+        thrown instanceof InvocationTargetException
+            || thrown instanceof ExceptionInInitializerError;
+    return isWrapper && thrown.getCause() != null ? unwrapped(thrown.getCause()) : thrown;
   }
 
   private static String describe(Throwable error) {

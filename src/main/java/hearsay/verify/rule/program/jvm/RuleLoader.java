@@ -1,61 +1,49 @@
 package hearsay.verify.rule.program.jvm;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.ByteArrayInputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
-import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeElement;
-import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
-import java.lang.constant.ClassDesc;
-import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The loader of a rule's classes, which redirects some of their calls to [StandIns].
 final class RuleLoader extends ClassLoader {
   static final String NAME = "rule";
 
-  private static final ClassDesc STAND_INS = ClassDesc.of(StandIns.class.getName());
-  private static final Map<String, String> REDIRECTED =
-      Map.of(
-          "java/util/UUID.randomUUID()", "randomUuid",
-          "java/lang/Math.random()", "random",
-          "java/lang/System.currentTimeMillis()", "currentTimeMillis",
-          "java/lang/System.nanoTime()", "nanoTime",
-          "java/time/Instant.now()", "instant",
-          "java/time/LocalDateTime.now()", "localDateTime",
-          "java/lang/System.exit(I)", "exit");
-
-  /// Occurs in every class file that needs rewriting.
-  private static final Pattern HINT = Pattern.compile("andom|java/lang/System|java/time/");
-
+  private final Compilation.Classes classes;
   private final Map<String, byte[]> files;
 
-  RuleLoader(Map<String, byte[]> files) {
+  RuleLoader(Compilation.Classes classes) {
     super(NAME, RuleLoader.class.getClassLoader());
-    this.files = files;
+    this.classes = classes;
+    files = classes.files();
     StandIns.class.getModule().addExports(StandIns.class.getPackageName(), getUnnamedModule());
   }
 
-  /// Returns the classes, uninitialised and with outer ones first.
-  List<Class<?>> classes() {
-    return files.keySet().stream()
-        .sorted((a, b) -> Boolean.compare(a.indexOf('$') > 0, b.indexOf('$') > 0))
-        .<Class<?>>map(this::load)
-        .toList();
+  /// Returns the name of the rule's file.
+  String fileName() {
+    return classes.fileName();
+  }
+
+  /// Returns the classes of the rule's own file, uninitialised.
+  List<Class<?>> ownClasses() {
+    return classes.own().stream().<Class<?>>map(this::load).toList();
+  }
+
+  /// Returns the class file of one of the rule's classes.
+  ClassModel model(Class<?> type) {
+    return ClassFile.of().parse(files.get(type.getName()));
   }
 
   /// Returns the line of a method's first statement.
   int firstLine(Method method) {
-    return ClassFile.of().parse(files.get(method.getDeclaringClass().getName())).methods().stream()
+    return model(method.getDeclaringClass()).methods().stream()
         .filter(it -> it.methodName().equalsString(method.getName()))
         .flatMap(it -> it.code().stream())
         .flatMap(code -> code.elementList().stream())
@@ -82,7 +70,7 @@ final class RuleLoader extends ClassLoader {
   }
 
   private byte[] rewritten(byte[] bytes) {
-    if (!HINT.matcher(new String(bytes, ISO_8859_1)).find()) {
+    if (!Redirection.mayApplyTo(bytes)) {
       return bytes;
     }
     var own =
@@ -95,25 +83,8 @@ final class RuleLoader extends ClassLoader {
             });
     var resolver = own.orElse(ClassHierarchyResolver.defaultResolver());
     var format = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
+    var model = format.parse(bytes);
     return format.transformClass(
-        format.parse(bytes), ClassTransform.transformingMethodBodies(RuleLoader::redirect));
-  }
-
-  private static void redirect(CodeBuilder code, CodeElement element) {
-    if (element instanceof InvokeInstruction call) {
-      var type = call.type().stringValue();
-      var parameters = type.substring(0, type.indexOf(')') + 1);
-      var target = call.owner().asInternalName() + "." + call.name().stringValue() + parameters;
-      if (REDIRECTED.containsKey(target)) {
-        code.invokestatic(STAND_INS, REDIRECTED.get(target), call.typeSymbol());
-        return;
-      }
-      if (target.equals("java/util/Random.<init>()")) {
-        code.invokestatic(STAND_INS, "seed", MethodTypeDesc.ofDescriptor("()J"));
-        code.invokespecial(call.owner().asSymbol(), "<init>", MethodTypeDesc.ofDescriptor("(J)V"));
-        return;
-      }
-    }
-    code.with(element);
+        model, ClassTransform.transformingMethodBodies(new Redirection(model)));
   }
 }

@@ -2,13 +2,14 @@ package hearsay.verify.rule.program.jvm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDateTime;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.UUID;
 
 /// What a rule calls instead of the JDK's random numbers, clocks and exit, so that an update always
-/// has the same result. [RuleLoader] redirects the calls.
+/// has the same result. [Redirection] redirects the calls.
 public final class StandIns {
   private static final long JUMP_MILLIS = 100_003_007;
 
@@ -38,12 +39,12 @@ public final class StandIns {
     return UUID.nameUUIDFromBytes((update + " " + draws).getBytes(UTF_8));
   }
 
-  public static long seed() {
+  private static long draw() {
     return randomUuid().getLeastSignificantBits();
   }
 
   public static double random() {
-    return (seed() & ((1L << 53) - 1)) * 0x1.0p-53;
+    return (draw() & ((1L << 53) - 1)) * 0x1.0p-53;
   }
 
   public static long currentTimeMillis() {
@@ -54,16 +55,53 @@ public final class StandIns {
     return millis * 1_000_000;
   }
 
-  public static Instant instant() {
-    return Instant.ofEpochMilli(millis);
+  /// Returns a clock that goes on showing the time of each update.
+  public static Clock clock() {
+    InstantSource source = () -> Instant.ofEpochMilli(millis);
+    return source.withZone(ZoneOffset.UTC);
   }
 
-  public static LocalDateTime localDateTime() {
-    return LocalDateTime.ofInstant(instant(), ZoneOffset.UTC);
+  public static java.util.Random generator() {
+    return new Random();
+  }
+
+  public static java.security.SecureRandom secureGenerator() {
+    return new SecureRandom();
   }
 
   @SuppressWarnings("DoNotCallSuggester") // Only rewritten class files call it.
   public static void exit(int status) {
     throw new Mistake("exit", String.valueOf(status));
+  }
+
+  /// Has no state, so it may outlive an update. A rule that sets a seed gets that seed's numbers,
+  /// as it would on a real node.
+  @SuppressWarnings("serial") // never serialised
+  private static final class Random extends java.util.Random {
+    private boolean hasSeed;
+
+    Random() {
+      hasSeed = false; // The constructor above calls setSeed.
+    }
+
+    @Override
+    public synchronized void setSeed(long seed) {
+      super.setSeed(seed);
+      hasSeed = true;
+    }
+
+    @Override
+    protected int next(int bits) {
+      return hasSeed ? super.next(bits) : (int) draw() >>> (Integer.SIZE - bits);
+    }
+  }
+
+  /// Derives all its numbers from [#nextBytes].
+  @SuppressWarnings("serial") // never serialised
+  private static final class SecureRandom extends java.security.SecureRandom {
+    @Override
+    public void nextBytes(byte[] bytes) {
+      generator().nextBytes(bytes);
+    }
   }
 }

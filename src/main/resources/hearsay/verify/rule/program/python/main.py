@@ -9,6 +9,7 @@ import os
 import sys
 
 from .faults import error_reply, explain
+from .helpers import Helpers
 from .limits import Watchdog, exit_now, limit_memory, supervise
 from .rule import Rule
 
@@ -44,6 +45,7 @@ def main():
     send("\nhearsay-ready Python %d.%d.%d" % sys.version_info[:3])
     settings = json.loads(requests.readline())
     rule = Rule(settings["file"], settings["source"])
+    Helpers(settings, rule.folder).install()
     watchdog = Watchdog(settings["seconds"], errors, report_timeout)
     reserve = []  # memory with which to report a MemoryError
     for line in requests:
