@@ -76,7 +76,9 @@ final class HelperFiles {
         attempts.stream()
             .filter(rule -> attempts.stream().noneMatch(other -> other.isBuiltOn(rule)))
             .toList();
-    int shared = sharedFolder(items).length();
+    var sharedFolder = sharedFolder(items);
+    int shared = sharedFolder.length();
+    boolean isOneProject = outermost.size() == 1 && ("/" + sharedFolder).contains("/src/");
     var students = attempts.stream().map(it -> student(it, shared)).collect(toSet());
     var helpers = new HashMap<Item, Optional<Item>>();
     for (var file : files) {
@@ -88,7 +90,10 @@ final class HelperFiles {
       boolean accompanies =
           isAttempt
               ? file.isTestOrSetup() && usesRule
-              : file.isTestOrSetup() || usesRule || students.contains(student(file, shared));
+              : file.isTestOrSetup()
+                  || usesRule
+                  || isOneProject
+                  || students.contains(student(file, shared));
       if (user.isPresent() || accompanies) {
         helpers.put(file.item(), user.map(Submitted::item));
       }

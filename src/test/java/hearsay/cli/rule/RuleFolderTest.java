@@ -116,6 +116,14 @@ class RuleFolderTest {
         Main.java: class Main { void main() { Counter.empty(); } }
         """,
         """
+        *anna/src/shop/Counter.java: package shop; class Counter { $JAVA }
+        anna/src/shop/Main.java: package shop; class Main { void main() {} }
+        """,
+        """
+        *anna.java: class Counter { $JAVA Tally t; }
+        *ben.java: class Tally {} class Counter { static T empty() {} static T apply() {} static T merge() {} static T value() {} }
+        """,
+        """
         *A.java: class A { $JAVA Object o = B.empty(); }
         *B.java: class B { $JAVA Object o = C.empty(); }
         *C.java: class C { $JAVA Object o = A.empty(); }

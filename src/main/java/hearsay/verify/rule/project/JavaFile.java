@@ -79,8 +79,9 @@ record JavaFile(
     if (!this.packageName.equals(packageName)) {
       return false;
     }
+    boolean isRule = definesType() || parts.size() > ENOUGH_PARTS;
     return classes.contains(className)
-        ? !definesType() || label().name().equalsIgnoreCase(className)
+        ? !isRule || label().name().equalsIgnoreCase(className)
         : classes.isEmpty() && name.stem().equals(className);
   }
 }

@@ -3,9 +3,11 @@ package hearsay.verify.rule.program.jvm;
 import static java.util.stream.Collectors.joining;
 
 import hearsay.verify.rule.project.FileName;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -91,19 +93,31 @@ final class ClassChoice {
     return (isPublic ? 1 : 0) + (type == namesake ? 1 : 0);
   }
 
-  /// Whether one class lies inside another, is its superclass, or supplies one of its functions.
+  /// Whether one class lies inside another, is its superclass, or merges for it. A demo that
+  /// compares two classes makes neither a part.
   private boolean isPartOf(Class<?> part, Class<?> whole) {
     if (part == whole) {
       return false;
     }
     return part.getName().startsWith(whole.getName() + "$")
         || part.isAssignableFrom(whole)
-        || constants(whole)
-            .anyMatch(
-                it ->
-                    it instanceof MemberRefEntry member
-                        && member.owner().asInternalName().equals(internalName(part))
-                        && FUNCTIONS.contains(member.name().stringValue()));
+        || (constants(whole).anyMatch(it -> isMergeOf(part, it))
+            && callsOfMain(whole).noneMatch(it -> isMergeOf(part, it)));
+  }
+
+  private static boolean isMergeOf(Class<?> type, PoolEntry constant) {
+    return constant instanceof MemberRefEntry member
+        && member.owner().asInternalName().equals(internalName(type))
+        && member.name().equalsString("merge");
+  }
+
+  private Stream<MemberRefEntry> callsOfMain(Class<?> type) {
+    return loader.model(type).methods().stream()
+        .filter(method -> method.methodName().equalsString("main"))
+        .flatMap(method -> method.code().stream())
+        .flatMap(CodeModel::elementStream)
+        .flatMap(
+            it -> it instanceof InvokeInstruction call ? Stream.of(call.method()) : Stream.of());
   }
 
   /// Returns the classes of the file that some classes mention, directly or through others.

@@ -14,7 +14,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The rule protocol for a Java file. Before the protocol starts, the runner reads one line with

@@ -44,6 +44,8 @@ class ClassChoiceTest {
           B.java                      | public class A { RULE } class B { RULE }                   | java.classes [A, B]
           x.java                      | class A { RULE } class B { FUNCTIONS }                     | java.classes [A, B]
           x.java                      | class A { RULE A.Op op; } class B { RULE A.Op op; }        | java.classes [A, B]
+          x.java                      | class A { RULE void main() { B.merge(1, 2); } } class B { RULE } | java.classes [A, B]
+          x.java                      | class A { RULE int a = B.value(1); } class B { RULE }      | java.classes [A, B]
           M.java                      | public class M { static class A { RULE } static class B { RULE } } | java.classes [A, B]
           B.java                      | class A { RULE } public class B { FUNCTIONS void main() {} } | java.unfinished [B]
           B.java                      | class A { RULE } public class B {}                         | java.unfinished [B]
