@@ -103,6 +103,7 @@ class RandomTagsTest {
     "java, stream",
     "java, secure",
     "java, default",
+    "java, subclass",
     "java, date",
     "java, zoned",
     "java, clock",
@@ -120,7 +121,6 @@ class RandomTagsTest {
   @ParameterizedTest
   @CsvSource({
     "java, seeded, rule.unrepeatable.apply",
-    "java, subclass, rule.unrepeatable.apply",
     "java, object, rule.marker.apply",
     "python, SEEDED.random(), rule.unrepeatable.apply",
     "python, RESEEDED.random(), rule.unrepeatable.apply",

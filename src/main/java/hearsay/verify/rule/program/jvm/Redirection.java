@@ -58,7 +58,13 @@ final class Redirection implements CodeTransform {
           redirect(code, call, "secureGenerator");
       case "java/util/random/RandomGenerator.getDefault()" ->
           code.invokestatic(STAND_INS, "generator", GENERATOR);
-      case "java/util/Random.<init>()" -> replaceNew(code, call, "generator");
+      case "java/util/Random.<init>()" -> {
+        if (owner.equals(superclass)) {
+          passArgument(code, call, "draw", ConstantDescs.CD_long);
+        } else {
+          replaceNew(code, call, "generator");
+        }
+      }
       case "java/security/SecureRandom.<init>()" -> replaceNew(code, call, "secureGenerator");
       case "java/util/Date.<init>()" ->
           passArgument(code, call, "currentTimeMillis", ConstantDescs.CD_long);
@@ -79,7 +85,7 @@ final class Redirection implements CodeTransform {
     code.invokestatic(STAND_INS, standIn, call.typeSymbol());
   }
 
-  /// Calls the overload that takes the time as an argument.
+  /// Calls the overload that takes the time or a seed as an argument.
   private static void passArgument(
       CodeBuilder code, InvokeInstruction call, String standIn, ClassDesc type) {
     code.invokestatic(STAND_INS, standIn, MethodTypeDesc.of(type));

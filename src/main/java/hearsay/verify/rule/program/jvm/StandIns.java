@@ -14,7 +14,7 @@ public final class StandIns {
   private static final long JUMP_MILLIS = 100_003_007;
 
   private static String update = "";
-  private static long draws;
+  public static long draws;
   private static long millis;
 
   private StandIns() {}
