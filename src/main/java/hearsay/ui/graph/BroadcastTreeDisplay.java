@@ -67,7 +67,7 @@ final class BroadcastTreeDisplay {
             ? FlightTable.inSlowMotion(
                 snapshot, plan, timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
             : FlightTable.of(snapshot, plan);
-    return question.isSetupHidden() ? flights.withoutContent() : flights;
+    return question.isStateHidden() ? flights.withoutContent() : flights;
   }
 
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {

@@ -123,7 +123,7 @@ final class CardLayer {
             model.selection().selectedNodeProperty().get(),
             model.appearance().levelProperty().get() != DetailLevel.LECTURE,
             !now.isLive(),
-            model.question().isSetupHidden()
+            model.question().isStateHidden()
                 ? CardMarks.STATE_HIDDEN
                 : CardMarks.of(
                         journal,

@@ -161,7 +161,7 @@ public final class GraphView extends Region {
             model.selection().treeShownProperty(),
             model.question().openProperty(),
             model.question().statusHiddenProperty(),
-            model.question().setupHiddenProperty(),
+            model.question().stateHiddenProperty(),
             model.discovery().shownProperty(),
             model.timeline().speedProperty(),
             widthProperty(),
@@ -259,7 +259,7 @@ public final class GraphView extends Region {
   }
 
   private void showLegend() {
-    var isHidden = model.question().isSetupHidden();
+    var isHidden = model.question().isStateHidden();
     notes.showLegend(model.timeline().journal(), now.snapshot(), isHidden, server.isVisible());
   }
 
@@ -315,7 +315,7 @@ public final class GraphView extends Region {
     sides.plan(now, plan, links.frame(), area, textSize().smallest(), viewportPane.taken());
     var labels = new ArrayList<>(sides.labelBounds());
     labels.add(viewportPane.taken());
-    waiting.plan(plan, labels, area, textSize().smallest(), model.question().isSetupHidden());
+    waiting.plan(plan, labels, area, textSize().smallest(), model.question().isStateHidden());
   }
 
   private void planLinks() {

@@ -133,7 +133,7 @@ public final class LabViewModel implements AutoCloseable {
     this.running = running;
     timeline = new Timeline(running, captions);
     gate = new CommandGate(running, captions, permissions);
-    selection = new SelectionState(timeline::journal);
+    selection = new SelectionState(timeline::journal, question.openProperty());
     story = new StoryLine(timeline::journal);
     appearance = new Appearance(settings);
     activity = new UserActivity(settings.activity());
@@ -495,7 +495,7 @@ public final class LabViewModel implements AutoCloseable {
       notices.onEvent(entry.event());
     }
     if (!isReplayed) {
-      announcer.onFrame(reading.fresh(), lessons.isHunt(), lessonOwner.question.isStatusHidden());
+      announcer.onFrame(reading.fresh(), lessons.isHunt(), question.isStatusHidden());
     }
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
@@ -532,17 +532,17 @@ public final class LabViewModel implements AutoCloseable {
     var other = twin.shownProperty().get();
     if (other != null) {
       other.lessonOwner = this;
+      other.question.follow(lessons.viewProperty().get());
     }
   }
 
   private Audience audience(ShownMoment showing) {
-    var asking = lessonOwner.question;
     return new Audience(
         showing.isLive() && !lessonOwner.lessons.isPlaying(),
-        asking.isOpen(),
-        asking.isStatusHidden(),
-        asking.isSetupHidden(),
-        question.harm(showing.snapshot()));
+        question.isOpen(),
+        question.isStatusHidden(),
+        question.isSetupHidden(),
+        lessonOwner.equals(this) ? question.harm(showing.snapshot()) : Optional.empty());
   }
 
   private void hideSolution() {

@@ -81,6 +81,7 @@ public final class LabWindow {
         new FileMenu(
             viewModel.sessions(),
             viewModel.lessons(),
+            viewModel.question(),
             viewModel.timeline(),
             viewModel.appearance(),
             viewModel.momentLinks(),

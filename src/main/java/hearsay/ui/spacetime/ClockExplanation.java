@@ -3,6 +3,7 @@ package hearsay.ui.spacetime;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
+import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.model.Arrow;
@@ -34,6 +35,14 @@ record ClockExplanation(String headline, String detail) {
                     new Writer(index, clocks, labels == EventLabels.VECTOR)
                         .explain(selection, measure))
         : Optional.empty();
+  }
+
+  /// Returns the text while a lesson's question is open: the rule, but nothing about an event.
+  static Optional<ClockExplanation> duringQuestion(
+      DiagramIndex index, FrameFilter filter, EventLabels labels) {
+    var headline = OpenQuestion.message("clocks.locked").toString();
+    return of(index, filter, labels, Selection.NONE, Measure.NONE)
+        .map(rule -> new ClockExplanation(headline, rule.detail()));
   }
 
   private record Writer(DiagramIndex index, DiagramClocks clocks, boolean isVector) {

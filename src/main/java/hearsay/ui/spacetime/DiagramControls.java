@@ -13,10 +13,11 @@ import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.IntegerProperty;
-import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -51,7 +52,7 @@ final class DiagramControls extends HBox {
   DiagramControls(
       DiagramViewModel viewModel,
       SelectionState selectionState,
-      ObjectProperty<EventLabels> labels,
+      MenuButton labelMenu,
       Runnable zoomToMeasured) {
     this.viewModel = viewModel;
     this.selectionState = selectionState;
@@ -100,26 +101,26 @@ final class DiagramControls extends HBox {
             compressIdle,
             time,
             all,
-            labelMenu(labels));
+            labelMenu);
     LocalizedBindings.onLanguageChange(legend, () -> updateLegend(legendHighlight));
     refresh(SelectionState.Highlight.NONE);
   }
 
-  private static MenuButton labelMenu(ObjectProperty<EventLabels> labels) {
+  static MenuButton labelMenu(ObservableValue<EventLabels> labels, Consumer<EventLabels> choose) {
     var menu = new MenuButton();
     menu.setId("diagramLabels");
     menu.setMinWidth(Region.USE_PREF_SIZE);
     Tooltips.install(menu, () -> TEXTS.get("labels.tip"));
     LocalizedBindings.bind(
         menu.textProperty(),
-        () -> labels.get() == EventLabels.NONE ? TEXTS.get("labels") : name(labels.get()),
+        () -> labels.getValue() == EventLabels.NONE ? TEXTS.get("labels") : name(labels.getValue()),
         labels);
     var group = new ToggleGroup();
     for (var choice : EventLabels.values()) {
       var item = new RadioMenuItem();
       item.setToggleGroup(group);
       LocalizedBindings.bind(item.textProperty(), () -> name(choice));
-      item.setOnAction(_ -> labels.set(choice));
+      item.setOnAction(_ -> choose.accept(choice));
       labels.subscribe(chosen -> item.setSelected(chosen == choice));
       menu.getItems().add(item);
     }

@@ -104,7 +104,8 @@ final class DiagramGestures {
     if (!line.isEmpty()) {
       return DragTarget.LINE;
     }
-    return frame != null && y > frame.plot().bottom() ? DragTarget.AXIS : DragTarget.PICTURE;
+    var isOnAxis = frame != null && y > frame.plot().bottom();
+    return isOnAxis && selectionState.canAnalyse() ? DragTarget.AXIS : DragTarget.PICTURE;
   }
 
   private void drag(MouseEvent event) {
@@ -147,7 +148,7 @@ final class DiagramGestures {
     } else if (event.isShiftDown()) {
       ruler.measureTo(event.getX(), event.getY());
     } else {
-      selectionState.measureProperty().set(Measure.NONE);
+      selectionState.measure(Measure.NONE);
       selectionState.selectionProperty().set(hit == null ? Selection.NONE : hit.selection());
       ruler.setAnchor(event.getX(), event.getY());
     }

@@ -23,12 +23,16 @@ record DiagramMenu(Timeline timeline, SelectionState selectionState) {
     var source = timeline.journal();
     var isKept = position >= source.begin() && position < source.end();
     var operation = operation(hit);
+    var canAnalyse = selectionState.canAnalyse();
     return new ContextMenu(
         item(TEXTS.get("menu.go"), isKept, () -> goTo(position)),
-        item(TEXTS.get("menu.causality"), isKept, () -> selectionState.showCausality(position)),
+        item(
+            TEXTS.get("menu.causality"),
+            isKept && canAnalyse,
+            () -> selectionState.showCausality(position)),
         item(
             TEXTS.get("menu.trace"),
-            operation.isPresent(),
+            operation.isPresent() && canAnalyse,
             () -> operation.ifPresent(selectionState::trace)),
         new SeparatorMenuItem(),
         item(TEXTS.get("lights_off"), true, selectionState::clearHighlight));

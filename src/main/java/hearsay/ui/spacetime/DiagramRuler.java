@@ -45,7 +45,7 @@ final class DiagramRuler {
       select(position);
     } else {
       var distance = EventDistance.of(timeline.journal(), from, position);
-      selectionState.measureProperty().set(new Measure.Between(distance));
+      selectionState.measure(new Measure.Between(distance));
     }
   }
 
@@ -86,7 +86,7 @@ final class DiagramRuler {
       if (isMeasuring) {
         measureTo(next);
       } else {
-        selectionState.measureProperty().set(Measure.NONE);
+        selectionState.measure(Measure.NONE);
         select(next);
       }
       viewModel.show(next);
@@ -111,7 +111,7 @@ final class DiagramRuler {
   void measureRange(double x1, double x2) {
     var from = viewModel.positionAt(Math.min(x1, x2));
     var to = viewModel.positionAt(Math.max(x1, x2));
-    selectionState.measureProperty().set(new Measure.Range(from, to));
+    selectionState.measure(new Measure.Range(from, to));
   }
 
   void zoomToMeasurement() {

@@ -9,6 +9,7 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
@@ -20,10 +21,13 @@ import hearsay.ui.spacetime.layout.DiagramLayout;
 import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.model.DiagramIndex;
 import hearsay.ui.spacetime.model.DiagramReader;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyEvent;
@@ -58,7 +62,8 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramReader reader = new DiagramReader();
   private final DiagramViewModel viewModel = new DiagramViewModel();
   private final DiagramPane diagram = new DiagramPane();
-  private final ObjectProperty<EventLabels> labels;
+  private final OpenQuestion question;
+  private final ObservableValue<EventLabels> labels;
   private final ExplanationBar explanation = new ExplanationBar();
   private final DiagramControls controls;
   private final DiagramTooltip tip = new DiagramTooltip();
@@ -76,8 +81,13 @@ public final class SpaceTimeView extends StackPane {
       Timeline timeline,
       PulseListeners pulses,
       Appearance appearance,
-      ObjectProperty<EventLabels> labels) {
-    this.labels = labels;
+      ObjectProperty<EventLabels> chosenLabels,
+      OpenQuestion question) {
+    this.question = question;
+    var fixedLabels = question.labelsProperty();
+    labels =
+        Bindings.createObjectBinding(
+            () -> fixedLabels.get().orElse(chosenLabels.get()), fixedLabels, chosenLabels);
     this.selectionState = selectionState;
     this.timeline = timeline;
     this.pulses = pulses;
@@ -91,7 +101,9 @@ public final class SpaceTimeView extends StackPane {
         description);
     LocalizedBindings.onLanguageChange(this, viewModel::invalidate);
     var ruler = new DiagramRuler(timeline, selectionState, viewModel);
-    controls = new DiagramControls(viewModel, selectionState, labels, ruler::zoomToMeasurement);
+    var labelMenu = DiagramControls.labelMenu(labels, chosenLabels::set);
+    labelMenu.disableProperty().bind(question.openProperty());
+    controls = new DiagramControls(viewModel, selectionState, labelMenu, ruler::zoomToMeasurement);
     labels.subscribe(viewModel::setLabels);
     diagram.setId("diagram");
 
@@ -171,13 +183,17 @@ public final class SpaceTimeView extends StackPane {
     diagram.show(frame, Palette.of(isDark), scale);
     description.set(
         frame.bracket() == null ? selectionText() : frame.bracket().labels().getFirst());
-    var focus = moment.focus();
     explanation.show(
-        ClockExplanation.of(
-                index, viewModel.filter(), labels.get(), focus.selection(), focus.measure())
-            .filter(_ -> !isCramped()),
+        explain(index, moment.focus()).filter(_ -> !isCramped()),
         Math.max(TextSize.of(appearance).smallest(), Math.min(getHeight() / 32, LARGEST_TEXT)));
     controls.refresh(selectionState.highlightProperty().get());
+  }
+
+  private Optional<ClockExplanation> explain(DiagramIndex index, DiagramMoment.Focus focus) {
+    var filter = viewModel.filter();
+    return question.isOpen()
+        ? ClockExplanation.duringQuestion(index, filter, labels.getValue())
+        : ClockExplanation.of(index, filter, labels.getValue(), focus.selection(), focus.measure());
   }
 
   private String selectionText() {

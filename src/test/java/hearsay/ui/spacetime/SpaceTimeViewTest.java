@@ -63,7 +63,8 @@ class SpaceTimeViewTest {
             model.timeline(),
             model.pulses(),
             model.appearance(),
-            model.panes().diagramLabelsProperty());
+            model.panes().diagramLabelsProperty(),
+            model.question());
     timer =
         new AnimationTimer() {
           @Override

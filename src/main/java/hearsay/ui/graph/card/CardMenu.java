@@ -213,7 +213,7 @@ public final class CardMenu {
     var journal = timeline.journal();
     var found = LastOperation.of(journal, node, snapshot.position());
     var item = item(TEXTS.get("menu.trace"), () -> found.ifPresent(at -> selectionState.trace(at)));
-    item.setDisable(found.isEmpty());
+    item.setDisable(found.isEmpty() || !selectionState.canAnalyse());
     return item;
   }
 

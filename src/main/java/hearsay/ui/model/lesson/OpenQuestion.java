@@ -2,16 +2,19 @@ package hearsay.ui.model.lesson;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// Tracks whether a lesson is waiting for an answer. While a question is open, views show values,
-/// links and messages, but hide conclusions such as the convergence status. Application thread
-/// only.
+/// links and messages, but hide conclusions such as the convergence status or the order of two
+/// events. Application thread only.
 public final class OpenQuestion {
   private static final Texts TEXTS = Texts.of(OpenQuestion.class, "question");
 
@@ -19,6 +22,9 @@ public final class OpenQuestion {
   private final ReadOnlyBooleanWrapper setupHidden = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper statusHidden = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper historyHidden = new ReadOnlyBooleanWrapper();
+  private final ReadOnlyBooleanWrapper stateHidden = new ReadOnlyBooleanWrapper();
+  private final ReadOnlyObjectWrapper<Optional<EventLabels>> labels =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
   private Optional<Lesson> playing = Optional.empty();
   private int optionCount;
   private int upcomingChoices;
@@ -65,6 +71,23 @@ public final class OpenQuestion {
     return setupHidden.get();
   }
 
+  /// Whether cards and messages hide their entries and vectors. They are hidden with the setup, and
+  /// during a question about the space–time diagram, because they count the updates in a node's
+  /// past.
+  public ReadOnlyBooleanProperty stateHiddenProperty() {
+    return stateHidden.getReadOnlyProperty();
+  }
+
+  public boolean isStateHidden() {
+    return stateHidden.get();
+  }
+
+  /// The labels that the space–time diagram shows while a question is open, whichever the user has
+  /// chosen; otherwise empty.
+  public ReadOnlyObjectProperty<Optional<EventLabels>> labelsProperty() {
+    return labels.getReadOnlyProperty();
+  }
+
   /// The number of options of the question on screen; 0 if there are none.
   public int optionCount() {
     return optionCount;
@@ -95,6 +118,8 @@ public final class OpenQuestion {
     open.set(setupHidden.get() || page.awaitsAnswer());
     var needsDiagram = playing.filter(it -> it.figure() == Lesson.Figure.SPACE_TIME).isPresent();
     historyHidden.set(setupHidden.get() || (open.get() && !needsDiagram));
+    stateHidden.set(setupHidden.get() || (open.get() && needsDiagram));
+    labels.set(open.get() ? Optional.of(page.labels().orElse(EventLabels.NONE)) : Optional.empty());
     statusHidden.set(open.get() || page.hidesStatus());
   }
 }

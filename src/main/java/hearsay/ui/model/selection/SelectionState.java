@@ -20,6 +20,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableBooleanValue;
 import org.jspecify.annotations.Nullable;
 
 /// The selection, highlight and measurement that all views share. Application thread only.
@@ -53,7 +54,8 @@ public final class SelectionState {
   private final ReadOnlyObjectWrapper<Highlight> highlight =
       new ReadOnlyObjectWrapper<>(Highlight.NONE);
 
-  private final ObjectProperty<Measure> measure = new SimpleObjectProperty<>(Measure.NONE);
+  private final ReadOnlyObjectWrapper<Measure> measure = new ReadOnlyObjectWrapper<>(Measure.NONE);
+  private final ObservableBooleanValue questionOpen;
   private final BooleanProperty treeShown = new SimpleBooleanProperty();
   private final LineChoice lines;
 
@@ -62,10 +64,20 @@ public final class SelectionState {
   private Journal lastJournal;
   private Consumer<Boolean> inspector = _ -> {};
 
-  public SelectionState(Supplier<Journal> journal) {
+  /// Creates an empty selection.
+  ///
+  /// @param questionOpen whether a lesson waits for an answer; see [#canAnalyse]
+  public SelectionState(Supplier<Journal> journal, ObservableBooleanValue questionOpen) {
+    this.questionOpen = questionOpen;
     this.journal = journal;
     lines = new LineChoice(journal);
     lastJournal = journal.get();
+    questionOpen.subscribe(
+        isOpen -> {
+          if (isOpen) {
+            clearHighlight();
+          }
+        });
     selectedNode.addListener((property, before, now) -> nodeSelected(now));
     selection.addListener(
         (property, before, now) ->
@@ -114,8 +126,20 @@ public final class SelectionState {
     return highlight.getReadOnlyProperty();
   }
 
-  public ObjectProperty<Measure> measureProperty() {
-    return measure;
+  /// Whether a highlight or a measurement can be started. While a lesson's question is open there
+  /// is neither, because both show which events happen before which.
+  public boolean canAnalyse() {
+    return !questionOpen.get();
+  }
+
+  public ReadOnlyObjectProperty<Measure> measureProperty() {
+    return measure.getReadOnlyProperty();
+  }
+
+  public void measure(Measure wanted) {
+    if (canAnalyse()) {
+      measure.set(wanted);
+    }
   }
 
   public LineChoice lines() {
@@ -159,9 +183,11 @@ public final class SelectionState {
   }
 
   private void startQuery(HighlightQuery<?> query) {
-    activeQuery = query;
-    query.query().advance(MAX_ENTRIES_PER_PULSE);
-    highlight.set(query.answer());
+    if (canAnalyse()) {
+      activeQuery = query;
+      query.query().advance(MAX_ENTRIES_PER_PULSE);
+      highlight.set(query.answer());
+    }
   }
 
   /// Clears the highlight and the measurement, and returns whether anything was cleared.

@@ -57,7 +57,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return List.of(
         perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
             .enabledIf(() -> can(Capability.QUORUMS) && isUnlocked(Control.PLUS_MINUS)),
-        perNode("node.trace", node -> true, this::traceLatest).enabledIf(() -> true),
+        perNode("node.trace", node -> true, this::traceLatest)
+            .enabledIf(lab.selection()::canAnalyse),
         SEPARATOR,
         Action.of("nodes.more", shape::addOne).enabledIf(allows(Control.NODES)),
         Action.of("nodes.less", shape::removeOne).enabledIf(allows(Control.NODES)),

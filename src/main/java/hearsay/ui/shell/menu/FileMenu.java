@@ -17,6 +17,7 @@ import hearsay.ui.model.MomentLinks;
 import hearsay.ui.model.SideBySide;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
@@ -56,6 +57,7 @@ public final class FileMenu {
 
   private final Sessions sessions;
   private final Lessons lessons;
+  private final OpenQuestion question;
   private final Timeline timeline;
   private final Appearance appearance;
   private final MomentLinks links;
@@ -68,12 +70,14 @@ public final class FileMenu {
   public FileMenu(
       Sessions sessions,
       Lessons lessons,
+      OpenQuestion question,
       Timeline timeline,
       Appearance appearance,
       MomentLinks links,
       SideBySide beside) {
     this.sessions = sessions;
     this.lessons = lessons;
+    this.question = question;
     this.timeline = timeline;
     this.appearance = appearance;
     this.links = links;
@@ -82,6 +86,12 @@ public final class FileMenu {
 
   BooleanProperty includeCaption() {
     return includeCaption;
+  }
+
+  /// Whether exports that show more than the window are allowed. They would reveal the answer to a
+  /// lesson's open question.
+  boolean canExportRun() {
+    return !question.isOpen();
   }
 
   ActionGroup menu(Window owner, Action openRule) {
@@ -94,7 +104,7 @@ public final class FileMenu {
         ActionGroup.dynamic("file.restore", this::recentRuns),
         SEPARATOR,
         Action.of("file.save", () -> save(owner)).withKeys(Shortcut.control(KeyCode.S)),
-        Action.of("file.save_lesson", () -> saveAsLesson(owner)),
+        Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
         ActionGroup.dynamic("export", () -> exports(owner)),
         SEPARATOR,
         Action.of("file.beside", () -> openBeside(owner)),
@@ -172,9 +182,10 @@ public final class FileMenu {
       var name = "journal." + format.extension();
       items.add(
           Action.named(
-              text, () -> chooseExportFile(owner, name, file -> sessions.export(format, file))));
+                  text, () -> chooseExportFile(owner, name, file -> sessions.export(format, file)))
+              .enabledIf(this::canExportRun));
     }
-    items.add(Action.of("export.html", () -> exportPage(owner)));
+    items.add(Action.of("export.html", () -> exportPage(owner)).enabledIf(this::canExportRun));
     return items;
   }
 

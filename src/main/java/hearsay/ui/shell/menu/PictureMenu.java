@@ -57,13 +57,16 @@ record PictureMenu(
 
   private Action imageItem(@Nullable Window owner, View view, Format format) {
     return Action.named(
-        TEXTS.get("picture." + view.name().toLowerCase(Locale.ROOT), format),
-        () -> {
-          var shown = timeline.positionProperty().get();
-          var seen = view == View.DIAGRAM ? visibleRange(owner) : null;
-          var all = new VisibleRange(timeline.beginProperty().get(), shown, DisplayOptions.DEFAULT);
-          write(owner, format, view, seen == null ? all : seen);
-        });
+            TEXTS.get("picture." + view.name().toLowerCase(Locale.ROOT), format),
+            () -> {
+              var shown = timeline.positionProperty().get();
+              var seen = view == View.DIAGRAM ? visibleRange(owner) : null;
+              var all =
+                  new VisibleRange(timeline.beginProperty().get(), shown, DisplayOptions.DEFAULT);
+              write(owner, format, view, seen == null ? all : seen);
+            })
+        .enabledIf(
+            () -> files.canExportRun() || (view == View.DIAGRAM && visibleRange(owner) != null));
   }
 
   private static @Nullable VisibleRange visibleRange(@Nullable Window owner) {
@@ -87,7 +90,9 @@ record PictureMenu(
         items.add(Action.named(text, () -> exportAnimation(owner, format, mark.position(), shown)));
       }
     }
-    return ActionGroup.dynamic("film", () -> items).withText(() -> TEXTS.get("film", format));
+    return ActionGroup.dynamic("film", () -> items)
+        .withText(() -> TEXTS.get("film", format))
+        .enabledIf(files::canExportRun);
   }
 
   private long secondsBefore(long position) {

@@ -112,7 +112,12 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     var labels = panes.diagramLabelsProperty();
     var view =
         new SpaceTimeView(
-            model.selection(), model.timeline(), model.pulses(), model.appearance(), labels);
+            model.selection(),
+            model.timeline(),
+            model.pulses(),
+            model.appearance(),
+            labels,
+            model.question());
     labels.subscribe(
         (_, chosen) -> {
           if (chosen != EventLabels.NONE

@@ -82,6 +82,7 @@ class ScaleWindowTest {
         new FileMenu(
             model.sessions(),
             model.lessons(),
+            model.question(),
             model.timeline(),
             model.appearance(),
             model.momentLinks(),
