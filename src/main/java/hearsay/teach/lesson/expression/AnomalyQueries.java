@@ -2,15 +2,15 @@ package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.analysis.ReadResults;
+import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.PnOperations;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// The implementations of the [ClusterFunction]s that detect anomalies, however they were caused. A
@@ -60,29 +60,31 @@ final class AnomalyQueries {
 
   /// Whether any read returned an older value than one that had ended before it began.
   static boolean hasReadNewThenOld(Snapshots snapshots) {
-    Set<CounterState> returned = new HashSet<>();
-    var returnedBefore = new HashMap<Long, List<CounterState>>();
-    for (var event : snapshots.history()) {
-      if (event instanceof JournalEvent.RequestStarted(var read) && read.isRead()) {
-        returnedBefore.put(read.id(), List.copyOf(returned));
-      } else if (event instanceof JournalEvent.RequestEnded(var read) && read.isRead()) {
-        var result = read.state();
-        if (result != null) {
-          var earlier = returnedBefore.getOrDefault(read.id(), List.of());
-          if (earlier.stream().anyMatch(first -> isOlder(result.history(), first.history()))) {
-            return true;
-          }
-          returned.add(result);
-        }
-      }
-    }
-    return false;
+    var reads = returnedReads(snapshots);
+    return reads.stream()
+        .anyMatch(
+            later ->
+                reads.stream()
+                    .limit(later.endedBefore())
+                    .anyMatch(earlier -> ReadResults.isOlder(later.request(), earlier.request())));
   }
 
-  /// Whether `second` lacks writes of `first`, and its value shows it: the value has moved in the
-  /// direction of undoing them.
-  private static boolean isOlder(PnCounter second, PnCounter first) {
-    int missing = PnOperations.of(PnOperations.missing(second, first)).value().signum();
-    return missing != 0 && first.value().subtract(second.value()).signum() == missing;
+  /// A read that returned a value.
+  ///
+  /// @param endedBefore how many such reads had ended when it began
+  record Read(ClientRequest request, int endedBefore) {}
+
+  /// Returns the reads in the order in which they ended.
+  static List<Read> returnedReads(Snapshots snapshots) {
+    var reads = new ArrayList<Read>();
+    var endedBefore = new HashMap<Long, Integer>();
+    for (var event : snapshots.history()) {
+      if (event instanceof JournalEvent.RequestStarted(var request)) {
+        endedBefore.put(request.id(), reads.size());
+      } else if (event instanceof JournalEvent.RequestEnded(var read) && read.value().isPresent()) {
+        reads.add(new Read(read, endedBefore.getOrDefault(read.id(), 0)));
+      }
+    }
+    return reads;
   }
 }

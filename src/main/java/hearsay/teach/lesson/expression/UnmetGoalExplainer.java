@@ -34,7 +34,9 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           format("at", moment, explain(part, evaluator.at(moment)));
       case Term.Comparison comparison -> ofComparison(comparison, evaluator);
       case Term.Call(var function, var nodes) when function.type() == Value.Type.TRUTH ->
-          ofStatement(function, nodes, evaluator);
+          NearMisses.of(function, evaluator.snapshots())
+              .map(reason -> format(reason.key(), reason.arguments().toArray()))
+              .orElseGet(() -> ofStatement(function, nodes, evaluator));
       case Term.Not(Term.Call(var function, var nodes)) ->
           format(key(function) + ".still", labels(nodes, evaluator));
       case Term.Call _,

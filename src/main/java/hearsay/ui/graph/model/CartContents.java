@@ -9,6 +9,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.DiscardedWrite;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.model.CartContent.Anomaly;

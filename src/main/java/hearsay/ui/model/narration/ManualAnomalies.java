@@ -5,6 +5,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.analysis.ManualStep;
+import hearsay.journal.analysis.ReadResults;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
@@ -41,19 +42,9 @@ final class ManualAnomalies {
     return read.value().isEmpty()
         ? Optional.empty()
         : step.endedBefore(read)
-            .filter(earlier -> earlier.value().isPresent() && isOlder(read, earlier))
+            .filter(earlier -> earlier.value().isPresent() && ReadResults.isOlder(read, earlier))
             .findFirst()
             .map(earlier -> new ManualClaim.NewThenOld(earlier, read));
-  }
-
-  private static boolean isOlder(ClientRequest read, ClientRequest other) {
-    var state = read.state();
-    var newer = other.state();
-    return state != null
-        && newer != null
-        && !state.value().equals(newer.value())
-        && (!state.history().covers(newer.history())
-            || state.version().compareTo(newer.version()) < 0);
   }
 
   /// An update's causes are the updates that its node had seen when it was made.

@@ -135,6 +135,22 @@ class ManualStatusTest {
     }
   }
 
+  @Test
+  void aLargerValueIsNotCalledOldWhenItLacksAnIncrement() throws Exception {
+    try (var cluster = Cluster.start(THREE.withConsistency(Consistency.MAJORITY))) {
+      for (var writer : List.of("n1", "n3", "n3")) {
+        cluster.manual().play(new Move.Update(writer, Operation.of(1), 0, null, List.of()));
+      }
+      for (var reader : List.of(new Link("n1", "n2"), new Link("n3", "n2"))) {
+        var _ = cluster.read(reader.from());
+        deliverNewest(cluster, reader);
+        deliverNewest(cluster, reader.reversed());
+      }
+
+      assertThat(status(cluster).headline()).isInstanceOf(ManualClaim.Received.class);
+    }
+  }
+
   private static void deliverNewest(Cluster cluster, Link link) {
     var waiting =
         cluster.journal().latest().waiting().stream().filter(it -> it.link().equals(link));

@@ -1,4 +1,4 @@
-package hearsay.ui.graph.model;
+package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Basis;
@@ -12,9 +12,9 @@ import java.util.Optional;
 ///
 /// @param hadSeenWinner whether the update's node already showed that cart, so that the update
 ///   changed nothing there
-record DiscardedWrite(Update update, boolean hadSeenWinner) {
+public record DiscardedWrite(Update update, boolean hadSeenWinner) {
   /// Returns the replica's latest update that the writer of the winning cart had not seen.
-  static Optional<DiscardedWrite> of(
+  public static Optional<DiscardedWrite> of(
       CartLedger ledger, ActorId replica, PnCounter history, Basis.Timestamp stamp) {
     var seen =
         ledger.entries().reversed().stream().filter(it -> it.update().isIn(history)).toList();
