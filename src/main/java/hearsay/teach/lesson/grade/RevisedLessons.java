@@ -1,5 +1,7 @@
 package hearsay.teach.lesson.grade;
 
+import static java.util.Map.entry;
+
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.teach.lesson.Lesson;
@@ -22,8 +24,24 @@ final class RevisedLessons {
   private static final String DECREMENTS = "decrements";
 
   /// The hash of an earlier version, with that of a revision that has the same pages and answers.
-  /// In `wrong-clock`, only the wording and the size of the clock errors differ.
-  private static final Map<String, String> SAME_ANSWERS = Map.of("27ac28f0", "4eefc2e5");
+  private static final Map<String, String> SAME_ANSWERS =
+      Map.ofEntries(
+          // wrong-clock: only the wording and the size of the clock errors differ
+          entry("27ac28f0", "4eefc2e5"),
+          // bring-it-back: only the wording differs
+          entry("2faaeb68", "c22ef337"),
+          // lamport-clocks: only the wording differs, in nine variants
+          entry("13cfac2a", "9260d2fd"),
+          entry("267e4219", "66f785a8"),
+          entry("65bc4820", "33709fca"),
+          entry("708f6f4d", "1ae7ef27"),
+          entry("7bc1b385", "12d03b5e"),
+          entry("93acd0c5", "17c4ddca"),
+          entry("bdc1d72a", "10721c82"),
+          entry("d6db7cbb", "bfcaf460"),
+          entry("e62e8e03", "993d4736"),
+          // lose-an-update: only the wording differs
+          entry("8a7e3e37", "a76ba0d1"));
 
   private RevisedLessons() {}
 

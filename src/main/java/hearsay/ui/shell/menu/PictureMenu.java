@@ -65,8 +65,7 @@ record PictureMenu(
                   new VisibleRange(timeline.beginProperty().get(), shown, DisplayOptions.DEFAULT);
               write(owner, format, view, seen == null ? all : seen);
             })
-        .enabledIf(
-            () -> files.canExportRun() || (view == View.DIAGRAM && visibleRange(owner) != null));
+        .enabledIf(files::canExportRun);
   }
 
   private static @Nullable VisibleRange visibleRange(@Nullable Window owner) {
