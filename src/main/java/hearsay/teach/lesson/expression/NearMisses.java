@@ -4,9 +4,9 @@ import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.node.peer.Reception;
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.ReadResults;
 import hearsay.journal.event.CartNames;
@@ -88,7 +88,7 @@ final class NearMisses {
   private static Optional<Reason> ofCauses(
       FrameDelivered arrival, ManualStep step, ClusterSnapshot now) {
     var node = arrival.link().to();
-    if (arrival.reception() == Reception.BUFFERED) {
+    if (arrival.handlings().stream().anyMatch(it -> it.outcome() == Handling.Outcome.BUFFERED)) {
       return reason("miss.buffered", node);
     }
     var before = arrival.before().history();
