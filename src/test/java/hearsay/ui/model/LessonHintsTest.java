@@ -44,9 +44,8 @@ class LessonHintsTest {
           entry("(add|remove) (milk|eggs|bread) at (n\\d)", LessonHintsTest::edit),
           entry("(add|subtract) 1 at (n\\d)", LessonHintsTest::edit),
           entry("read at (n\\d)", (user, found) -> user.model.nodes().read(found.group(1))),
-          entry("deliver [^.,]*? to (n\\d)", (user, found) -> deliverNewest(user, found.group(1))),
-          entry("let (?:(m\\d)|that message) arrive at (n\\d)", LessonHintsTest::letArrive),
-          entry("the reply", (user, _) -> deliverNewest(user, "")),
+          entry("let (?:(m\\d)|[^.,]*?) arrive at (n\\d)", LessonHintsTest::letArrive),
+          entry("the reply at (n\\d)", (user, found) -> deliverNewest(user, found.group(1), null)),
           entry("heal all", (user, _) -> user.model.links().healAll()),
           entry(
               "halves",
@@ -138,11 +137,6 @@ class LessonHintsTest {
     user.model.operations().operate(update.node(), update.operation());
   }
 
-  /// Delivers the newest message that waits for a node, or for any node if `to` is empty.
-  private static void deliverNewest(LessonDriver user, String to) {
-    deliverNewest(user, to, null);
-  }
-
   private static void letArrive(LessonDriver user, MatchResult found) {
     deliverNewest(user, found.group(2), found.group(1));
   }
@@ -150,7 +144,7 @@ class LessonHintsTest {
   private static void deliverNewest(LessonDriver user, String to, @Nullable String name) {
     var waiting =
         user.lessons.cluster().waiting().stream()
-            .filter(message -> to.isEmpty() || message.link().to().equals(to))
+            .filter(message -> message.link().to().equals(to))
             .filter(message -> name == null || message.name().equals(name))
             .toList();
     new MessageCommands(user.model.gate(), user.model.captions(), user.model.links())
