@@ -179,7 +179,7 @@
             -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0 -Dpicocli.ansi=false
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.txt
             -XX:-DisplayVMOutput
-            --enable-native-access=javafx.graphics ${hearsay.windowClass} --add-reads=hearsay=java.logging
+            --enable-native-access=javafx.graphics ${hearsay.windowClass} --add-reads=hearsay=java.logging --add-exports=hearsay/hearsay=ALL-UNNAMED
             --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>

@@ -1,6 +1,5 @@
 package hearsay.engines;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -101,7 +100,6 @@ class EngineQuorumsTest {
   private static Status write(Engine cluster, String node, int amount) {
     assertThat(cluster.operate(node, amount).join()).isInstanceOf(Outcome.Acknowledged.class);
     return await()
-        .atMost(60, SECONDS)
         .until(
             () -> cluster.journal().latest().requests().lastWrite(node).orElseThrow(),
             request -> !request.isWaiting())

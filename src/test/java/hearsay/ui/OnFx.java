@@ -18,7 +18,7 @@ public final class OnFx {
   }
 
   public static void until(Callable<Boolean> condition) {
-    await().atMost(LIMIT).pollInterval(Duration.ofMillis(15)).until(() -> onFx(condition));
+    await().pollInterval(Duration.ofMillis(15)).until(() -> onFx(condition));
   }
 
   /// The same for a lab that has no timer.

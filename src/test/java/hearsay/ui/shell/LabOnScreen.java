@@ -267,7 +267,6 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     var last = new AtomicReference<>(place(node));
     var stood = new AtomicInteger();
     await()
-        .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {
@@ -340,7 +339,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   public void until(Callable<Boolean> condition) {
     try {
-      await().atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> onFx(condition));
+      await().pollInterval(Duration.ofMillis(20)).until(() -> onFx(condition));
     } catch (ConditionTimeoutException never) {
       var said = onFx(() -> text("#words") + " " + viewModel().notices().shown());
       throw new AssertionError("it never came to that; the window says: " + said, never);

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +102,6 @@ class SavedSettingsTest {
     var lab = window.viewModel();
     lab.start().presets().open(preset);
     await()
-        .atMost(Duration.ofMinutes(1))
         .pollInSameThread()
         .until(
             () -> {

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.teach.vote.Ballot;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,6 @@ class PhoneVotingHostTest {
       page.open(null, new Ballot("en", "Which?", List.of("1", "2")));
       await()
           .pollInSameThread()
-          .atMost(Duration.ofSeconds(60))
           .until(
               () -> {
                 page.onFrame();

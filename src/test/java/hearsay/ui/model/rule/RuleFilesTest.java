@@ -19,7 +19,6 @@ import hearsay.verify.rule.check.CheckOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -270,7 +269,6 @@ class RuleFilesTest {
 
   private void awaitRunners(int count) {
     await()
-        .atMost(Duration.ofSeconds(60))
         .until(
             () -> {
               try (var runners = Files.lines(directory.resolve("runners"))) {

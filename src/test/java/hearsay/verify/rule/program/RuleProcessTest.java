@@ -105,7 +105,7 @@ class RuleProcessTest {
     try (var program = Programs.start(Programs.write(folder, code))) {
       var call = new FutureTask<RuleFault>(() -> faultOf(() -> applied(program, 1)));
       var caller = Thread.ofPlatform().start(call);
-      await().atMost(Programs.GENEROUS).until(() -> Files.exists(folder.resolve("rule.py.called")));
+      await().until(() -> Files.exists(folder.resolve("rule.py.called")));
 
       caller.interrupt();
 
@@ -128,7 +128,7 @@ class RuleProcessTest {
     }
 
     assertThat(call.get().kind()).isEqualTo(Kind.STOPPED);
-    await().atMost(Programs.GENEROUS).until(() -> pids.stream().allMatch(this::hasEnded));
+    await().until(() -> pids.stream().allMatch(this::hasEnded));
   }
 
   /// A Python script stands in for Hearsay, because it starts much faster than a JVM.
@@ -159,12 +159,12 @@ class RuleProcessTest {
       parent.toHandle().destroyForcibly();
     }
 
-    await().atMost(Programs.GENEROUS).until(() -> pids.stream().allMatch(this::hasEnded));
+    await().until(() -> pids.stream().allMatch(this::hasEnded));
   }
 
   private List<String> spinningProcesses() throws IOException {
     var file = folder.resolve("rule.py.pids");
-    await().atMost(Programs.GENEROUS).until(() -> Files.exists(file));
+    await().until(() -> Files.exists(file));
     var pids = List.of(Files.readString(file).strip().split(" "));
     assertThat(pids).hasSize(2).noneMatch(this::hasEnded);
     return pids;
