@@ -17,6 +17,7 @@ import hearsay.ui.shell.help.HelpController;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.keys.FocusGuard;
 import hearsay.ui.shell.keys.LabKeys;
+import hearsay.ui.shell.keys.RemoteKeys;
 import hearsay.ui.shell.menu.BarController;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.DoubleClickGuard;
@@ -92,7 +93,9 @@ public final class LabWindow {
             viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage);
     var menus = new ClusterMenus(viewModel, stage, scale, files);
     actions = new MainMenu(menus, files, graph, panels, pen).actions();
-    new NotesWindow(viewModel.notes(), viewModel.lessons(), viewModel.appearance(), stage);
+    var remote = new RemoteKeys(actions, panels, stage);
+    new NotesWindow(
+        viewModel.notes(), viewModel.lessons(), viewModel.appearance(), stage, remote::install);
     // An explicit size avoids an extra layout pass at the preferred size.
     var scene = new Scene(load(graph, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
     LabTheme.apply(scene, viewModel.appearance());

@@ -28,7 +28,8 @@ record KeyHelp(String title, List<Line> lines) {
         },
         group("links", "click", "knife", "menu", "drag"),
         group("lessons", "answer", "link", "commit"),
-        group("view", "zoom", "measure", "close"));
+        group("view", "zoom", "measure", "close"),
+        group("remote", "step", "blank", "usual"));
   }
 
   /// One group per menu, listing the actions that have a shortcut.

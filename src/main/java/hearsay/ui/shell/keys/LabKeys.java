@@ -17,6 +17,7 @@ import hearsay.ui.shell.help.HelpController;
 import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.presenter.KeyStrip;
+import hearsay.ui.shell.presenter.KioskGuard;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.Optional;
 import java.util.Set;
@@ -98,6 +99,11 @@ public final class LabKeys {
       event.consume();
       return;
     }
+    var remote = RemoteKeys.meaning(event, code).filter(_ -> isForRemote(scene, code));
+    if (remote.isPresent()) {
+      runForRemote(event, code, remote.get());
+      return;
+    }
     // On some layouts, ? is a shifted digit.
     var isForOthers =
         isComposing
@@ -114,6 +120,39 @@ public final class LabKeys {
     } else {
       var isAlias = KeyChoice.current().isBackQuoteAlias(code.getName());
       dispatch(scene, event, isAlias ? KeyCode.BACK_QUOTE : code);
+    }
+  }
+
+  /// Whether a key of [RemoteKeys#meaning] has that meaning now. It does in full screen, unless a
+  /// text field or an open panel needs the key.
+  private boolean isForRemote(Scene scene, KeyCode code) {
+    if (!stage.isFullScreen()
+        || KioskGuard.isInstalled(stage)
+        || isComposing
+        || CommandPalette.isOpen(scene)) {
+      return false;
+    }
+    if (isEditingText(scene)) {
+      // A lesson focuses these fields by itself, and a remote cannot leave them.
+      return scene.getFocusOwner() instanceof TextInputControl field
+          && (field.getStyleClass().contains("vote-hands")
+              || (field.getStyleClass().contains("answer-number")
+                  && (!code.isArrowKey() || field.getLength() == 0)));
+    }
+    return !code.isArrowKey()
+        || !(panels.partitionShownProperty().get()
+            || panels.helpShownProperty().get()
+            || FocusGuard.isWithin(scene.getFocusOwner(), scene.lookup("#question")));
+  }
+
+  private void runForRemote(KeyEvent event, KeyCode code, KeyCommand command) {
+    isHandled = true;
+    event.consume();
+    var action = actions.find(Shortcut.of(command)).filter(Action::isEnabled);
+    if (!held.press(event, code) && action.isPresent()) {
+      panels.helpShownProperty().set(false);
+      action.get().run();
+      strip.show(event, code, action.get().text().get());
     }
   }
 
@@ -276,10 +315,7 @@ public final class LabKeys {
   }
 
   private Optional<Runnable> boundAction(KeyEvent event, KeyCode code) {
-    // The "blank screen" button of some presentation remotes sends the bookmark key, B.
-    var isBlank = stage.isFullScreen() && command(code).equals(Optional.of(KeyCommand.BOOKMARK));
-    var pressed = isBlank ? Shortcut.of(KeyCommand.BLANK) : Shortcut.of(event, code);
-    return actions.find(pressed).filter(Action::isEnabled).map(Action::handler);
+    return actions.find(Shortcut.of(event, code)).filter(Action::isEnabled).map(Action::handler);
   }
 
   /// Returns the number of the lesson answer that this letter chooses (A is 1), or 0 if none.

@@ -62,12 +62,14 @@ public final class KeyStrip {
 
   /// Shows a letter key that chose an answer in a lesson instead of running its usual command.
   public void answered(KeyEvent event, KeyCode key) {
-    if (strip.getParent() != null) {
-      show(event, key, TEXTS.get("pressed.answer"));
-    }
+    show(event, key, TEXTS.get("pressed.answer"));
   }
 
-  private void show(KeyEvent event, KeyCode key, String meaning) {
+  /// Shows a key press with the given meaning.
+  public void show(KeyEvent event, KeyCode key, String meaning) {
+    if (strip.getParent() == null) {
+      return;
+    }
     cap.setText(Shortcut.of(event, key).text());
     description.setText(meaning);
     strip.getChildren().setAll(cap, description);

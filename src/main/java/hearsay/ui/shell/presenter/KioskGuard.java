@@ -62,6 +62,7 @@ public final class KioskGuard {
     var kiosk = newKiosk.get();
     var guard = new KioskGuard(stage, kiosk);
     stage.addEventFilter(InputEvent.ANY, guard.filter);
+    stage.getProperties().put(KioskGuard.class, guard);
     stage.setOnCloseRequest(Event::consume);
     stage.setFullScreen(true);
     kiosk
@@ -71,6 +72,11 @@ public final class KioskGuard {
               panels.closeTopmost();
               stage.getScene().setCursor(isAlone ? Cursor.NONE : null);
             });
+  }
+
+  /// Whether the window is in kiosk mode.
+  public static boolean isInstalled(Stage stage) {
+    return stage.getProperties().containsKey(KioskGuard.class);
   }
 
   private void filter(InputEvent event) {

@@ -6,21 +6,16 @@ import hearsay.ui.lesson.NotesPane;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.KeyChoice;
-import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.settings.LabSettings.NotesBounds;
-import hearsay.ui.shell.action.Modifiers;
-import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.theme.AppIcon;
 import hearsay.ui.shell.theme.LabTheme;
 import java.util.List;
+import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.beans.InvalidationListener;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
@@ -41,18 +36,25 @@ public final class NotesWindow {
   private final Lessons lessons;
   private final Appearance appearance;
   private final Stage main;
-  private final KeyTranslator reader = new KeyTranslator();
+  private final Consumer<Scene> installKeys;
 
   /// A listener that repositions this window after the window manager has handled a screen change.
   private final InvalidationListener screens = changed -> Platform.runLater(this::onScreensChanged);
 
   private @Nullable Stage stage;
 
-  public NotesWindow(TeacherNotes notes, Lessons lessons, Appearance appearance, Stage main) {
+  /// Creates the window, which opens when `notes` says so. `installKeys` gets each new scene.
+  public NotesWindow(
+      TeacherNotes notes,
+      Lessons lessons,
+      Appearance appearance,
+      Stage main,
+      Consumer<Scene> installKeys) {
     this.notes = notes;
     this.lessons = lessons;
     this.appearance = appearance;
     this.main = main;
+    this.installKeys = installKeys;
     notes.shownProperty().subscribe(this::show);
     main.showingProperty()
         .subscribe(
@@ -85,32 +87,13 @@ public final class NotesWindow {
     pane.setStyle("-fx-font-size: " + Appearance.DESK_TEXT + "px;");
     var scene = new Scene(new StackPane(pane), WIDTH, HEIGHT);
     LabTheme.apply(scene, appearance);
-    scene.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+    installKeys.accept(scene);
     opened.setScene(scene);
     LocalizedBindings.bind(opened.titleProperty(), () -> TEXTS.get("notes"));
     opened.getIcons().setAll(AppIcon.sizes());
     opened.setOnCloseRequest(event -> notes.shownProperty().set(false));
     place(opened);
     return opened;
-  }
-
-  /// Handles the keys of a presentation remote while this window has the focus.
-  private void pressed(KeyEvent event) {
-    if (Modifiers.of(event) != Modifiers.NONE) {
-      return;
-    }
-    var code = reader.translate(event);
-    var command = KeyChoice.current().find(code.getName()).orElse(null);
-    if (command == KeyCommand.FORWARD) {
-      lessons.next();
-    } else if (command == KeyCommand.BACK) {
-      lessons.back();
-    } else if (command == KeyCommand.NOTES || code == KeyCode.ESCAPE) {
-      notes.shownProperty().set(false);
-    } else {
-      return;
-    }
-    event.consume();
   }
 
   private void place(Stage opened) {

@@ -1,0 +1,86 @@
+package hearsay.ui.shell.keys;
+
+import hearsay.ui.model.settings.KeyChoice;
+import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.Modifiers;
+import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.help.KeyTranslator;
+import hearsay.ui.shell.help.Overlays;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+
+/// The keys of presentation remotes, and their effect on the main window while the notes window has
+/// the focus.
+public final class RemoteKeys {
+  private static final Set<KeyCommand> FORWARDED =
+      Set.of(KeyCommand.FORWARD, KeyCommand.BACK, KeyCommand.BLANK, KeyCommand.NOTES);
+
+  private final ActionList actions;
+  private final Overlays panels;
+  private final Stage main;
+  private final KeyTranslator reader = new KeyTranslator();
+  private final HeldKeys held = new HeldKeys();
+
+  public RemoteKeys(ActionList actions, Overlays panels, Stage main) {
+    this.actions = actions;
+    this.panels = panels;
+    this.main = main;
+  }
+
+  /// Returns the command that some remotes mean by a key which has another use in the window. With
+  /// a modifier, the key keeps that use.
+  static Optional<KeyCommand> meaning(KeyEvent event, KeyCode code) {
+    if (event.isShiftDown() || Modifiers.of(event) != Modifiers.NONE) {
+      return Optional.empty();
+    }
+    return switch (code) {
+      case RIGHT -> Optional.of(KeyCommand.FORWARD);
+      case LEFT -> Optional.of(KeyCommand.BACK);
+      case B -> Optional.of(KeyCommand.BLANK);
+      default -> Optional.empty();
+    };
+  }
+
+  /// Makes a remote control the main window from another window's scene.
+  public void install(Scene scene) {
+    scene.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+    scene.addEventFilter(KeyEvent.KEY_RELEASED, held::release);
+    // A key released in another window sends no event here.
+    scene.windowProperty().flatMap(Window::focusedProperty).subscribe(_ -> held.clear());
+  }
+
+  private void pressed(KeyEvent event) {
+    if (Modifiers.of(event) != Modifiers.NONE) {
+      return;
+    }
+    var code = reader.translate(event);
+    boolean isRepeat = held.press(event, code);
+    action(event, code)
+        .ifPresent(
+            action -> {
+              event.consume();
+              if (!isRepeat && !panels.unblank()) {
+                action.run();
+              }
+            });
+  }
+
+  /// A remote's start button sends F5 and Esc in turn, so Esc must not close the notes.
+  private Optional<Runnable> action(KeyEvent event, KeyCode code) {
+    if (code == KeyCode.F5 || code == KeyCode.ESCAPE) {
+      return Optional.of(() -> main.setFullScreen(code == KeyCode.F5));
+    }
+    return meaning(event, code)
+        .or(() -> KeyChoice.current().find(code.getName()).filter(FORWARDED::contains))
+        .flatMap(command -> actions.find(Shortcut.of(command)))
+        .filter(Action::isEnabled)
+        .map(Action::handler);
+  }
+}
