@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// A cluster of real TCP nodes in this process, named n1, n2 and so on. Cluster commands follow the
 /// contract of [Engine] and run one at a time. A command may block on disks or sockets, so the UI
@@ -76,13 +77,14 @@ public final class Cluster implements Engine {
   private final ManualDelivery manual;
   private final Housekeeping housekeeping;
 
-  private Cluster(ClusterSettings settings) throws IOException {
+  private Cluster(ClusterSettings settings, LongSupplier realNanos) throws IOException {
     var empty = emptyState(settings);
     this.settings = settings;
     this.clock = new ClusterClock(new Pace(settings.hopNanos()), TcpTransport::afterBacklog);
     this.journal = new Journal(clock::nowNanos, JOURNAL_COMPACTOR);
     this.matcher = new FrameMatcher(journal);
     this.members = new Members(settings, empty, clock, journal, matcher);
+    var waits = new NodeWaits(settings.rule(), clock, members, realNanos);
     this.links = new LinkControl(members, journal);
     this.commands = new CommandLock(clock::recheckStopCondition);
     this.steps = new LinkEditor(commands, links, journal);
@@ -93,19 +95,20 @@ public final class Cluster implements Engine {
             commands,
             clock,
             journal,
-            members,
-            new StepCondition(clock, members, matcher, requests),
+            waits,
+            new StepCondition(clock, members, waits, matcher, requests),
             links::passable);
     this.clocks = new NodeClocks(journal);
     this.operations =
-        new OperationDispatcher(settings.rule(), members, clock, clocks, journal, client);
+        new OperationDispatcher(settings.rule(), members, clock, waits, clocks, journal, client);
     this.demoNodes = new DemoNodes(settings.listenConfig().identity());
     this.discovery =
         new Discovery(
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
     this.membership = new MembershipChanges(settings, journal, members, links, steps, discovery);
-    this.retirement = new Retirement(clock, members, links, discovery);
-    this.manual = new ManualDelivery(this, commands, members, links, operations, clocks);
+    this.retirement = new Retirement(clock, members, waits, links, discovery);
+    var toggle = new DeliverySwitch(members, waits, links, matcher, journal);
+    this.manual = new ManualDelivery(this, commands, waits, toggle, links, operations, clocks);
     this.housekeeping = new Housekeeping(this::runMaintenance);
   }
 
@@ -122,8 +125,14 @@ public final class Cluster implements Engine {
   ///
   /// @throws IOException if a port or write-ahead log cannot be opened, or a custom rule fails
   public static Cluster start(ClusterSettings settings) throws IOException {
+    return start(settings, System::nanoTime);
+  }
+
+  /// Starts a cluster whose commands measure their timeouts with `realNanos`.
+  static Cluster start(ClusterSettings settings, LongSupplier realNanos) throws IOException {
     var code = settings.custom();
-    var cluster = new Cluster(code == null ? settings : settings.withRule(code.forNewCluster()));
+    var cluster =
+        new Cluster(code == null ? settings : settings.withRule(code.forNewCluster()), realNanos);
     return cluster.initialize(
         () -> {
           cluster.membership.start();
@@ -146,7 +155,7 @@ public final class Cluster implements Engine {
   /// @throws IOException if a port or write-ahead log cannot be opened, or a custom rule fails
   public static Cluster fork(ClusterSnapshot from, ClusterSettings base) throws IOException {
     var past = ForkPoint.of(from);
-    var cluster = new Cluster(past.settings(base));
+    var cluster = new Cluster(past.settings(base), System::nanoTime);
     return cluster.initialize(
         () -> {
           cluster.membership.startFork(past, cluster.time, cluster.clocks);

@@ -3,33 +3,44 @@ package hearsay.cluster;
 import hearsay.cluster.link.LinkControl;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
+import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.node.Event;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /// Turns manual delivery on and off. Callers must hold the `CommandLock`.
-record DeliverySwitch(Members members, LinkControl links, Journal journal) {
-  /// The longest wait for the nodes and for the messages in flight, which take milliseconds.
-  private static final long LIMIT_NANOS = 2_000_000_000L;
-
-  private static final long POLL_NANOS = 200_000;
-
+record DeliverySwitch(
+    Members members, NodeWaits waits, LinkControl links, FrameMatcher matcher, Journal journal) {
   /// Silences the nodes and delivers the messages in flight, so that only the user's will wait.
+  ///
+  /// @throws ClusterTimeout if that takes too long. Delivery is then manual, and the messages that
+  ///   arrive later are dropped.
   void toManual() {
     ClusterSettings.checkManualNodes(members.size());
     members.all().forEach(member -> member.offer(new Event.DeliveryChanged(true)));
-    long endNanos = System.nanoTime() + LIMIT_NANOS;
-    do {
-      members.all().forEach(DeliverySwitch::deliverDelayed);
-      members.awaitFramesHandled(endNanos - System.nanoTime());
-      LockSupport.parkNanos(POLL_NANOS);
-    } while (isAnyMoving() && System.nanoTime() - endNanos < 0);
+    var deadline = waits.forCluster();
+    boolean isInTime = deadline.await(() -> deliverAll(deadline));
     members.waitingMessages().restartNames();
     members.setManual(true);
     journal.append(new JournalEvent.DeliveryChanged(true));
+    if (!isInTime) {
+      throw deadline.missed("timeout.manual");
+    }
+  }
+
+  /// Delivers the messages that have crossed their sockets, and returns whether none remains.
+  private boolean deliverAll(Deadline deadline) {
+    matcher.settleAbandoned(System.nanoTime()); // housekeeping is waiting for the lock
+    members.all().forEach(DeliverySwitch::deliverDelayed);
+    // Twice, because a message that arrives during the first check may be answered after it.
+    return IntStream.range(0, 2).allMatch(_ -> isQuiet(deadline));
+  }
+
+  private boolean isQuiet(Deadline deadline) {
+    return waits.drain(deadline).isEmpty() && !isAnyMoving();
   }
 
   private static void deliverDelayed(Member member) {
@@ -41,7 +52,10 @@ record DeliverySwitch(Members members, LinkControl links, Journal journal) {
   }
 
   private boolean isAnyMoving() {
-    return members.all().stream().anyMatch(member -> member.transport().waitingBytes() > 0)
+    // A queue may hold messages for an external node that never reads them.
+    boolean areQueuesLocal = members.externalNodes().links().isEmpty();
+    return (areQueuesLocal
+            && members.all().stream().anyMatch(member -> member.transport().waitingBytes() > 0))
         || journal.latest().flights().values().stream()
             .anyMatch(it -> !it.waits() && !it.isExternal());
   }

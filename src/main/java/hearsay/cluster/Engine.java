@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 /// Commands may be called from any thread and block until done. All engines record the same types
 /// of journal events. Passing an unknown node or link throws [IllegalArgumentException] with a
 /// user-facing message. Adding or restarting a node after [#close] throws [IllegalStateException].
+/// A command that gives up waiting for the nodes throws [ClusterTimeout].
 public interface Engine extends AutoCloseable {
   Capabilities capabilities();
 

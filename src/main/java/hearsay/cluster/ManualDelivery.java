@@ -22,7 +22,6 @@ import hearsay.journal.event.NodeNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -40,20 +39,18 @@ import java.util.function.Supplier;
 ///
 /// Thread-safe. Each command blocks until its effects are in the journal, even while the cluster is
 /// paused, and so waits for a custom rule. A command that is not possible throws an
-/// [IllegalArgumentException] with a message for the user.
+/// [IllegalArgumentException] with a message for the user, and one whose effects do not come in
+/// time throws a [ClusterTimeout].
 public final class ManualDelivery {
   /// The most messages that may wait, counting each receiver and each duplicate. Only the messages
   /// that a delivery causes can exceed it.
   public static final int MAX_WAITING = 256;
 
-  /// The longest wait for a node or a socket. It exceeds the time limit of a custom rule.
-  private static final long LIMIT_NANOS = 15_000_000_000L;
-
-  private static final long POLL_NANOS = 50_000;
-
   private final Cluster cluster;
   private final CommandLock commands;
   private final Members members;
+  private final NodeWaits waits;
+  private final DeliverySwitch toggle;
   private final LinkControl links;
   private final OperationDispatcher operations;
   private final NodeClocks clocks;
@@ -62,13 +59,16 @@ public final class ManualDelivery {
   ManualDelivery(
       Cluster cluster,
       CommandLock commands,
-      Members members,
+      NodeWaits waits,
+      DeliverySwitch toggle,
       LinkControl links,
       OperationDispatcher operations,
       NodeClocks clocks) {
     this.cluster = cluster;
     this.commands = commands;
-    this.members = members;
+    this.members = waits.members();
+    this.waits = waits;
+    this.toggle = toggle;
     this.links = links;
     this.operations = operations;
     this.clocks = clocks;
@@ -83,7 +83,6 @@ public final class ManualDelivery {
   /// Turns manual delivery on, which first delivers the messages in flight, or off, which delivers
   /// the waiting messages and restarts gossip. It allows at most 12 nodes.
   public synchronized void setOn(boolean isManual) {
-    var toggle = new DeliverySwitch(members, links, cluster.journal());
     if (isManual != isOn()) {
       commands.run(isManual ? toggle::toManual : toggle::toAutomatic);
     }
@@ -126,7 +125,7 @@ public final class ManualDelivery {
             frame,
             (held, receiver) -> {
               receiver.transport().deliver(held.id(), held.frame());
-              receiver.runner().awaitHandled(LIMIT_NANOS);
+              settle(receiver);
             });
   }
 
@@ -208,7 +207,12 @@ public final class ManualDelivery {
       cluster.journal().append(new JournalEvent.Moved(move));
     }
     messages.beginMove(null);
-    var outcome = operations.operateAt(node, move.operation(), move.timeMillis()).join();
+    var answer = operations.operateAt(node, move.operation(), move.timeMillis());
+    var deadline = waits.forMove();
+    if (!deadline.await(answer::isDone)) {
+      throw deadline.missed("timeout.move", List.of(node));
+    }
+    var outcome = answer.join();
     settle(members.get(node));
     var name = move.message();
     if (name != null && outcome instanceof Outcome.Acknowledged) {
@@ -278,13 +282,16 @@ public final class ManualDelivery {
   /// Waits until the node has finished its work, and what it has sent is waiting.
   private void settle(Member member) {
     var runner = member.runner();
-    runner.awaitHandled(LIMIT_NANOS);
-    long endNanos = System.nanoTime() + LIMIT_NANOS;
-    while (isOn() && runner.isRunning() && !runner.isIdle() && System.nanoTime() - endNanos < 0) {
-      LockSupport.parkNanos(POLL_NANOS);
+    var deadline = waits.forMove();
+    if (!runner.awaitHandled(deadline.remainingNanos())
+        || !deadline.await(() -> !isOn() || !runner.isRunning() || runner.isIdle())) {
+      throw deadline.missed("timeout.move", List.of(member.name()));
     }
     try {
-      messages.awaitArrivals(LIMIT_NANOS);
+      var receivers = messages.awaitArrivals(deadline.remainingNanos());
+      if (!receivers.isEmpty()) {
+        throw deadline.missed("timeout.message", receivers);
+      }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -21,12 +21,10 @@ import java.util.stream.Collectors;
 
 /// Dispatcher that journals each user operation and submits it to its node. Thread-safe.
 final class OperationDispatcher {
-  /// Maximum time that a batch of concurrent operations may delay message delivery.
-  private static final long BATCH_TIMEOUT_MILLIS = 2_000;
-
   private final Rule rule;
   private final Members members;
   private final ClusterClock clock;
+  private final NodeWaits waits;
   private final NodeClocks clocks;
   private final Journal journal;
   private final QuorumClient client;
@@ -36,12 +34,14 @@ final class OperationDispatcher {
       Rule rule,
       Members members,
       ClusterClock clock,
+      NodeWaits waits,
       NodeClocks clocks,
       Journal journal,
       QuorumClient client) {
     this.rule = rule;
     this.members = members;
     this.clock = clock;
+    this.waits = waits;
     this.clocks = clocks;
     this.journal = journal;
     this.client = client;
@@ -53,28 +53,31 @@ final class OperationDispatcher {
   }
 
   /// Applies operations while the cluster clock is frozen, so that no message is delivered between
-  /// the first operation and the last.
+  /// the first operation and the last. The future fails with a [ClusterTimeout] if the clock had to
+  /// resume before a node answered.
+  ///
+  /// @throws ClusterTimeout if a node stays busy with earlier work; no operation is then submitted
   CompletableFuture<Map<String, Outcome>> operateConcurrently(
       Map<String, Operation> operations, LongSupplier time) {
     var chosen = new LinkedHashMap<Member, Operation>();
     operations.forEach((node, operation) -> chosen.put(target(node, operation), operation));
     Map<String, CompletableFuture<Outcome>> outcomes;
+    var deadline = waits.forCluster();
     clock.freeze();
     try {
-      members.awaitFramesHandled(TimeControl.HANDLED_LIMIT_NANOS);
+      var busy = waits.drain(deadline);
+      if (!busy.isEmpty()) {
+        throw deadline.missed("timeout.batch.refused", busy);
+      }
       outcomes = inBatch(time, batch -> operateAll(chosen, batch));
     } catch (RuntimeException e) {
       clock.unfreeze();
       throw e;
     }
-    var all = CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new));
-    var thawed =
-        all.copy()
-            .orTimeout(BATCH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-            .whenComplete((done, late) -> clock.unfreeze());
-    // A custom rule has a time limit of its own, and its answer names the cause.
-    return (rule.isCustom() ? thawed.exceptionallyCompose(_ -> all) : thawed)
-        .thenApply(done -> answers(outcomes));
+    return CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, deadline.remainingNanos(), TimeUnit.NANOSECONDS)
+        .whenComplete((_, _) -> clock.unfreeze())
+        .thenApply(_ -> answers(outcomes, deadline));
   }
 
   /// Applies an operation with a given timestamp, whatever the node's clock shows.
@@ -138,7 +141,16 @@ final class OperationDispatcher {
     };
   }
 
-  private static Map<String, Outcome> answers(Map<String, CompletableFuture<Outcome>> outcomes) {
+  private static Map<String, Outcome> answers(
+      Map<String, CompletableFuture<Outcome>> outcomes, Deadline deadline) {
+    var late =
+        outcomes.entrySet().stream()
+            .filter(entry -> !entry.getValue().isDone())
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!late.isEmpty()) {
+      throw deadline.missed("timeout.batch.late", late);
+    }
     return outcomes.entrySet().stream()
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, entry -> entry.getValue().join()));
   }

@@ -7,40 +7,49 @@ import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.journal.event.Link;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Frees a cluster's discovery port and sockets for a replacement cluster, and restores them if the
 /// replacement fails to start. Callers must hold the `CommandLock`.
 final class Retirement {
-  /// Maximum wait for all sockets to close. Even 16,000 sockets normally close within a second.
-  private static final long CLOSE_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final Logger LOG = LoggerFactory.getLogger(Retirement.class);
 
   private final ClusterClock clock;
   private final Members members;
+  private final NodeWaits waits;
   private final LinkControl links;
   private final Discovery discovery;
   private boolean isFrozen;
 
-  Retirement(ClusterClock clock, Members members, LinkControl links, Discovery discovery) {
+  Retirement(
+      ClusterClock clock,
+      Members members,
+      NodeWaits waits,
+      LinkControl links,
+      Discovery discovery) {
     this.clock = clock;
     this.members = members;
+    this.waits = waits;
     this.links = links;
     this.discovery = discovery;
   }
 
   /// Deregisters the nodes from discovery. If file descriptors are scarce, also freezes the clock
-  /// and closes all connections. Nodes keep their ports and state.
+  /// and closes all connections. Nodes keep their ports and state. A timeout is only logged,
+  /// because the replacement may still fit, and otherwise fails with its own message.
   void begin(boolean isShortOfFiles) {
     discovery.retire();
     if (isShortOfFiles && !isFrozen) {
       isFrozen = true;
       clock.freeze();
-      members.awaitFramesHandled(TimeControl.HANDLED_LIMIT_NANOS);
-      await(() -> links.links().stream().filter(this::disconnect).toList().isEmpty());
+      var busy = waits.drain(waits.forCluster());
+      if (!busy.isEmpty()) {
+        LOG.warn("closing the connections of the old cluster while {} are still busy", busy);
+      }
+      if (!waits.forCluster().await(this::disconnectAll)) {
+        LOG.warn("some connections of the old cluster did not close in time");
+      }
     }
   }
 
@@ -55,6 +64,11 @@ final class Retirement {
     discovery.reactivate(members.all().stream().filter(Member::isRunning).toList());
   }
 
+  /// Disconnects every link, and returns whether all were already closed.
+  private boolean disconnectAll() {
+    return links.links().stream().filter(this::disconnect).toList().isEmpty();
+  }
+
   /// Disconnects a link between local nodes. Returns whether either node still had a socket open.
   private boolean disconnect(Link link) {
     var from = members.find(link.from());
@@ -64,12 +78,5 @@ final class Retirement {
     }
     from.get().transport().disconnect(to.get().address());
     return true;
-  }
-
-  private static void await(BooleanSupplier isDone) {
-    var began = System.nanoTime();
-    while (!isDone.getAsBoolean() && System.nanoTime() - began < CLOSE_LIMIT_NANOS) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
   }
 }

@@ -10,33 +10,52 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.Link;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The condition that ends a time step: a message has changed a replica, a request has progressed
 /// or ended, or nothing remains to be done.
 record StepCondition(
-    ClusterClock clock, Members members, FrameMatcher matcher, RequestJournaler requests) {
+    ClusterClock clock,
+    Members members,
+    NodeWaits waits,
+    FrameMatcher matcher,
+    RequestJournaler requests) {
   /// Maximum length of a step in cluster time. It allows for two anti-entropy rounds, even when the
   /// interval between rounds has backed off to its maximum.
   static final long LIMIT_NANOS = 4_000_000_000L;
-
-  /// Maximum wait for a node that is handling a delivered message on another thread.
-  private static final long IDLE_LIMIT_NANOS = 100_000_000L;
 
   /// Returns the stop condition for a step that starts now. The clock tests it after each task.
   ///
   /// @param canPropagate tests whether an update can still spread; called repeatedly, because links
   ///   may be cut during the step
-  BooleanSupplier untilStateChange(BooleanSupplier canPropagate) {
+  /// @param onTimeout called once if a node stays busy, which ends the step
+  BooleanSupplier untilStateChange(
+      BooleanSupplier canPropagate, Consumer<ClusterTimeout> onTimeout) {
     var changesBefore = changes();
     var endNanos = clock.nowNanos() + LIMIT_NANOS;
+    var hasTimedOut = new AtomicBoolean(); // a Lockstep goes on testing for a few more tasks
     return () -> {
-      members.awaitIdle(IDLE_LIMIT_NANOS);
-      return changes() != changesBefore
+      if (!hasTimedOut.get()) {
+        hasTimedOut.set(!awaitNodes(onTimeout));
+      }
+      return hasTimedOut.get()
+          || changes() != changesBefore
           || clock.nowNanos() >= endNanos
           || !canPropagate.getAsBoolean();
     };
+  }
+
+  /// Waits for the nodes that handle the latest task's message on another thread.
+  private boolean awaitNodes(Consumer<ClusterTimeout> onTimeout) {
+    var deadline = waits.forCluster();
+    var busy = waits.awaitHandled(deadline);
+    if (!busy.isEmpty()) {
+      onTimeout.accept(deadline.missed("timeout.step", busy));
+    }
+    return busy.isEmpty();
   }
 
   private long changes() {

@@ -2,24 +2,24 @@ package hearsay.cluster;
 
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
-import hearsay.cluster.member.Members;
 import hearsay.cluster.settings.CommandLock;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Commands that pause, step and slow the cluster clock. Each change is journalled. Thread-safe.
+///
+/// A command that pauses a running cluster throws [ClusterTimeout] if a node stays busy. The
+/// cluster is then paused, and no step has begun.
 public final class TimeControl {
-  /// Maximum wait for nodes to handle delivered messages. Handling normally takes microseconds.
-  static final long HANDLED_LIMIT_NANOS = 100_000_000L;
-
   private final CommandLock commands;
   private final ClusterClock clock;
   private final Journal journal;
-  private final Members members;
+  private final NodeWaits waits;
   private final StepCondition stepCondition;
 
   /// Supplies the links that can currently carry messages. It may be called on the clock thread.
@@ -29,13 +29,13 @@ public final class TimeControl {
       CommandLock commands,
       ClusterClock clock,
       Journal journal,
-      Members members,
+      NodeWaits waits,
       StepCondition stepCondition,
       Supplier<Stream<Link>> passable) {
     this.commands = commands;
     this.clock = clock;
     this.journal = journal;
-    this.members = members;
+    this.waits = waits;
     this.stepCondition = stepCondition;
     this.passable = passable;
   }
@@ -58,9 +58,18 @@ public final class TimeControl {
   /// Pauses the clock, waits for nodes to handle delivered messages, then journals the pause. The
   /// caller must hold the `CommandLock`, so that no other thread resumes the clock meanwhile.
   private void pauseAndDrain() {
-    if (clock.pause()) {
-      members.awaitFramesHandled(HANDLED_LIMIT_NANOS);
+    var deadline = waits.forCluster();
+    boolean wasRunning = clock.pause();
+    // A cluster that was already paused can be stepped even if one of its nodes is stuck.
+    if (!wasRunning && clock.awaitTask(deadline.remainingNanos())) {
+      return;
+    }
+    var busy = waits.drain(deadline);
+    if (wasRunning) {
       journal.append(new JournalEvent.Paused());
+    }
+    if (!busy.isEmpty()) {
+      throw deadline.missed("timeout.pause", busy);
     }
   }
 
@@ -71,23 +80,27 @@ public final class TimeControl {
 
   /// Runs the clock until a message changes a replica or a request progresses, then pauses.
   ///
+  /// @param onTimeout called on the clock thread if the step ends because a node stays busy
   /// @return false if the clock was not started because no update can spread and no request waits
-  public boolean step() {
+  public boolean step(Consumer<ClusterTimeout> onTimeout) {
     return commands.call(
-        () -> runIf(canPropagate(), () -> stepCondition.untilStateChange(this::canPropagate)));
+        () ->
+            runIf(
+                canPropagate(),
+                () -> stepCondition.untilStateChange(this::canPropagate, onTimeout)));
   }
 
   /// Runs this cluster's clock for as long as the other clusters that share `together` run theirs.
   ///
   /// @return false if no update can spread in any of the clusters
-  public boolean step(Lockstep together) {
+  public boolean step(Lockstep together, Consumer<ClusterTimeout> onTimeout) {
     return commands.call(
         () ->
             runIf(
                 together.shouldRun(),
                 () ->
                     together.stopCondition(
-                        clock, stepCondition.untilStateChange(together::canPropagate))));
+                        clock, stepCondition.untilStateChange(together::canPropagate, onTimeout))));
   }
 
   private boolean runIf(boolean shouldRun, Supplier<BooleanSupplier> end) {

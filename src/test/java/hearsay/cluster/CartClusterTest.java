@@ -93,7 +93,7 @@ class CartClusterTest {
     cluster.operate("n1", new Add(EGGS)).join();
 
     assertThat(times(cluster).getLast()).isGreaterThan(times(cluster).getFirst());
-    assertThat(cluster.time().step()).isTrue();
+    assertThat(cluster.time().step(Clusters::unexpected)).isTrue();
     cluster.time().resume();
     awaitItems(cluster, EGGS);
   }

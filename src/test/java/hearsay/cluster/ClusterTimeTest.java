@@ -70,7 +70,7 @@ class ClusterTimeTest {
       cluster.operate("n1", 1).join();
 
       for (var know = 2; know <= 4; know++) {
-        cluster.time().step();
+        cluster.time().step(Clusters::unexpected);
         eventually().until(() -> cluster.journal().latest().isPaused());
 
         assertThat(knowing(cluster, 1)).isEqualTo(know);
@@ -92,7 +92,7 @@ class ClusterTimeTest {
                       .anyMatch(held -> held.kind() == MessageKind.DELTA));
       cluster.crash("n1");
 
-      assertThat(cluster.time().step()).isTrue();
+      assertThat(cluster.time().step(Clusters::unexpected)).isTrue();
 
       eventually().until(() -> cluster.clock().isStopped());
       assertThat(value(cluster, "n2")).isEqualTo(1);
@@ -102,7 +102,7 @@ class ClusterTimeTest {
   @Test
   void aStepWithNothingToLearnChangesNothing() throws IOException {
     try (var cluster = start(3, 0)) {
-      assertThat(cluster.time().step()).isFalse();
+      assertThat(cluster.time().step(Clusters::unexpected)).isFalse();
 
       assertThat(cluster.clock().isStopped()).isFalse();
     }
@@ -113,7 +113,7 @@ class ClusterTimeTest {
     try (var cluster = start(2, 5 * SECOND)) {
       cluster.time().pause();
       cluster.operate("n1", 1).join();
-      cluster.time().step();
+      cluster.time().step(Clusters::unexpected);
 
       cluster.steps().sever(Clusters.both("n1", "n2"), "Cut n1–n2");
 
@@ -128,7 +128,7 @@ class ClusterTimeTest {
     try (var cluster = Clusters.start(3)) {
       for (var i = 0; i < 300; i++) {
         cluster.operate("n1", 1);
-        cluster.time().step();
+        cluster.time().step(Clusters::unexpected);
         cluster.time().resume();
 
         assertThat(cluster.clock().isStopped()).isFalse();

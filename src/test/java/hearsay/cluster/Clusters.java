@@ -33,9 +33,8 @@ public final class Clusters {
     return Cluster.start(settings(nodes));
   }
 
-  /// Long enough for any machine that runs at all.
   public static ConditionFactory eventually() {
-    return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(5));
+    return await().pollInterval(Duration.ofMillis(5));
   }
 
   public static void awaitValue(Cluster cluster, long value) {
@@ -54,6 +53,11 @@ public final class Clusters {
                 assertThat(Verdict.of(cluster.journal().latest()))
                     .isEqualTo(
                         new Verdict.Converged(running(cluster).size(), BigInteger.valueOf(value))));
+  }
+
+  /// Handles the timeout of a step that should not have one. The clock logs the error.
+  static void unexpected(ClusterTimeout timeout) {
+    throw new AssertionError(timeout);
   }
 
   public static List<String> running(Cluster cluster) {

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Rules that the user wrote, on real sockets.
 class CustomClusterTest {
   private final List<Cluster> clusters = new ArrayList<>();
+  private final ExpiringTime time = new ExpiringTime();
 
   @AfterEach
   void close() {
@@ -171,7 +172,8 @@ class CustomClusterTest {
     var atCrash = cluster.operate("n1", Operation.of(-1));
     var atClose = cluster.operate("n2", Operation.of(-1));
     eventually().until(() -> isStuck.tryAcquire(2));
-    cluster.time().pause();
+    time.expireWaits();
+    assertThatThrownBy(cluster.time()::pause).isInstanceOf(ClusterTimeout.class);
     cluster.time().resume();
     cluster.operate("n3", Operation.of(1)).join();
     cluster.crash("n1");
@@ -261,7 +263,7 @@ class CustomClusterTest {
   }
 
   private Cluster start(CustomRule rule, int nodes) throws IOException {
-    clusters.add(Cluster.start(ClusterSettings.of(nodes).withRule(rule)));
+    clusters.add(Cluster.start(ClusterSettings.of(nodes).withRule(rule), time));
     return clusters.getLast();
   }
 

@@ -170,11 +170,11 @@ class QuorumClusterTest {
       var read = majority.read("n1");
 
       var step = new Lockstep(List.of(eventual, majority));
-      both.forEach(cluster -> assertThat(cluster.time().step(step)).isTrue());
+      both.forEach(cluster -> assertThat(cluster.time().step(step, Clusters::unexpected)).isTrue());
 
       assertThat(read.join().status()).isEqualTo(Status.CONFIRMED);
       eventually().until(() -> both.stream().allMatch(cluster -> cluster.clock().isStopped()));
-      assertThat(majority.time().step()).isFalse();
+      assertThat(majority.time().step(Clusters::unexpected)).isFalse();
     }
   }
 

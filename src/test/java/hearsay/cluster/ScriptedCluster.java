@@ -5,6 +5,7 @@ import hearsay.cluster.observe.ExternalNodes;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.NodeAddresses;
 import hearsay.cluster.observe.NodeJournaler;
+import hearsay.cluster.observe.WaitingMessages;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Operation;
@@ -93,7 +94,9 @@ final class ScriptedCluster {
               .with(new RecoveredState(disk.state(), RecoveredState.Kind.LOG));
     }
     var core = new NodeCore(settings, new Random(births), nowNanos);
-    var life = new Life(node, core, new NodeJournaler(node, addresses, journal, matcher, foreign));
+    var waiting = new WaitingMessages(addresses, matcher, this::nowNanos, _ -> true);
+    var journaler = new NodeJournaler(node, addresses, journal, matcher, foreign, waiting);
+    var life = new Life(node, core, journaler);
     journal.append(
         new JournalEvent.NodeStarted(
             node, address(node), core.actor(), settings.recovered().state(), false));

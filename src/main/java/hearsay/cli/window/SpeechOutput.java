@@ -86,6 +86,7 @@ final class SpeechOutput implements Consumer<String> {
       voice.getOutputStream().close(); // a command that reads its input would hang
       if (!voice.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         voice.destroy();
+        warnOnce("> " + TIMEOUT_SECONDS + " s");
       } else if (voice.exitValue() != 0) {
         warnOnce(Integer.toString(voice.exitValue()));
       }

@@ -17,9 +17,6 @@ import org.slf4j.LoggerFactory;
 public final class ClusterClock implements Clock, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterClock.class);
 
-  /// Maximum time to wait for a running task to finish. A task normally takes microseconds.
-  private static final long TASK_LIMIT_NANOS = 1_000_000_000L;
-
   private final AwakeTime awakeTime = new AwakeTime(System::nanoTime);
   private final BackpressureClock realTime;
   private final Consumer<Runnable> afterBacklog;
@@ -110,7 +107,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
     change(() -> pace = newPace);
   }
 
-  /// Pauses the clock and, unless called on the clock thread, waits for the running task to finish.
+  /// Pauses the clock. A task may still be running; see [#awaitTask].
   ///
   /// @return false if the clock was already paused
   public boolean pause() {
@@ -121,7 +118,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
           isPaused = true;
           run = null;
         });
-    awaitTask();
     return wasRunning.get();
   }
 
@@ -163,7 +159,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
   /// Stops time without marking the clock as paused. [#unfreeze] undoes this call. Calls may nest.
   public void freeze() {
     change(() -> freezes++);
-    awaitTask();
   }
 
   public void unfreeze() {
@@ -201,18 +196,22 @@ public final class ClusterClock implements Clock, AutoCloseable {
     change(() -> {});
   }
 
-  private void awaitTask() {
+  /// Waits for the running task of a paused or frozen clock to finish. Returns false on timeout or
+  /// interrupt. A task does not wait for itself.
+  public boolean awaitTask(long limitNanos) {
     if (Thread.currentThread() == thread) {
-      return;
+      return true;
     }
     lock.lock();
     try {
-      var left = TASK_LIMIT_NANOS;
+      var left = limitNanos;
       while (isTaskRunning && left > 0) {
         left = taskDone.awaitNanos(left);
       }
+      return !isTaskRunning;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
+      return false;
     } finally {
       lock.unlock();
     }

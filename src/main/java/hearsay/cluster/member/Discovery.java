@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 /// nodes do not wait for discovery, which is needed only to find external nodes. Discovery runs in
 /// real time, regardless of the message delay. Callers must hold the `CommandLock`.
 public final class Discovery {
-  /// Maximum time to wait for all nodes to deregister from a remote discovery server.
-  private static final long DEREGISTER_TIMEOUT_MILLIS = 300;
-
   /// Lifetime of a registration. It is twice the default, so that fewer heartbeats are needed.
   private static final Duration TTL = DiscoveryServer.DEFAULT_TTL.multipliedBy(2);
 
@@ -250,15 +246,15 @@ public final class Discovery {
     registrations.clear();
   }
 
+  /// Deregisters in parallel. Each client limits its own wait, and logs a timeout.
   private static void deregister(List<Registration> leaving) {
     var threads =
         leaving.stream()
             .map(registration -> Thread.startVirtualThread(registration::close))
             .toList();
-    var deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DEREGISTER_TIMEOUT_MILLIS);
     try {
       for (var thread : threads) {
-        thread.join(Math.max(1, (deadline - System.nanoTime()) / 1_000_000));
+        thread.join();
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

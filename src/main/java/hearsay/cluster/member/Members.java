@@ -207,7 +207,8 @@ public final class Members {
   }
 
   private Prepared prepare(String name, int port, StateLoader loader) throws IOException {
-    var journaler = new NodeJournaler(name, names, journal, matcher, externalNodes);
+    var journaler =
+        new NodeJournaler(name, names, journal, matcher, externalNodes, waitingMessages);
     var tcp =
         TcpTransport.listen(
             listenConfig.host(),
@@ -311,7 +312,12 @@ public final class Members {
 
   public void crash(Member member) {
     member.crash();
-    matcher.nodeDown(member.name());
+    nodeDown(member.name());
+  }
+
+  private void nodeDown(String name) {
+    matcher.nodeDown(name);
+    waitingMessages.nodeDown(name);
   }
 
   public void remove(Member member) {
@@ -321,35 +327,10 @@ public final class Members {
     } else {
       journal.append(new JournalEvent.NodeRemoved(member.name()));
     }
-    matcher.nodeDown(member.name());
+    nodeDown(member.name());
     members.remove(member.name());
     member.releasePort();
     recovery.deleteLog(member.name());
-  }
-
-  /// Waits until no node is handling an event. Returns false on timeout.
-  public boolean awaitIdle(long limitNanos) {
-    var deadline = System.nanoTime() + limitNanos;
-    for (var member : all()) {
-      while (!member.runner().isIdle()) {
-        if (System.nanoTime() - deadline > 0) {
-          return false;
-        }
-        Thread.onSpinWait();
-      }
-    }
-    return true;
-  }
-
-  /// Waits until the nodes have handled all messages delivered before the cluster clock stopped.
-  /// Returns false on timeout.
-  public boolean awaitFramesHandled(long limitNanos) {
-    var deadline = System.nanoTime() + limitNanos;
-    var present = all();
-    return present.stream()
-            .allMatch(member -> member.transport().awaitDeliveries(deadline - System.nanoTime()))
-        && present.stream()
-            .allMatch(member -> member.runner().awaitHandled(deadline - System.nanoTime()));
   }
 
   /// Stops all nodes abruptly and deletes their logs. The deletions run in parallel to save time.
@@ -362,7 +343,7 @@ public final class Members {
           member.releasePort();
           recovery.deleteLog(member.name());
         });
-    names().forEach(matcher::nodeDown);
+    names().forEach(this::nodeDown);
     recovery.deleteLogs();
   }
 

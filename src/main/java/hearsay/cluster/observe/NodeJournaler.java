@@ -26,6 +26,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
   private final Journal journal;
   private final FrameMatcher matcher;
   private final ExternalNodes externalNodes;
+  private final WaitingMessages waitingMessages;
   private volatile boolean isLeaving;
 
   private volatile @Nullable Detail failure;
@@ -38,12 +39,14 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
       NodeAddresses names,
       Journal journal,
       FrameMatcher matcher,
-      ExternalNodes externalNodes) {
+      ExternalNodes externalNodes,
+      WaitingMessages waitingMessages) {
     this.name = name;
     this.names = names;
     this.journal = journal;
     this.matcher = matcher;
     this.externalNodes = externalNodes;
+    this.waitingMessages = waitingMessages;
   }
 
   /// Makes the node's next stop appear in the journal as a removal instead of a crash.
@@ -174,6 +177,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
   @Override
   public void unsent(PeerAddress to, Message message, LossReason reason) {
     matcher.unsent(to(to), message.kind(), reason);
+    waitingMessages.unsent(to(to), message);
   }
 
   @Override

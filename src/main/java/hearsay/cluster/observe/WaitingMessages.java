@@ -117,21 +117,36 @@ public final class WaitingMessages implements Interceptor {
   }
 
   @Override
-  public synchronized boolean takes(PeerAddress to, FrameId id, Frame frame) {
+  public synchronized void onArrival(PeerAddress to, FrameId id, Frame frame) {
     var link = new Link(addresses.of(frame.sender()), addresses.of(to));
-    if (!addresses.isLocal(frame.sender())) {
-      matcher.lost(id, link, LossReason.DROPPED); // an external node cannot be told to keep quiet
-      return true;
+    var announced = takeExpected(link, frame.message());
+    if (announced.isPresent()) {
+      add(new Waiting(announced.get().name(), link, id, frame, new AtomicInteger()));
+    } else {
+      // It was given up as lost, or is from an external node, which cannot be told to keep quiet.
+      matcher.lost(id, link, LossReason.DROPPED);
     }
-    for (var next : expected) {
-      if (next.link().equals(link) && next.message().equals(frame.message())) {
-        expected.remove(next);
-        add(new Waiting(next.name(), link, id, frame, new AtomicInteger()));
-        notifyAll();
-        return true;
-      }
-    }
-    return false;
+  }
+
+  private Optional<Expected> takeExpected(Link link, Message message) {
+    var found =
+        expected.stream()
+            .filter(it -> it.link().equals(link) && it.message().equals(message))
+            .findFirst();
+    found.ifPresent(expected::remove);
+    notifyAll();
+    return found;
+  }
+
+  /// Stops expecting a message that the transport could not send.
+  synchronized void unsent(Link link, Message message) {
+    takeExpected(link, message);
+  }
+
+  /// Stops expecting the messages on the sockets of a node that has stopped.
+  public synchronized void nodeDown(String node) {
+    expected.removeIf(it -> it.link().from().equals(node) || it.link().to().equals(node));
+    notifyAll();
   }
 
   /// Makes a frame wait that was taken off its link in automatic mode.
@@ -146,15 +161,18 @@ public final class WaitingMessages implements Interceptor {
     }
   }
 
-  /// Blocks until every message sent so far has crossed its socket, or gives them up as lost.
-  public synchronized void awaitArrivals(long limitNanos) throws InterruptedException {
+  /// Blocks until every message sent so far has crossed its socket. After the limit, it gives up
+  /// the others, which are dropped if they still come, and returns their receivers.
+  public synchronized List<String> awaitArrivals(long limitNanos) throws InterruptedException {
     long endNanos = System.nanoTime() + limitNanos;
     for (long left = limitNanos;
         !expected.isEmpty() && left > 0;
         left = endNanos - System.nanoTime()) {
       TimeUnit.NANOSECONDS.timedWait(this, left);
     }
+    var receivers = expected.stream().map(it -> it.link().to()).distinct().toList();
     expected.clear();
+    return receivers;
   }
 
   public synchronized List<Waiting> all() {

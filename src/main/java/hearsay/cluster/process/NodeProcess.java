@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /// The process of one third-party node. The node first prints its addresses and state as JSON:
@@ -45,6 +47,8 @@ import tools.jackson.databind.JsonNode;
 /// The node exits when its standard input closes, so it cannot outlive this process.
 final class NodeProcess {
   private static final Texts TEXTS = Texts.of(NodeProcess.class);
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
   /// Maximum start-up time, long enough for several JVMs starting together on a busy machine.
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -124,19 +128,22 @@ final class NodeProcess {
     return caller.send(call.withTimeout(CALL_LIMIT).withMaxResponseBytes(MAX_RESPONSE_BYTES));
   }
 
-  /// Posts an action such as "cut" to the node, ignoring failures because the node may have exited.
+  /// Posts an action such as "cut" to the node. Logs a failure unless the node has exited.
   void sendCommand(String action, PeerAddress peer) {
     post("/%s?peer=%s".formatted(action, peer));
   }
 
-  /// Waits until the node knows `count` replicas, or until the call times out.
+  /// Waits until the node knows `count` replicas. Logs a timeout, after which quorum requests
+  /// report the missing replicas themselves.
   void awaitReplicas(int count) {
     post("/await?replicas=" + count);
   }
 
   private void post(String request) {
     try {
-      call("POST", request);
+      if (call("POST", request) instanceof CallResult.Failed(var reason) && process.isAlive()) {
+        LOG.warn("the node at {} did not confirm {}: {}", address, request, reason);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

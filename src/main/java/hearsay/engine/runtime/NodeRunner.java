@@ -287,8 +287,8 @@ public final class NodeRunner implements AutoCloseable {
   /// Idempotent.
   @Override
   public void close() {
-    if (isRunning() && !loop.isOwnedByThisThread()) {
-      operations.finish(STOP_TIMEOUT_NANOS);
+    if (isRunning() && !loop.isOwnedByThisThread() && !operations.finish(STOP_TIMEOUT_NANOS)) {
+      LOG.warn("{} stops before its last updates are logged", settings.actor().name());
     }
     stop(
         Detail.of("node.has_stopped", settings.actor().name()),
@@ -310,7 +310,9 @@ public final class NodeRunner implements AutoCloseable {
     if (custom != null) {
       custom.stop(reason);
     }
-    loop.awaitIdle(STOP_TIMEOUT_NANOS);
+    if (!loop.isOwnedByThisThread() && !loop.awaitIdle(STOP_TIMEOUT_NANOS)) {
+      LOG.warn("{} stops while it is still handling an event", settings.actor().name());
+    }
     observer.stopped();
     endTransport.run();
     loop.run();

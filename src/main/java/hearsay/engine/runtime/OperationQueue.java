@@ -76,13 +76,15 @@ final class OperationQueue {
     return activeBatch == null && waiting.isEmpty();
   }
 
-  /// Prevents new batches from starting and waits for the current batch to complete.
-  void finish(long limitNanos) {
+  /// Prevents new batches from starting and waits for the current batch to complete. Returns false
+  /// on timeout.
+  boolean finish(long limitNanos) {
     isClosing = true;
     var deadline = System.nanoTime() + limitNanos;
     while (activeBatch != null && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(FINISH_CHECK_NANOS);
     }
+    return activeBatch == null;
   }
 
   /// Starts the next batch unless a batch is in progress. Returns whether a new batch started.

@@ -48,7 +48,8 @@ public final class NonBlockingOutput extends OutputStream {
     notifyAll();
   }
 
-  /// Waits up to three seconds for the queued output to be written.
+  /// Waits up to three seconds for the queued output to be written. A timeout cannot be reported,
+  /// because the report would go to the same blocked stream.
   @Override
   public synchronized void close() {
     var deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();

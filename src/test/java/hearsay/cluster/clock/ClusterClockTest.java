@@ -111,9 +111,10 @@ class ClusterClockTest {
         Thread.startVirtualThread(
             () -> {
               clock.pause();
-              ran.add("paused");
+              ran.add(clock.awaitTask(Long.MAX_VALUE) ? "paused" : "timeout");
             });
     eventually().until(clock::isStopped);
+    assertThat(clock.awaitTask(0)).isFalse();
 
     mayEnd.countDown();
     pause.join();

@@ -16,7 +16,6 @@ import java.util.concurrent.Callable;
 
 /// A lab without any toolkit: the test pulses it.
 public final class PulsedLab implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final long PULSE_NANOS = 1_000_000;
 
   private final LabViewModel model;
@@ -32,7 +31,15 @@ public final class PulsedLab implements AutoCloseable {
   }
 
   PulsedLab(ClusterSettings settings, LabSettings remembered) throws IOException {
-    model = new LabViewModel(Cluster.start(settings), remembered);
+    this(Cluster.start(settings), remembered);
+  }
+
+  public PulsedLab(Cluster cluster) {
+    this(cluster, LabSettings.DEFAULT);
+  }
+
+  private PulsedLab(Cluster cluster, LabSettings remembered) {
+    model = new LabViewModel(cluster, remembered);
     pulse();
   }
 
@@ -43,7 +50,6 @@ public final class PulsedLab implements AutoCloseable {
   /// Pulses until all that was asked for is done and shown; at least once.
   public void pulse() {
     await()
-        .atMost(LIMIT)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
@@ -63,7 +69,6 @@ public final class PulsedLab implements AutoCloseable {
   /// Pulses until something is so.
   public void until(Callable<Boolean> condition) {
     await()
-        .atMost(LIMIT)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(5))
         .until(

@@ -49,7 +49,9 @@ public final class DiscoveryClient implements AutoCloseable {
       return; // called from the listener; a thread cannot join itself
     }
     try {
-      thread.join(CLOSE_TIMEOUT);
+      if (!thread.join(CLOSE_TIMEOUT)) {
+        LOG.warn("the discovery server did not confirm the deregistration; the entry will expire");
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -250,7 +250,8 @@ public final class FaultyTransport implements Transport {
     @Override
     public void frameReceived(FrameId id, Frame frame) {
       var manual = interceptor;
-      if (manual != null && manual.takes(address(), id, frame)) {
+      if (manual != null) {
+        manual.onArrival(address(), id, frame);
         return;
       }
       var from = frame.sender();

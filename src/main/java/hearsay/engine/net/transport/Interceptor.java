@@ -11,7 +11,6 @@ public interface Interceptor {
   /// which case the message is not sent.
   boolean onSend(PeerAddress from, PeerAddress to, Message message);
 
-  /// Returns whether the interceptor keeps a frame that has crossed its socket. The link's faults
-  /// do not apply to such a frame.
-  boolean takes(PeerAddress to, FrameId id, Frame frame);
+  /// Takes over a frame that has crossed its socket. The link's faults do not apply to it.
+  void onArrival(PeerAddress to, FrameId id, Frame frame);
 }

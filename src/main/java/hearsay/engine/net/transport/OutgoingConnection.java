@@ -23,6 +23,8 @@ import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// An open connection to a peer, with non-blocking batched writes. Guarded by its [PeerLink]'s
 /// lock.
@@ -39,7 +41,9 @@ final class OutgoingConnection {
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
   /// The timeout of [#awaitClosed]. That method normally returns within microseconds.
-  private static final long CLOSE_WAIT_NANOS = 1_000_000_000L;
+  private static final long CLOSE_WAIT_NANOS = 10_000_000_000L;
+
+  private static final Logger LOG = LoggerFactory.getLogger(OutgoingConnection.class);
 
   private final long number;
   private final ByteStream stream;
@@ -241,9 +245,11 @@ final class OutgoingConnection {
   /// Waits for the OS to release the closed socket. Do not hold a lock that the selector needs.
   void awaitClosed() {
     var deadline = System.nanoTime() + CLOSE_WAIT_NANOS;
-    while (stream.channel().isRegistered()
-        && !SelectorLoops.SHARED.isOwnThread()
-        && System.nanoTime() < deadline) {
+    while (stream.channel().isRegistered() && !SelectorLoops.SHARED.isOwnThread()) {
+      if (System.nanoTime() - deadline > 0) {
+        LOG.warn("the socket of a cut link is closed, but has not been released yet");
+        return;
+      }
       LockSupport.parkNanos(20_000);
     }
   }

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The TCP implementation of [Transport]. Accepting and dialling run on virtual threads. To avoid
 /// thread handoffs, the sending thread writes directly to the socket. A shared selector thread
@@ -25,7 +27,9 @@ public final class TcpTransport implements Transport {
   /// [#MAX_OUTGOING] peers. Replacing one connection briefly takes four sockets, two at each end.
   public static final int CHURN_SOCKETS = 4 * DialPacer.MAX_PENDING;
 
-  static final long CLOSE_TIMEOUT_NANOS = 100_000_000L;
+  static final long CLOSE_TIMEOUT_NANOS = 1_000_000_000L;
+
+  private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
 
   /// How long a disconnect is postponed while the selector threads have a backlog of unread input.
   private static final long RECHECK_MILLIS = 500;
@@ -166,7 +170,11 @@ public final class TcpTransport implements Transport {
   @Override
   public void close() {
     var deadline = System.nanoTime() + CLOSE_TIMEOUT_NANOS;
-    while (!isClosed.get() && outgoing.isWriting() && System.nanoTime() < deadline) {
+    while (!isClosed.get() && outgoing.isWriting()) {
+      if (System.nanoTime() - deadline > 0) {
+        LOG.warn("{} closes before a slow peer has read its last messages", address());
+        break;
+      }
       LockSupport.parkNanos(1_000_000);
     }
     close(false);

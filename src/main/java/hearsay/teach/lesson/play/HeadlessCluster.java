@@ -13,6 +13,7 @@ import hearsay.teach.lesson.Lesson;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /// A headless cluster dedicated to one lesson run. Not thread-safe.
@@ -79,7 +80,11 @@ public final class HeadlessCluster implements LessonCluster, AutoCloseable {
   /// Records only the first command failure, because later failures usually result from the first.
   private void recordFailure(Command command, Exception failure) {
     if (trouble.isEmpty()) {
-      trouble = command + ": " + Objects.requireNonNullElse(failure.getMessage(), failure);
+      var cause =
+          failure instanceof CompletionException && failure.getCause() != null
+              ? failure.getCause()
+              : failure;
+      trouble = command + ": " + Objects.requireNonNullElse(cause.getMessage(), cause);
     }
   }
 

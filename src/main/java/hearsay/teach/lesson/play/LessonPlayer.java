@@ -2,6 +2,7 @@ package hearsay.teach.lesson.play;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
@@ -30,9 +31,16 @@ public final class LessonPlayer {
   /// The name of the snapshot taken when the lesson starts or starts over.
   public static final String START = "start";
 
-  /// How long to wait for a task's goal after gossip has finished. If the goal is still unmet after
-  /// this time, the solution is considered to have failed.
+  /// How long to wait for a condition once all commands have finished and no update can spread.
+  /// Little can change by then, so a repair gives way to a replay, and a replay goes on.
   private static final long SETTLED_TIMEOUT_NANOS = 1_000_000_000L;
+
+  /// How long a replayed solution gets on such a cluster before it is reported to have failed.
+  private static final long SOLUTION_TIMEOUT_NANOS = 5_000_000_000L;
+
+  /// The most that one pulse counts towards these limits. The process may have stood still during a
+  /// longer gap, and the nodes with it.
+  private static final long MAX_PULSE_NANOS = 250_000_000L;
 
   /// How long to wait for a task's goal in a lesson with external nodes. Such nodes need several
   /// heartbeats to join the cluster.
@@ -58,6 +66,7 @@ public final class LessonPlayer {
   private ClusterSnapshot turnBegin = ClusterSnapshot.EMPTY;
   private Attempt attempt = Attempt.NONE;
   private long settledNanos;
+  private boolean hasSolutionFailed;
   private boolean isSkipping;
   private final MoveCounter moves = new MoveCounter();
 
@@ -199,6 +208,7 @@ public final class LessonPlayer {
   private void setPhase(Phase next) {
     phase = next;
     attempt = Attempt.NONE;
+    hasSolutionFailed = false;
     waitedNanos = 0;
   }
 
@@ -355,6 +365,7 @@ public final class LessonPlayer {
   private void begin(Attempt next, Task.Turn turn) {
     updateVisit(PageVisit::withSolutionShown);
     attempt = next;
+    hasSolutionFailed = false;
     waitedNanos = 0;
     settledNanos = 0;
     if (next == Attempt.REPLAY) {
@@ -376,8 +387,10 @@ public final class LessonPlayer {
             && (now.isPaused()
                 ? !recovery().isPausedByUser(now)
                 : Expression.SETTLED.holds(snapshots));
-    settledNanos = isStill ? settledNanos + elapsedNanos : 0;
-    if (settledNanos > settledTimeoutNanos() || progress().isOverdue()) {
+    settledNanos = isStill ? settledNanos + Math.min(elapsedNanos, MAX_PULSE_NANOS) : 0;
+    boolean isLastChance = attempt == Attempt.REPLAY && script.isEmpty();
+    long limitNanos = Math.max(settledTimeoutNanos(), isLastChance ? SOLUTION_TIMEOUT_NANOS : 0);
+    if (settledNanos > limitNanos || progress().isOverdue()) {
       if (attempt == Attempt.REPAIR) {
         begin(Attempt.REPLAY, turn);
       } else if (!script.isEmpty()) {
@@ -389,6 +402,7 @@ public final class LessonPlayer {
         waitedNanos = 0;
       } else {
         setPhase(isSkipping ? Phase.READY : Phase.TURN);
+        hasSolutionFailed = true;
       }
     }
   }
@@ -526,7 +540,11 @@ public final class LessonPlayer {
       return "";
     }
     var trouble = cluster.failure();
-    return trouble.isEmpty() ? awaited().explainUnmet(snapshots, language, isDetailed) : trouble;
+    var unmet =
+        trouble.isEmpty() ? awaited().explainUnmet(snapshots, language, isDetailed) : trouble;
+    return hasSolutionFailed
+        ? Texts.of(LessonPlayer.class).get("solution.timeout", unmet).strip()
+        : unmet;
   }
 
   private Expression awaited() {

@@ -115,8 +115,12 @@ public final class LessonRun {
     var changedNanos = System.nanoTime();
     var end = changedNanos + Page.WAIT_TIMEOUT.toNanos();
     var known = replicaStates();
-    while (!isSettled() && System.nanoTime() < end) {
+    while (!isSettled()) {
       if (System.nanoTime() - changedNanos > QUIET_NANOS && isEachClaimHeld()) {
+        return;
+      }
+      if (System.nanoTime() - end > 0) {
+        recordUnmet(Texts.of(LessonRun.class).get("end.timeout", Page.WAIT_TIMEOUT.toSeconds()));
         return;
       }
       LockSupport.parkNanos(PULSE_NANOS);

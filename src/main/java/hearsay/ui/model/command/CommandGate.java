@@ -11,6 +11,7 @@ import hearsay.ui.model.message.Confirmation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -138,11 +139,17 @@ public final class CommandGate {
         cluster -> {});
   }
 
-  /// Submits an update. The update is not queued behind slow commands.
-  public void operate(Consumer<Engine> operation) {
+  /// Submits an update, which is not queued behind slow commands. Any failure is shown as a
+  /// caption.
+  public void operate(RunningCluster.Command<CompletableFuture<?>> operation) {
     if (isOpen()) {
-      running.operate(operation);
+      running.operate(operation, captions::showText);
     }
+  }
+
+  /// Shows a failure that came after its command had returned. Any thread may call this method.
+  void reportLater(Engine source, Throwable failure) {
+    running.reportLater(source, failure, captions::showText);
   }
 
   /// The running cluster's current state, even while the window shows an earlier one.

@@ -46,7 +46,6 @@ public final class NodeCommands {
   }
 
   /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.
-  @SuppressWarnings("FutureReturnValueIgnored") // the journal reports the outcome
   public void read(String node) {
     if (canRead() && gate.requiring(Control.PLUS_MINUS).isOpenFor(node)) {
       captions.withdrawOutdated();

@@ -100,7 +100,6 @@ public final class OperationCommands {
     operate(node, Operation.of(amount));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the journal reports the outcome
   public void operate(String node, Operation update) {
     refusals.remove(node);
     if (gate.isOpenFor(node)) {
@@ -138,7 +137,6 @@ public final class OperationCommands {
   }
 
   /// Applies all queued updates before any message is delivered.
-  @SuppressWarnings("FutureReturnValueIgnored") // the journal reports the outcome
   public void fireArmed() {
     if (!gate.isOpen()) {
       return;

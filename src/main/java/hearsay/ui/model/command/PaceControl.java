@@ -1,6 +1,7 @@
 package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.Engine;
 import hearsay.cluster.Lockstep;
 import hearsay.cluster.settings.Capability;
@@ -10,6 +11,7 @@ import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -83,10 +85,11 @@ public final class PaceControl {
     var together = new Lockstep(clusters);
     gate.command(
         TEXTS.get("pace.stepping"),
-        cluster ->
-            clusters.size() > 1
-                ? cluster.asCluster().time().step(together)
-                : cluster.asCluster().time().step(),
+        cluster -> {
+          var time = cluster.asCluster().time();
+          Consumer<ClusterTimeout> report = timeout -> gate.reportLater(cluster, timeout);
+          return clusters.size() > 1 ? time.step(together, report) : time.step(report);
+        },
         isInFlight -> {
           if (!isInFlight) {
             captions.showText(TEXTS.phrase("pace.nothing"));

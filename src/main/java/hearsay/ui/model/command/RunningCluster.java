@@ -17,8 +17,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +57,10 @@ public final class RunningCluster implements AutoCloseable {
   private final SerialExecutor operations = new SerialExecutor("hearsay-operations");
 
   private final Deque<PendingCommand<?>> pending = new ArrayDeque<>();
+
+  /// Reports of failures that came after their command had returned. Any thread may add one.
+  private final Queue<Runnable> lateFailures = new ConcurrentLinkedQueue<>();
+
   private Future<?> lastOperation = CompletableFuture.completedFuture(0);
   private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
   private final ClusterSettings defaults;
@@ -193,37 +199,58 @@ public final class RunningCluster implements AutoCloseable {
     return answer;
   }
 
-  /// Submits an update, which waits for the preceding command unless that command is slow.
-  void operate(Consumer<Engine> operation) {
+  /// Submits an update, which waits for the preceding command unless that command is slow. If the
+  /// update throws or its future fails, `failed` receives the error message on a later UI frame.
+  void operate(Command<CompletableFuture<?>> operation, Consumer<String> failed) {
     var restarting = restarting();
     if (restarting != null) {
-      restarting.deferred.add(() -> restarting.operate(operation));
+      restarting.deferred.add(() -> restarting.operate(operation, failed));
       return;
     }
-    submitOperation(operation);
+    submitOperation(operation, failed);
     if (twin != null) {
-      twin.submitOperation(operation);
+      twin.submitOperation(operation, twin.captions::showText);
     }
   }
 
-  private void submitOperation(Consumer<Engine> operation) {
+  private void submitOperation(Command<CompletableFuture<?>> operation, Consumer<String> failed) {
     var present = cluster;
     var before = pending.peekLast();
-    if (present != null) {
-      lastOperation =
-          operations.submit(
-              () -> {
-                if (before != null) {
-                  before.awaitUntilDue();
-                }
-                operation.accept(present);
-                return present;
-              });
+    if (present == null) {
+      return;
     }
+    var submitted =
+        operations.submit(
+            () -> {
+              if (before != null) {
+                before.awaitUntilDue();
+              }
+              return operation.run(present);
+            });
+    lastOperation =
+        submitted.handle(
+            (outcome, failure) ->
+                (failure == null ? outcome : CompletableFuture.failedFuture(failure))
+                    .exceptionally(
+                        cause -> {
+                          reportLater(present, cause, failed);
+                          return null;
+                        }));
+  }
+
+  /// Passes a failure's message to `failed` on a later UI frame, unless its cluster has been
+  /// replaced by then. Any thread may call this method.
+  void reportLater(Engine source, Throwable failure, Consumer<String> failed) {
+    lateFailures.add(
+        () -> {
+          if (engines().contains(source)) {
+            failed.accept(PendingCommand.reason(failure));
+          }
+        });
   }
 
   public boolean isBusy() {
-    return hasCommands() || !presses.isEmpty();
+    return hasCommands() || !presses.isEmpty() || !lateFailures.isEmpty();
   }
 
   private boolean hasCommands() {
@@ -366,6 +393,9 @@ public final class RunningCluster implements AutoCloseable {
       pending.remove();
       first.runCallback();
       first = pending.peek();
+    }
+    while (!lateFailures.isEmpty()) {
+      lateFailures.remove().run();
     }
     showProgress();
     return before != cluster;

@@ -119,7 +119,6 @@ public final class Trials {
     incrementIfDue();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the journal reports the outcome
   private void incrementIfDue() {
     if (isDue && gate.obstacleProperty().get().isEmpty()) {
       isDue = false;

@@ -33,6 +33,8 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The size and topology of the running cluster. A change needs the user's confirmation only if
 /// updates would be lost. Application thread only.
@@ -46,6 +48,9 @@ public final class ClusterShape {
   /// The number of frames until a new caption is visible: one for layout and one for drawing.
   private static final int PULSES_TO_BE_SEEN = 2;
 
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterShape.class);
+
+  /// How long a resize waits for its announcement to be drawn. A hidden window draws nothing.
   private static final long MAX_WAIT_MILLIS = 500;
 
   /// How long a resize waits for the comparison cluster. The limit guards against a hung disk.
@@ -256,7 +261,9 @@ public final class ClusterShape {
             // Wait for the twin, which may still be rewiring and so changing its file descriptor
             // use.
             bothReady.countDown();
-            var _ = bothReady.await(TWIN_WAIT_SECONDS, TimeUnit.SECONDS);
+            if (!bothReady.await(TWIN_WAIT_SECONDS, TimeUnit.SECONDS)) {
+              LOG.warn("resizing while the comparison cluster is still busy");
+            }
             OpenFiles.checkTogether(ours, wanted, each -> linked.apply(each.topology()));
             var its = cluster.asCluster().topology();
             if (linked.apply(its) != its) {

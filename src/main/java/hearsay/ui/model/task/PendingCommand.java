@@ -1,6 +1,7 @@
 package hearsay.ui.model.task;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,6 +32,9 @@ public record PendingCommand<T>(
   }
 
   public static String reason(Throwable failure) {
+    if (failure instanceof CompletionException && failure.getCause() != null) {
+      return reason(failure.getCause());
+    }
     return failure.getMessage() == null ? failure.toString() : failure.getMessage();
   }
 }
