@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
@@ -141,7 +142,7 @@ public final class CommandGate {
 
   /// Submits an update, which is not queued behind slow commands. Any failure is shown as a
   /// caption.
-  public void operate(RunningCluster.Command<CompletableFuture<?>> operation) {
+  public void operate(Function<Engine, CompletableFuture<?>> operation) {
     if (isOpen()) {
       running.operate(operation, captions::showText);
     }

@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -201,7 +202,7 @@ public final class RunningCluster implements AutoCloseable {
 
   /// Submits an update, which waits for the preceding command unless that command is slow. If the
   /// update throws or its future fails, `failed` receives the error message on a later UI frame.
-  void operate(Command<CompletableFuture<?>> operation, Consumer<String> failed) {
+  void operate(Function<Engine, CompletableFuture<?>> operation, Consumer<String> failed) {
     var restarting = restarting();
     if (restarting != null) {
       restarting.deferred.add(() -> restarting.operate(operation, failed));
@@ -213,29 +214,29 @@ public final class RunningCluster implements AutoCloseable {
     }
   }
 
-  private void submitOperation(Command<CompletableFuture<?>> operation, Consumer<String> failed) {
+  private void submitOperation(
+      Function<Engine, CompletableFuture<?>> operation, Consumer<String> failed) {
     var present = cluster;
     var before = pending.peekLast();
-    if (present == null) {
-      return;
+    if (present != null) {
+      lastOperation =
+          operations.submit(
+              () -> {
+                if (before != null) {
+                  before.awaitUntilDue();
+                }
+                var _ =
+                    CompletableFuture.completedFuture(present)
+                        .thenCompose(operation::apply)
+                        .whenComplete(
+                            (_, failure) -> {
+                              if (failure != null) {
+                                reportLater(present, failure, failed);
+                              }
+                            });
+                return present;
+              });
     }
-    var submitted =
-        operations.submit(
-            () -> {
-              if (before != null) {
-                before.awaitUntilDue();
-              }
-              return operation.run(present);
-            });
-    lastOperation =
-        submitted.handle(
-            (outcome, failure) ->
-                (failure == null ? outcome : CompletableFuture.failedFuture(failure))
-                    .exceptionally(
-                        cause -> {
-                          reportLater(present, cause, failed);
-                          return null;
-                        }));
   }
 
   /// Passes a failure's message to `failed` on a later UI frame, unless its cluster has been
