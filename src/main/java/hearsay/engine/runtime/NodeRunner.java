@@ -39,8 +39,11 @@ import org.slf4j.LoggerFactory;
 public final class NodeRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRunner.class);
 
-  /// How long shutdown waits for the current event or commit. Both normally take milliseconds.
-  private static final long STOP_TIMEOUT_NANOS = 1_000_000_000L;
+  /// How long shutdown waits for the current commit. The disk may never answer.
+  private static final long COMMIT_TIMEOUT_NANOS = 1_000_000_000L;
+
+  /// How long a stop waits for the current event, which never blocks but may be short of a core.
+  private static final long EVENT_TIMEOUT_NANOS = 10_000_000_000L;
 
   private final NodeSettings settings;
   private final Transport transport;
@@ -287,7 +290,7 @@ public final class NodeRunner implements AutoCloseable {
   /// Idempotent.
   @Override
   public void close() {
-    if (isRunning() && !loop.isOwnedByThisThread() && !operations.finish(STOP_TIMEOUT_NANOS)) {
+    if (isRunning() && !loop.isOwnedByThisThread() && !operations.finish(COMMIT_TIMEOUT_NANOS)) {
       LOG.warn("{} stops before its last updates are logged", settings.actor().name());
     }
     stop(
@@ -310,7 +313,7 @@ public final class NodeRunner implements AutoCloseable {
     if (custom != null) {
       custom.stop(reason);
     }
-    if (!loop.isOwnedByThisThread() && !loop.awaitIdle(STOP_TIMEOUT_NANOS)) {
+    if (!loop.isOwnedByThisThread() && !loop.awaitIdle(EVENT_TIMEOUT_NANOS)) {
       LOG.warn("{} stops while it is still handling an event", settings.actor().name());
     }
     observer.stopped();
