@@ -17,7 +17,6 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.verify.simulation.scale.ScaleSweep;
 import java.util.List;
 import java.util.stream.Stream;
-import javafx.beans.InvalidationListener;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.AccessibleRole;
@@ -97,18 +96,17 @@ public final class ScalePane extends VBox {
                 size,
                 widthProperty(),
                 heightProperty()));
-    InvalidationListener changed = any -> draw();
-    lab.points().addListener(changed);
-    lab.massFailures().addListener(changed);
     for (var dependency :
         List.of(
+            Bindings.createObjectBinding(() -> List.copyOf(lab.points()), lab.points()),
+            Bindings.createObjectBinding(() -> List.copyOf(lab.massFailures()), lab.massFailures()),
             chart.widthProperty(),
             chart.heightProperty(),
             maxNodes.valueProperty(),
             isFailureExperiment,
             appearance.darkProperty(),
             appearance.textSize())) {
-      dependency.addListener(changed);
+      Visibility.whileShown(this, dependency).subscribe((_, _) -> draw());
     }
     LocalizedBindings.onLanguageChange(chart, this::draw);
   }

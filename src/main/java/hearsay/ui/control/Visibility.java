@@ -4,8 +4,11 @@ import java.util.List;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 
-/// Helpers that hide a node and also remove it from the layout.
+/// Helpers that hide a node, and that tell whether and for how long it is shown.
 public final class Visibility {
   private Visibility() {}
 
@@ -49,6 +52,15 @@ public final class Visibility {
   public static boolean isInOpenWindow(Node node) {
     var scene = node.getScene();
     return scene != null && scene.getWindow() != null && scene.getWindow().isShowing();
+  }
+
+  /// Returns a value that follows `source` only while `view` is in an open window, and catches up
+  /// when the view returns. A view must subscribe through this method to anything that outlives it.
+  /// Otherwise the source keeps the closed view alive, and the view keeps reacting.
+  public static <T extends @Nullable Object> ObservableValue<T> whileShown(
+      Node view, ObservableValue<T> source) {
+    return source.when(
+        view.sceneProperty().flatMap(Scene::windowProperty).flatMap(Window::showingProperty));
   }
 
   public static void bind(Node node, ObservableValue<Boolean> isPresent) {

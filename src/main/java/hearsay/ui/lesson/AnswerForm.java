@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -79,7 +80,7 @@ record AnswerForm(
       button.setUserData(new Value.Count(BigInteger.valueOf(i + 1L)));
       column.getChildren().add(button);
     }
-    bindToDraft(group);
+    bindToDraft(column, group);
     return column;
   }
 
@@ -95,8 +96,14 @@ record AnswerForm(
     return button;
   }
 
-  private void bindToDraft(ToggleGroup group) {
-    draft.subscribe(
+  /// Shows each draft in `view` until its page closes. The same draft serves all questions.
+  private void followDraft(Region view, Consumer<@Nullable Value> show) {
+    Visibility.whileShown(view, draft).subscribe(show);
+  }
+
+  private void bindToDraft(Region view, ToggleGroup group) {
+    followDraft(
+        view,
         chosen ->
             group.selectToggle(
                 group.getToggles().stream()
@@ -159,7 +166,7 @@ record AnswerForm(
       button.setUserData(value.apply(thing));
       flow.getChildren().add(button);
     }
-    bindToDraft(group);
+    bindToDraft(flow, group);
     return flow;
   }
 
@@ -178,7 +185,8 @@ record AnswerForm(
         };
     buttons.forEach(button -> button.setOnAction(event -> consider.run()));
     // Nodes can also be selected in the graph.
-    draft.subscribe(
+    followDraft(
+        flow,
         chosen -> {
           var names = chosen instanceof Value.Nodes(var some) ? some : Set.<String>of();
           buttons.forEach(button -> button.setSelected(names.contains(button.getText())));
@@ -193,7 +201,8 @@ record AnswerForm(
     for (var item : Item.values()) {
       var button = new ToggleButton(CartNames.item(item));
       button.setOnAction(_ -> draft.set(LessonAnswer.toggled(draft.get(), item)));
-      draft.subscribe(
+      followDraft(
+          flow,
           chosen ->
               button.setSelected(chosen instanceof Value.Cart(var items) && items.contains(item)));
       flow.getChildren().add(button);
@@ -201,7 +210,7 @@ record AnswerForm(
     var nothing = new Value.Cart(Set.of());
     var empty = new ToggleButton(nothing.label());
     empty.setOnAction(_ -> draft.set(empty.isSelected() ? nothing : null));
-    draft.subscribe(chosen -> empty.setSelected(nothing.equals(chosen)));
+    followDraft(flow, chosen -> empty.setSelected(nothing.equals(chosen)));
     flow.getChildren().add(empty);
     return flow;
   }

@@ -9,6 +9,7 @@ import hearsay.teach.lesson.play.ValueText;
 import hearsay.teach.lesson.vote.VoteTable;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.TeacherNotes;
@@ -37,9 +38,9 @@ public final class NotesPane extends ScrollPane {
     setFitToWidth(true);
     getStyleClass().addAll("lesson-pane", "notes-pane");
     getStylesheets().add(LessonPane.stylesheet());
-    lessons.viewProperty().addListener(any -> show());
-    lessons.votes().stateProperty().addListener(any -> show());
-    notes.secondsProperty().subscribe(any -> showTime());
+    Visibility.whileShown(this, lessons.viewProperty()).subscribe((_, _) -> show());
+    Visibility.whileShown(this, lessons.votes().stateProperty()).subscribe((_, _) -> show());
+    Visibility.whileShown(this, notes.secondsProperty()).subscribe(_ -> showTime());
     LocalizedBindings.onLanguageChange(this, this::show);
   }
 

@@ -33,11 +33,13 @@ import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.Property;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.ObservableMap;
+import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /// The comparison view, which shows either a recording or a comparison cluster (the twin). The twin
@@ -75,6 +77,9 @@ public final class Twin implements Comparison, AutoCloseable {
 
   private @Nullable RunningCluster other;
   private ReplayedMoves replayed = ReplayedMoves.NONE;
+
+  /// Ends the sharing of view settings with the shown view model.
+  private Subscription shared = Subscription.EMPTY;
 
   Twin(
       RunningCluster running,
@@ -221,16 +226,21 @@ public final class Twin implements Comparison, AutoCloseable {
     mainTitle = mainHeading;
     otherTitle = name;
     var looks = model.appearance();
-    looks.levelProperty().bindBidirectional(appearance.levelProperty());
-    looks.darkProperty().bindBidirectional(appearance.darkProperty());
-    looks.projectorProperty().bindBidirectional(appearance.projectorProperty());
-    looks.reducedMotionProperty().bindBidirectional(appearance.reducedMotionProperty());
-    looks.scaleProperty().bindBidirectional(appearance.scaleProperty());
-    looks.viewportProperty().bindBidirectional(appearance.viewportProperty());
+    share(looks.levelProperty(), appearance.levelProperty());
+    share(looks.darkProperty(), appearance.darkProperty());
+    share(looks.projectorProperty(), appearance.projectorProperty());
+    share(looks.reducedMotionProperty(), appearance.reducedMotionProperty());
+    share(looks.scaleProperty(), appearance.scaleProperty());
+    share(looks.viewportProperty(), appearance.viewportProperty());
     looks.windowScaleProperty().bind(appearance.windowScaleProperty());
-    model.selection().treeShownProperty().bindBidirectional(treeShown);
+    share(model.selection().treeShownProperty(), treeShown);
     Bindings.bindContentBidirectional(model.positions(), positions);
     shown.set(model);
+  }
+
+  private <T> void share(Property<T> twins, Property<T> main) {
+    twins.bindBidirectional(main);
+    shared = shared.and(() -> twins.unbindBidirectional(main));
   }
 
   /// Clears the comparison view's selection, highlight and status explanation. Returns whether
@@ -270,6 +280,8 @@ public final class Twin implements Comparison, AutoCloseable {
       running.unpair();
       shown.set(null);
       differing.set(Set.of());
+      shared.unsubscribe();
+      shared = Subscription.EMPTY;
       Bindings.unbindContentBidirectional(model.positions(), positions);
       var _ = other.closeAsync();
       other = null;

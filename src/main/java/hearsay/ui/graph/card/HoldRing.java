@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.control.Visibility;
 import javafx.animation.AnimationTimer;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Arc;
@@ -15,6 +16,7 @@ final class HoldRing extends Arc {
 
   private static final double GAP = 3;
 
+  private final Region button;
   private final Runnable whenFull;
   private final AnimationTimer frames =
       new AnimationTimer() {
@@ -27,6 +29,7 @@ final class HoldRing extends Arc {
   private long heldNanos;
 
   HoldRing(Region button, Runnable whenFull) {
+    this.button = button;
     this.whenFull = whenFull;
     getStyleClass().add("hold-ring");
     setManaged(false);
@@ -52,7 +55,9 @@ final class HoldRing extends Arc {
     long nowNanos = System.nanoTime();
     heldNanos += Math.min(nowNanos - lastFrameNanos, MAX_FRAME_NANOS);
     lastFrameNanos = nowNanos;
-    if (heldNanos >= LONG_PRESS_NANOS) {
+    if (!Visibility.isInOpenWindow(button)) {
+      empty(); // a button that was removed while pressed is never released
+    } else if (heldNanos >= LONG_PRESS_NANOS) {
       empty();
       whenFull.run();
     } else if (heldNanos > CLICK_NANOS) {

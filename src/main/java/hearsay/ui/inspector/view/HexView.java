@@ -1,8 +1,7 @@
 package hearsay.ui.inspector.view;
 
+import hearsay.ui.control.Visibility;
 import hearsay.ui.inspector.content.Row;
-import javafx.beans.value.ChangeListener;
-import javafx.beans.value.WeakChangeListener;
 import javafx.geometry.Insets;
 import javafx.geometry.Orientation;
 import javafx.geometry.VPos;
@@ -23,9 +22,6 @@ final class HexView extends Region {
   private ByteHighlight.Bytes marked;
   private int perLine;
 
-  /// Keeps the listener alive. [ByteHighlight] outlives this view, so it holds the listener weakly.
-  private final ChangeListener<ByteHighlight.Bytes> listener;
-
   HexView(Row.Bytes bytes, ByteHighlight marking) {
     this.bytes = bytes;
     getStyleClass().add("hex");
@@ -36,8 +32,7 @@ final class HexView extends Region {
     text.setManaged(false);
     getChildren().addAll(highlight, text);
     marked = marking.shownProperty().get();
-    listener = (property, before, now) -> mark(now);
-    marking.shownProperty().addListener(new WeakChangeListener<>(listener));
+    Visibility.whileShown(this, marking.shownProperty()).subscribe(this::mark);
     text.fontProperty().addListener(changed -> requestLayout());
   }
 

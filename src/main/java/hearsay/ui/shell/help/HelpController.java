@@ -192,10 +192,7 @@ public final class HelpController {
     key.getStyleClass().add("key-button");
     key.setAccessibleText(KeyRebinder.name(command) + ": " + key.getText());
     key.setOnAction(event -> panels.keyRebinder().choose(command));
-    panels
-        .keyRebinder()
-        .chosenProperty()
-        .when(key.sceneProperty().isNotNull())
+    Visibility.whileShown(key, panels.keyRebinder().chosenProperty())
         .subscribe(chosen -> key.pseudoClassStateChanged(CHOSEN, chosen == command));
   }
 

@@ -37,12 +37,17 @@ final class SelectedClusterPane extends VBox {
 
   private void onTwinChanged(@Nullable LabViewModel twin) {
     subscription.unsubscribe();
+    subscription = Subscription.EMPTY; // even a cancelled subscription refers to the twin
     other = null;
     getChildren().setAll(own);
     if (twin != null) {
       LocalizedBindings.bind(
           name.textProperty(), model.twin()::otherTitle, twin.snapshotProperty());
-      subscription = watchSelection(model, twin).and(watchSelection(twin, model));
+      subscription =
+          Subscription.combine(
+              watchSelection(model, twin),
+              watchSelection(twin, model),
+              name.textProperty()::unbind);
       show(twin);
     }
   }

@@ -2,6 +2,7 @@ package hearsay.ui.shell.theme;
 
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
+import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.BundledFonts;
 import hearsay.ui.draw.Palette;
@@ -52,7 +53,7 @@ public record LabTheme(Appearance appearance, Parent root) {
             appearance.projectorProperty(),
             appearance.levelProperty(),
             appearance.textSize())
-        .forEach(cause -> cause.subscribe(any -> theme.apply()));
+        .forEach(cause -> Visibility.whileShown(theme.root(), cause).subscribe(_ -> theme.apply()));
   }
 
   private void apply() {
