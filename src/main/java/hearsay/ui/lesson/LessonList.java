@@ -4,7 +4,9 @@ import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.ScoreText;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
@@ -45,17 +47,32 @@ record LessonList(Lessons lessons, Runnable openFile) {
   private Button entry(Lesson lesson) {
     var id = lesson.id();
     var isCompleted = lessons.completed().contains(id);
-    var time = PageParts.label(TEXTS.get("choice.minutes", lesson.minutes()), "quiet");
-    time.setMinWidth(Region.USE_PREF_SIZE);
+    var score = lessons.bestScore(id).filter(best -> best.total() > 0);
+    var status = new HBox();
+    status.getStyleClass().add("entry-status");
+    status.setMinWidth(Region.USE_PREF_SIZE);
+    status.setMaxHeight(Region.USE_PREF_SIZE);
+    if (score.isPresent()) {
+      var points = ScoreText.points(score.get().points(), score.get().total());
+      status.getChildren().add(PageParts.label(points, "entry-score"));
+    } else if (!isCompleted) {
+      status
+          .getChildren()
+          .add(PageParts.label(TEXTS.get("choice.minutes", lesson.minutes()), "quiet"));
+    }
     var button =
         entry(
             "lesson-" + id,
             Course.number(id).orElseThrow() + " " + lessons.text(lesson.title()),
             Course.summary(id),
-            isCompleted ? PageParts.mark(true) : time,
+            status,
             () -> lessons.start(lesson));
+    score
+        .map(best -> ScoreText.headline(best.points(), best.total()))
+        .or(() -> isCompleted ? Optional.of(ScoreText.completed()) : Optional.empty())
+        .ifPresent(result -> button.setAccessibleText(result + ". " + button.getAccessibleText()));
     if (isCompleted) {
-      button.setAccessibleText(TEXTS.get("completed") + ": " + button.getAccessibleText());
+      status.getChildren().add(PageParts.mark(true));
     } else if (lessons.nextLesson().filter(id::equals).isPresent()) {
       button.getStyleClass().add("suggested");
     }

@@ -94,7 +94,6 @@ public final class LessonPane extends BorderPane {
     setCenter(content);
     Runnable showAgain = () -> show(lessons.viewProperty().get());
     lessons.viewProperty().addListener(any -> showAgain.run());
-    lessons.completed().subscribe(showAgain);
     lessons.votes().stateProperty().addListener(any -> showAgain.run());
     lessons.comparison().shownProperty().addListener(any -> showAgain.run());
     LocalizedBindings.bind(close.accessibleTextProperty(), () -> TEXTS.get("close"));

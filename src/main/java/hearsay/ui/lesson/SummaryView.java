@@ -4,22 +4,26 @@ import static hearsay.ui.lesson.PageParts.label;
 import static hearsay.ui.lesson.PageParts.link;
 
 import hearsay.base.text.Texts;
+import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.SummarySection;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.ScoreText;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/// The page that ends a lesson: key idea, exam question, terms and reference.
+/// The page that ends a lesson: score, key idea, exam question, terms and reference.
 record SummaryView(Lessons lessons, View.Playing playing) {
   private static final Texts TEXTS = Texts.of(SummaryView.class);
 
   List<Node> parts() {
     var summary = playing.lesson().summary();
     var parts = new ArrayList<Node>();
-    parts.add(PageParts.verdict(TEXTS.get("completed"), true));
+    lessons.score(playing).map(this::score).ifPresent(parts::add);
     parts.add(label(TEXTS.get("idea"), "quiet"));
     parts.add(label(lessons.text(playing.lesson().idea()), "lesson-idea"));
     if (!summary.question().isEmpty()) {
@@ -39,6 +43,27 @@ record SummaryView(Lessons lessons, View.Playing playing) {
       parts.add(label(lessons.text(summary.reference()), "quiet"));
     }
     return parts;
+  }
+
+  private Node score(Score score) {
+    var text = new ScoreText(score);
+    var banner =
+        score.isFull()
+            ? PageParts.verdict(text.headline(), true)
+            : label(text.headline(), "lesson-partial");
+    var box = FormControls.column("lesson-score", banner);
+    if (!score.isFull()) {
+      var pages = new FlowPane(label(TEXTS.get("revise"), "entry-title"));
+      for (int page : score.missedPages()) {
+        var name = TEXTS.get("revise.page", page);
+        pages.getChildren().add(link("lessonRevise" + page, name, () -> lessons.backTo(page)));
+      }
+      box.getChildren().add(pages);
+    }
+    if (score.hasSkips()) {
+      box.getChildren().add(label(text.skipNote(), "quiet"));
+    }
+    return box;
   }
 
   private Node exam() {

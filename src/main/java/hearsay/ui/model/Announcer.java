@@ -2,8 +2,10 @@ package hearsay.ui.model;
 
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.teach.lesson.grade.Score;
 import hearsay.ui.model.lesson.LessonSpeech;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.narration.SpokenEvents;
 import hearsay.ui.model.rule.RuleStatus;
 import hearsay.ui.model.rule.RuleVerdict;
@@ -41,6 +43,10 @@ public final class Announcer {
               ? speech.newLines(earlier, progress)
               : speech.lines(progress));
     }
+  }
+
+  void announce(Score score) {
+    waiting.addAll(new ScoreText(score).spoken());
   }
 
   /// Announces each new verdict on the open rule file.

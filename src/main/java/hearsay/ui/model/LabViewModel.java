@@ -56,7 +56,6 @@ import hearsay.ui.model.steps.StoryPlayer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
@@ -174,7 +173,12 @@ public final class LabViewModel implements AutoCloseable {
     notes = new TeacherNotes(settings.notes());
     lessons =
         new Lessons(
-            running, choice, new LessonComparison(timeline, sessions, twin), captions, notices);
+            running,
+            choice,
+            new LessonComparison(timeline, sessions, twin),
+            captions,
+            notices,
+            activity);
     steps =
         new Steps(
             running,
@@ -190,9 +194,9 @@ public final class LabViewModel implements AutoCloseable {
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     areLessonsKnown = settings.areLessonsKnown();
-    Bindings.bindContentBidirectional(lessons.completed(), activity.completedLessons());
     var lesson = lessons.viewProperty();
     lesson.subscribe(this::followLesson);
+    lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
     openInspectorOnSelection();

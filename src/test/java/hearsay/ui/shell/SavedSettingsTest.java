@@ -187,7 +187,7 @@ class SavedSettingsTest {
         false,
         false,
         null,
-        new LabSettings.Activity(files, lessons));
+        new LabSettings.Activity(files, lessons, List.of()));
   }
 
   private StartedLab open(LabOptions options) throws IOException {

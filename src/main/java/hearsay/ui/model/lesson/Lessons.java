@@ -9,6 +9,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task.Question;
+import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.LessonPlayer;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
@@ -16,17 +17,19 @@ import hearsay.teach.lesson.vote.VoteOptions;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.settings.LabSettings.LessonScore;
+import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableSet;
 import org.jspecify.annotations.Nullable;
 
 /// View model of the lesson pane: the list of lessons and the progress of the current one.
@@ -59,6 +62,7 @@ public final class Lessons {
   private final RunningCluster running;
   private final LessonComparison comparison;
   private final Captions captions;
+  private final UserActivity activity;
   private final LessonLoader loader;
   private final HandIn handIn;
   private final LessonStage stage;
@@ -66,8 +70,6 @@ public final class Lessons {
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper mistake = new ReadOnlyStringWrapper("");
-
-  private final ObservableSet<String> completed = FXCollections.observableSet();
 
   private final ClassVotes votes = new ClassVotes();
   private final LessonReloader reloader = new LessonReloader();
@@ -87,7 +89,9 @@ public final class Lessons {
       ClusterChoice choice,
       LessonComparison comparison,
       Captions captions,
-      Notices notices) {
+      Notices notices,
+      UserActivity activity) {
+    this.activity = activity;
     this.running = running;
     this.comparison = comparison;
     this.captions = captions;
@@ -117,17 +121,37 @@ public final class Lessons {
     return Language.current().getLanguage();
   }
 
-  /// The IDs of the lessons of the [Course] that the user has played to the end.
-  public ObservableSet<String> completed() {
-    return completed;
+  /// The IDs of the lessons of the [Course] that have a tick.
+  public Set<String> completed() {
+    return Collections.unmodifiableSet(activity.completedLessons());
+  }
+
+  /// Returns the user's best score in a lesson of the [Course], if there is one.
+  public Optional<LessonScore> bestScore(String id) {
+    return Optional.ofNullable(activity.scores().get(id));
+  }
+
+  /// Returns the score that a view shows: that of this attempt, on the summary page. A class that
+  /// has voted gets none, because its votes are nobody's answers.
+  public Optional<Score> score(View shown) {
+    return shown instanceof View.Playing(var played, var progress)
+            && progress.shownPage() == played.pages().size()
+            && !votes.isInUse()
+        ? Optional.of(Score.of(played, progress.visits()))
+        : Optional.empty();
   }
 
   /// Returns the ID of the lesson after the current one. Outside a lesson, returns the first lesson
-  /// that is not yet completed.
+  /// that has not been played to the end or, failing that, the first without a tick.
   public Optional<String> nextLesson() {
-    return player != null
-        ? Course.after(requireNonNull(lesson).id())
-        : Course.LESSONS.stream().filter(id -> !completed.contains(id)).findFirst();
+    if (player != null) {
+      return Course.after(requireNonNull(lesson).id());
+    }
+    var open = Course.LESSONS.stream().filter(id -> !completed().contains(id)).toList();
+    return open.stream()
+        .filter(id -> bestScore(id).isEmpty())
+        .findFirst()
+        .or(() -> open.stream().findFirst());
   }
 
   /// Starts [#nextLesson], or shows the lesson chooser if there is none.
@@ -327,7 +351,8 @@ public final class Lessons {
       view.set(next);
       if (next.progress().isComplete(next.lesson())
           && Course.LESSONS.contains(next.lesson().id())) {
-        completed.add(next.lesson().id());
+        var score = Score.of(next.lesson(), next.progress().visits());
+        activity.addScore(new LessonScore(next.lesson().id(), score.points(), score.total()));
       }
     }
   }
@@ -417,6 +442,16 @@ public final class Lessons {
 
   public void back() {
     withPlayer(LessonPlayer::back);
+  }
+
+  /// Goes back to an earlier page, counted from 1.
+  public void backTo(int page) {
+    withPlayer(
+        present -> {
+          for (int shown = present.progress().shownPage(); shown >= page; shown--) {
+            present.back();
+          }
+        });
   }
 
   public void hint() {

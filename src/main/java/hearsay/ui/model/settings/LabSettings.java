@@ -180,13 +180,30 @@ public record LabSettings(
   /// What the user has opened and completed.
   ///
   /// @param recentFiles absolute paths, most recent first
-  /// @param completedLessons lesson IDs
-  public record Activity(List<String> recentFiles, List<String> completedLessons) {
-    public static final Activity NONE = new Activity(List.of(), List.of());
+  /// @param completedLessons the IDs of the lessons with a tick. A tick from a release that kept no
+  ///   scores has no entry in `lessonScores`.
+  /// @param lessonScores newest first. Windows that were open together may each have added a score
+  ///   for the same lesson.
+  public record Activity(
+      List<String> recentFiles, List<String> completedLessons, List<LessonScore> lessonScores) {
+    public static final Activity NONE = new Activity(List.of(), List.of(), List.of());
 
     public Activity {
       recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();
       completedLessons = completedLessons.stream().filter(Objects::nonNull).toList();
+      lessonScores = lessonScores.stream().filter(Objects::nonNull).toList();
+    }
+  }
+
+  /// The points earned in the lesson with the ID `lesson`, out of `total`.
+  public record LessonScore(String lesson, int points, int total) {
+    public LessonScore {
+      check(lesson != null, "a score needs a lesson");
+      check(points >= 0 && points <= total, "a score's points must be from 0 to its total");
+    }
+
+    public boolean isFull() {
+      return points == total;
     }
   }
 

@@ -1,28 +1,35 @@
 package hearsay.ui.model.settings;
 
+import hearsay.ui.model.settings.LabSettings.LessonScore;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import javafx.collections.ObservableMap;
 import javafx.collections.ObservableSet;
 
-/// The recent files and completed lessons, which are saved between launches. Application thread
-/// only.
+/// The recent files and the results of lessons, which are saved between launches. Application
+/// thread only.
 public final class UserActivity {
   static final int MAX_RECENT_FILES = 8;
 
   private final ObservableList<Path> recentFiles = FXCollections.observableArrayList();
   private final ObservableSet<String> completedLessons =
       FXCollections.observableSet(new TreeSet<String>());
+  private final ObservableMap<String, LessonScore> scores =
+      FXCollections.observableMap(new TreeMap<>());
 
   public UserActivity(LabSettings.Activity saved) {
     saved.recentFiles().reversed().stream()
         .flatMap(UserActivity::parse)
         .forEach(this::addRecentFile);
     completedLessons.addAll(saved.completedLessons());
+    saved.lessonScores().reversed().forEach(this::addScore);
   }
 
   /// Skips a path that is invalid here, as in settings copied from another operating system.
@@ -50,12 +57,32 @@ public final class UserActivity {
     return completedLessons;
   }
 
+  /// The best score of each lesson that was played to the end, by ID. Use [#addScore] to change it.
+  public ObservableMap<String, LessonScore> scores() {
+    return scores;
+  }
+
+  /// Records an attempt at a lesson. A full score completes the lesson. A retake never takes a tick
+  /// away, and lowers a score only if the lesson's total has changed.
+  public void addScore(LessonScore score) {
+    var best = scores.get(score.lesson());
+    if (score.isFull()) {
+      scores.put(score.lesson(), score);
+      completedLessons.add(score.lesson());
+    } else if (!completedLessons.contains(score.lesson())
+        && (best == null || best.total() != score.total() || best.points() < score.points())) {
+      scores.put(score.lesson(), score);
+    }
+  }
+
   public Stream<Observable> savedProperties() {
-    return Stream.of(recentFiles, completedLessons);
+    return Stream.of(recentFiles, completedLessons, scores);
   }
 
   public LabSettings.Activity toSettings() {
     return new LabSettings.Activity(
-        recentFiles.stream().map(Path::toString).toList(), completedLessons.stream().toList());
+        recentFiles.stream().map(Path::toString).toList(),
+        completedLessons.stream().toList(),
+        List.copyOf(scores.values()));
   }
 }

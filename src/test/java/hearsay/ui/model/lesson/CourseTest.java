@@ -27,17 +27,18 @@ class CourseTest {
   }
 
   @Test
-  void finishingALessonTicksItAndLeadsToTheNext() throws IOException {
+  void skippingThroughALessonLeadsToTheNextWithoutATick() throws IOException {
     try (var user = new LessonDriver("one-click")) {
       user.skipTo(1);
-      assertThat(user.lessons.completed()).isEmpty();
+      assertThat(user.lessons.bestScore("one-click")).isEmpty();
       user.skipTo(user.view().lesson().pages().size());
 
       user.lessons.startNextLesson();
       user.until(() -> user.lessons.isPlaying() && user.view().lesson().id().equals("two-at-once"));
       user.lessons.close();
 
-      assertThat(user.lessons.completed()).containsExactly("one-click");
+      assertThat(user.lessons.completed()).isEmpty();
+      assertThat(user.lessons.bestScore("one-click").orElseThrow().points()).isZero();
       assertThat(user.lessons.nextLesson()).contains("two-at-once");
     }
   }

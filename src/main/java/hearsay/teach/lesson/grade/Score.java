@@ -1,0 +1,47 @@
+package hearsay.teach.lesson.grade;
+
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.grade.SavedAnswers.Work;
+import hearsay.teach.lesson.play.PageVisit;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The score of one attempt at a lesson: a point for each correct answer and for each task done
+/// without *Show me* or *Skip*. It counts the results that [SavedAnswers] records for the grader.
+///
+/// @param total the number of questions and tasks
+/// @param missedPages the pages that earned no point, counted from 1
+/// @param hasSkips whether a point was missed for another reason than a wrong answer
+public record Score(int total, List<Integer> missedPages, boolean hasSkips) {
+  public Score {
+    missedPages = List.copyOf(missedPages);
+  }
+
+  /// Scores an attempt whose last page is complete.
+  public static Score of(Lesson lesson, List<PageVisit> visits) {
+    int total = 0;
+    var missed = new ArrayList<Integer>();
+    boolean hasSkips = false;
+    for (int page = 0; page < visits.size(); page++) {
+      var result = Work.of(lesson.pages().get(page).task(), visits.get(page)).result();
+      total += result == SavedAnswers.Result.READ ? 0 : 1;
+      switch (result) {
+        case READ, DONE, CORRECT -> {}
+        case WRONG -> missed.add(page + 1);
+        case NOT_DONE, UNANSWERED, NOT_REVEALED -> {
+          missed.add(page + 1);
+          hasSkips = true;
+        }
+      }
+    }
+    return new Score(total, missed, hasSkips);
+  }
+
+  public int points() {
+    return total - missedPages.size();
+  }
+
+  public boolean isFull() {
+    return missedPages.isEmpty();
+  }
+}

@@ -1,0 +1,82 @@
+package hearsay.ui.model.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import hearsay.ui.model.settings.LabSettings.Activity;
+import hearsay.ui.model.settings.LabSettings.LessonScore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LessonScoresTest {
+  @ParameterizedTest
+  @CsvSource({
+    "1, 4, 3, 4, 3, 4, false",
+    "3, 4, 1, 4, 3, 4, false",
+    "1, 4, 4, 4, 4, 4, true",
+    "4, 4, 0, 4, 4, 4, true",
+    "3, 4, 1, 2, 1, 2, false"
+  })
+  void retakeKeepsTheBestScoreAndOnlyAFullScoreEarnsTheTick(
+      int first,
+      int firstTotal,
+      int second,
+      int secondTotal,
+      int kept,
+      int total,
+      boolean hasTick) {
+    var activity = new UserActivity(Activity.NONE);
+
+    activity.addScore(new LessonScore("a", first, firstTotal));
+    activity.addScore(new LessonScore("a", second, secondTotal));
+
+    assertThat(activity.scores().values()).containsExactly(new LessonScore("a", kept, total));
+    assertThat(activity.completedLessons().contains("a")).isEqualTo(hasTick);
+  }
+
+  @Test
+  void tickFromAReleaseWithoutScoresIsKeptAndGainsOnlyAFullScore() {
+    var saved = SettingsJson.read("{\"activity\": {\"completedLessons\": [\"a\", \"b\"]}}");
+    var activity = new UserActivity(saved.activity());
+
+    activity.addScore(new LessonScore("a", 1, 2));
+    activity.addScore(new LessonScore("b", 2, 2));
+
+    assertThat(activity.toSettings())
+        .isEqualTo(new Activity(List.of(), List.of("a", "b"), List.of(new LessonScore("b", 2, 2))));
+  }
+
+  @Test
+  void bestScoreSurvivesALaterSaveByAnotherWindow(@TempDir Path directory) throws IOException {
+    var file = new SettingsFile(directory.resolve("settings.json"));
+
+    file.update(LabSettings.DEFAULT, with("{'lesson': 'a', 'points': 3, 'total': 4}"));
+    file.update(LabSettings.DEFAULT, with("{'lesson': 'a', 'points': 1, 'total': 4}"));
+
+    assertThat(new UserActivity(file.load().settings().activity()).scores().values())
+        .containsExactly(new LessonScore("a", 3, 4));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'lesson': 'a', 'points': 5, 'total': 4}",
+        "{'lesson': 'a', 'points': -1, 'total': 4}",
+        "{'lesson': 'a', 'points': 'two', 'total': 4}",
+        "{'points': 1, 'total': 4}"
+      })
+  void impossibleScoreIsRefused(String score) {
+    assertThatIllegalArgumentException().isThrownBy(() -> with(score));
+  }
+
+  private static LabSettings with(String score) {
+    return SettingsJson.read(
+        ("{'activity': {'lessonScores': [" + score + "]}}").replace('\'', '"'));
+  }
+}
