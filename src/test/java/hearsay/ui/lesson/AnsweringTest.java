@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.grade.Score;
-import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.ClosedViews;
 import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.shell.LabOnScreen;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -96,8 +96,8 @@ class AnsweringTest {
 
   @Test
   void classThatVotedGetsNoScore() {
-    student.until(now -> now.phase() == Phase.ASKING);
     student.press("#classVote");
+    lab.run(() -> ((TextField) student.find("#handsA")).setText("7"));
     student.press("#lessonSkip");
     student.until(now -> now.shownPage() == 1);
     student.press("#lessonSkip");

@@ -8,23 +8,23 @@ import java.util.List;
 
 /// The words for a [Score], shared by the summary page and the screen reader.
 public record ScoreText(Score score) {
-  private static final Texts TEXTS = Texts.of(ScoreText.class, "score");
+  private static final Texts SCORE = Texts.of(ScoreText.class, "score");
 
   /// Returns a score in short, such as "2 of 4".
   public static String points(int points, int total) {
-    return TEXTS.get("points", points, total);
+    return SCORE.get("points", points, total);
   }
 
   /// Describes a score in words, which call the lesson completed only if the score is full.
   public static String headline(int points, int total) {
     return total == 0
         ? completed()
-        : TEXTS.get(points == total ? "full" : "partial", points(points, total));
+        : SCORE.get(points == total ? "full" : "partial", points(points, total));
   }
 
   /// Describes a completed lesson that has no score.
   public static String completed() {
-    return TEXTS.get("completed");
+    return SCORE.get("completed");
   }
 
   public String headline() {
@@ -33,7 +33,7 @@ public record ScoreText(Score score) {
 
   /// Explains why a step that was not wrong earned no point; empty if there was no such step.
   public String skipNote() {
-    return score.hasSkips() ? TEXTS.get("skips") : "";
+    return score.hasSkips() ? SCORE.get("skips") : "";
   }
 
   /// Returns the headline, the pages to revise and the note, as far as they apply.
@@ -43,7 +43,7 @@ public record ScoreText(Score score) {
     }
     var pages = score.missedPages();
     var revise =
-        TEXTS.get(
+        SCORE.get(
             "revise", pages.size(), pages.stream().map(String::valueOf).collect(joining(", ")));
     return score.hasSkips() ? List.of(headline(), revise, skipNote()) : List.of(headline(), revise);
   }
