@@ -194,12 +194,16 @@ public final class LabViewModel implements AutoCloseable {
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     areLessonsKnown = settings.areLessonsKnown();
+    lessons.viewProperty().subscribe(this::followLesson);
+    announceLessonsAndRules();
+    openInspectorOnSelection();
+  }
+
+  private void announceLessonsAndRules() {
     var lesson = lessons.viewProperty();
-    lesson.subscribe(this::followLesson);
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
-    openInspectorOnSelection();
   }
 
   private void openInspectorOnSelection() {
