@@ -11,7 +11,6 @@ import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.settings.PaneChoice.Maximized;
 import java.util.Optional;
-import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
@@ -48,15 +47,6 @@ public final class LessonFigures extends BorderPane {
         .map(view -> view instanceof View.Playing(var lesson, _) ? lesson.figure() : Figure.GRAPH)
         .subscribe(this::show);
     lessons.viewProperty().map(view -> new ShownPage(view).labels()).subscribe(this::showLabels);
-    // The control that made the change must finish updating itself first.
-    panes.diagramLabelsProperty().subscribe(_ -> Platform.runLater(this::keepAnswerHidden));
-  }
-
-  private void keepAnswerHidden() {
-    var page = new ShownPage(lessons.viewProperty().get());
-    if (page.awaitsAnswer()) {
-      page.labels().ifPresent(panes.diagramLabelsProperty()::set);
-    }
   }
 
   private void showLabels(Optional<EventLabels> wanted) {

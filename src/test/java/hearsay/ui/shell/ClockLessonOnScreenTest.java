@@ -44,8 +44,7 @@ class ClockLessonOnScreenTest {
                 && at.phase() == Phase.ASKING);
     assertThat(lab.onFx(labels::get)).isEqualTo(EventLabels.BOXES);
     lab.until(() -> lab.isShown("#diagram"));
-    lab.run(() -> labels.set(EventLabels.VECTOR));
-    lab.until(() -> labels.get() == EventLabels.BOXES);
+    assertThat(lab.node("#diagramLabels").isDisabled()).isTrue();
 
     lab.run(() -> ((TextField) lab.node(".answer-vector")).setText("2,1"));
     assertThat(lab.isShown(".answer-error")).isTrue();
