@@ -14,7 +14,7 @@ public final class StandIns {
   private static final long JUMP_MILLIS = 100_003_007;
 
   private static String update = "";
-  public static long draws;
+  private static long draws;
   private static long millis;
 
   private StandIns() {}
@@ -39,7 +39,7 @@ public final class StandIns {
     return UUID.nameUUIDFromBytes((update + " " + draws).getBytes(UTF_8));
   }
 
-  private static long draw() {
+  public static long draw() {
     return randomUuid().getLeastSignificantBits();
   }
 
