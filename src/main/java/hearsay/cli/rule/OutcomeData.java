@@ -34,7 +34,7 @@ final class OutcomeData {
           case Passed it -> Stream.of(type(it.meaning()), "passed", "");
           case Broken it -> Stream.of(type(it.meaning()), "broken", it.property().keyword());
           case CheckByHand it ->
-              Stream.of(type(it.meaning()), it.verdict(), it.property().keyword());
+              Stream.of(type(it.meaning()), it.verdict(), it.finding().keyword());
           case Faulted it -> Stream.of(type(it.meaning()), "fault", it.fault().kind().keyword());
           case TooSlow it -> Stream.of(type(it.meaning()), "fault", TOO_SLOW);
           case NotLoaded it -> Stream.of("", "not-loaded", it.fault().kind().keyword());
@@ -42,7 +42,8 @@ final class OutcomeData {
     var story = story(outcome).toString();
     var message =
         CommandTexts.withAsciiQuotes(
-            outcome.summary(name) + (outcome instanceof CheckByHand it ? " " + it.hint() : ""));
+            outcome.summary(name)
+                + (outcome instanceof CheckByHand it ? " " + it.hint().text() : ""));
     var witness = outcome instanceof Broken it ? it.witness().story().toString() : "";
     return Stream.of(Stream.of(name), verdict, Stream.of(story, message, witness))
         .flatMap(cells -> cells)
@@ -62,7 +63,7 @@ final class OutcomeData {
     switch (outcome) {
       case Passed _ -> {}
       case Broken it -> putSteps(root, "witness", it.witness().story());
-      case CheckByHand it -> root.put("hint", it.hint());
+      case CheckByHand it -> root.put("hint", it.hint().text());
       case Faulted it -> putFault(root, it.fault(), it.call().call());
       case NotLoaded it -> putFault(root, it.fault(), null);
       case TooSlow it ->
@@ -79,8 +80,8 @@ final class OutcomeData {
   private static Optional<Counterexample> counterexample(CheckOutcome outcome) {
     return switch (outcome) {
       case Broken it -> Optional.of(it.counterexample());
-      case CheckByHand it -> Optional.of(it.counterexample());
-      case Passed _, Faulted _, TooSlow _, NotLoaded _ -> Optional.empty();
+      case CheckByHand(_, _, Counterexample it, _, _) -> Optional.of(it);
+      case Passed _, CheckByHand _, Faulted _, TooSlow _, NotLoaded _ -> Optional.empty();
     };
   }
 

@@ -21,6 +21,11 @@ public record Counterexample(Story story, Violation violation) implements Findin
   }
 
   @Override
+  public String keyword() {
+    return property().keyword();
+  }
+
+  @Override
   public boolean isForLaw() {
     return Property.LAWS.contains(property());
   }

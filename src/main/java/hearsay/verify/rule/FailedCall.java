@@ -68,6 +68,11 @@ public record FailedCall(
   }
 
   @Override
+  public String keyword() {
+    return fault.kind().keyword();
+  }
+
+  @Override
   public boolean isLike(Finding other) {
     return other instanceof FailedCall that
         && that.fault.kind() == fault.kind()

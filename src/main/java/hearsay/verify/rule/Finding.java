@@ -9,6 +9,9 @@ public sealed interface Finding permits Counterexample, FailedCall {
   /// Returns the story and the states that matter, as lines for a monospaced font.
   List<String> lines();
 
+  /// Returns the keyword of the broken property or of the kind of fault.
+  String keyword();
+
   /// Whether it takes the extra merges of a law to show the mistake, which nodes do not make.
   boolean isForLaw();
 

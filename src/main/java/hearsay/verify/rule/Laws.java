@@ -52,6 +52,9 @@ final class Laws<S> {
 
   private record Merge<S>(Story story, Merged<S> term, Call.Merge<S> call) {}
 
+  /// How many broken equations with equal values are tested for later harm.
+  private static final int MAX_PROBED_EQUATIONS = 50;
+
   private final Subject<S> subject;
 
   Laws(Subject<S> subject) {
@@ -118,21 +121,39 @@ final class Laws<S> {
   }
 
   /// Returns the broken equation that best explains a wrong value: one whose sides show different
-  /// values, or else one whose sides differ in more than their layout.
-  Optional<Counterexample> explain(List<Equation<S>> equations) {
+  /// values, or else will once they are merged with one of `others`. Sides that merely differ, as
+  /// in a node's own ID, explain nothing.
+  Optional<Counterexample> explain(List<Equation<S>> equations, List<S> others) {
     if (evaluate(equations).isPresent()) {
       return Optional.empty();
     }
+    var tried = new HashSet<List<Object>>();
     return broken(equations)
-        .filter(it -> !subject.value(state(it.left())).equals(subject.value(state(it.right()))))
+        .filter(it -> showDifferently(state(it.left()), state(it.right())))
         .findFirst()
-        .map(this::counterexample)
         .or(
             () ->
                 broken(equations)
-                    .map(this::counterexample)
-                    .filter(it -> !it.violation().difference().isLayout())
-                    .findFirst());
+                    .filter(it -> tried.add(List.of(key(it.left()), key(it.right()))))
+                    .limit(MAX_PROBED_EQUATIONS)
+                    .filter(it -> others.stream().anyMatch(other -> tellsApart(other, it)))
+                    .findFirst())
+        .map(this::counterexample);
+  }
+
+  private boolean tellsApart(S other, Equation<S> equation) {
+    var left = state(equation.left());
+    var right = state(equation.right());
+    try {
+      return showDifferently(subject.merge(left, other), subject.merge(right, other))
+          || showDifferently(subject.merge(other, left), subject.merge(other, right));
+    } catch (RuleFault _) {
+      return false;
+    }
+  }
+
+  private boolean showDifferently(S one, S other) {
+    return !subject.value(one).equals(subject.value(other));
   }
 
   private Optional<Finding> evaluate(List<Equation<S>> equations) {

@@ -181,8 +181,8 @@ public final class Situation<S> {
         : story.refusal(step).or(() -> story.refusalOfState(step));
   }
 
-  /// Returns the call that [#after] would make.
-  Optional<Call<S>> call(Step step) {
+  /// Returns the call that a step would make.
+  public Optional<Call<S>> call(Step step) {
     var own = state(step.node());
     return switch (step) {
       case Step.Apply apply -> Optional.of(new Call.Apply<>(own, update(apply)));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /// Steps on nodes that start empty. [StoryParser] reads the text that `toString` gives.
@@ -29,6 +30,22 @@ public record Story(List<Step> steps) {
 
   private static int highestNode(Step step) {
     return step instanceof Step.Merge(int from, int node) ? Math.max(from, node) : step.node();
+  }
+
+  /// Whether any step makes a node merge.
+  public boolean hasMerge() {
+    return steps.stream().anyMatch(it -> it instanceof Step.Merge || it instanceof Step.Deliver);
+  }
+
+  /// Returns this story without the times that it gives to its updates.
+  public Story withExactClocks() {
+    return new Story(steps.stream().map(Story::withoutTime).toList());
+  }
+
+  private static Step withoutTime(Step step) {
+    return step instanceof Step.Apply(int node, var operation, _, var sent)
+        ? new Step.Apply(node, operation, OptionalLong.empty(), sent)
+        : step;
   }
 
   /// Returns the node that sends a message, if any step does.

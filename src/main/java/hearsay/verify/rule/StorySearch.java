@@ -53,6 +53,9 @@ public final class StorySearch<S> {
   /// A random story tests each law once in this many steps, because the laws need many calls.
   private static final int LAW_INTERVAL = 8;
 
+  /// How many of a witness's latest states may show that a broken law does harm.
+  private static final int PROBES = 8;
+
   /// Roughly how much of the time the breadth-first search takes, for reporting progress.
   private static final double EXHAUSTIVE_SHARE = 0.2;
 
@@ -102,10 +105,32 @@ public final class StorySearch<S> {
 
   static <S> SearchResult run(
       Subject<S> subject, List<Property> properties, DoubleConsumer progress, long seed) {
-    var search = new StorySearch<>(subject, properties, seed);
-    var found = search.breadthFirst(progress).or(() -> search.atRandom(progress));
-    var law = found.isEmpty() ? search.brokenLaw : found.flatMap(search::explain);
-    return new SearchResult(search.stories, found, law);
+    return new StorySearch<>(subject, properties, seed).search(waves(subject.meaning()), progress);
+  }
+
+  /// Searches without the longer random stories, for a rule whose calls get slower with each step.
+  public static SearchResult runShort(Subject<?> subject, List<Property> properties) {
+    var waves = waves(subject.meaning()).subList(0, 1);
+    return new StorySearch<>(subject, properties, SEED).search(waves, _ -> {});
+  }
+
+  private SearchResult search(List<Wave> waves, DoubleConsumer progress) {
+    var found = breadthFirst(progress).or(() -> atRandom(waves, progress));
+    var law = found.isEmpty() ? brokenLaw : found.flatMap(this::explain);
+    return new SearchResult(stories, found, law);
+  }
+
+  /// Returns the broken law that explains a witness, if there is one.
+  public static Optional<Counterexample> explain(Subject<?> subject, Counterexample witness) {
+    return new StorySearch<>(subject, Property.LAWS, SEED).explain(witness);
+  }
+
+  /// Plays the story of a finding, tests the laws at its end if the finding needs that, and returns
+  /// what goes wrong.
+  public static Optional<Finding> replay(
+      Subject<?> subject, List<Property> properties, Finding found) {
+    return replay(subject, properties, found.story())
+        .or(() -> new StorySearch<>(subject, properties, SEED).lawBrokenAgain(found));
   }
 
   /// Plays one story, and returns its first wrong value or failed call.
@@ -172,8 +197,7 @@ public final class StorySearch<S> {
     return laws.equations(played, reached.add(keys) ? states : List.of()).stream();
   }
 
-  private Optional<Finding> atRandom(DoubleConsumer progress) {
-    var waves = waves(subject.meaning());
+  private Optional<Finding> atRandom(List<Wave> waves, DoubleConsumer progress) {
     double work = waves.stream().mapToInt(Wave::work).sum();
     int done = 0;
     var found = afterBrokenLaw();
@@ -252,20 +276,31 @@ public final class StorySearch<S> {
     return played.isEmpty() ? Optional.empty() : laws.check(lawsAround(played.getLast()));
   }
 
-  /// Looks among the witness's own states, because a law that broke elsewhere may be harmless. If
-  /// the search has a shorter story for the same law, that one is shown.
-  private Optional<Counterexample> explain(Finding found) {
-    if (found instanceof FailedCall) {
+  /// Tests the same states as the short stories and the random ones do.
+  private Optional<Finding> lawBrokenAgain(Finding found) {
+    var played = found.isForLaw() ? played(found.story().steps()) : List.<Played<S>>of();
+    if (played.isEmpty()) {
       return Optional.empty();
     }
-    var equations = played(found.story().steps()).stream().flatMap(it -> lawsAround(it).stream());
-    return laws.explain(equations.toList())
-        .map(
-            law ->
-                brokenLaw
-                    .filter(it -> it.isLike(law) && !it.violation().difference().isLayout())
-                    .filter(it -> it.story().steps().size() <= law.story().steps().size())
-                    .orElse(law));
+    var last = played.getLast();
+    var ofNodes = laws.statesOfNodes(last.after()).stream().limit(NODES).toList();
+    return laws.check(
+        Stream.concat(laws.equations(last, ofNodes).stream(), lawsAround(last).stream())
+            .filter(it -> !(found instanceof Counterexample law) || it.law() == law.property())
+            .toList());
+  }
+
+  /// Looks among the witness's own states, because a law that broke elsewhere may be harmless. The
+  /// laws are about merging, so they explain no story without a merge.
+  private Optional<Counterexample> explain(Finding found) {
+    if (found instanceof FailedCall || !found.story().hasMerge()) {
+      return Optional.empty();
+    }
+    var played = played(found.story().steps());
+    var latest =
+        played.reversed().stream().limit(PROBES).map(it -> it.after().state(it.step().node()));
+    return laws.explain(
+        played.stream().flatMap(it -> lawsAround(it).stream()).toList(), latest.toList());
   }
 
   private List<Played<S>> played(List<Step> steps) {

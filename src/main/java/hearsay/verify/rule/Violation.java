@@ -19,6 +19,11 @@ public record Violation(Property property, List<Row> rows) {
     rows = List.copyOf(rows);
   }
 
+  /// Returns the last two rows, which for a witness in a user's rule are values.
+  public List<Row> values() {
+    return rows.subList(rows.size() - 2, rows.size());
+  }
+
   public Difference difference() {
     return Difference.between(rows.get(rows.size() - 2).state(), rows.getLast().state());
   }

@@ -3,6 +3,7 @@ package hearsay.ui.model.rule;
 import hearsay.base.text.Texts;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.check.CheckOutcome;
+import hearsay.verify.rule.check.Hint;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,22 +41,24 @@ public sealed interface RuleVerdict {
     if (this instanceof Checked(CheckOutcome.Broken broken)) {
       return storyAndLastTwo(broken.witness().lines());
     }
-    if (this instanceof Checked(CheckOutcome.CheckByHand _)) {
-      return storyAndLastTwo(details().subList(0, details().size() - 1));
+    if (this instanceof Checked(CheckOutcome.CheckByHand byHand)) {
+      return storyAndLastTwo(byHand.evidence());
     }
     return isPassed() ? List.of() : details();
   }
 
   private static List<String> storyAndLastTwo(List<String> lines) {
-    return List.of(lines.getFirst(), lines.get(lines.size() - 2), lines.getLast());
+    return lines.size() <= 3
+        ? lines
+        : List.of(lines.getFirst(), lines.get(lines.size() - 2), lines.getLast());
   }
 
   /// Returns a line about the cause of a broken property, or about the limits of a pass.
   default Optional<String> hint() {
     return switch (this) {
       case Checked(CheckOutcome.Passed it) -> Optional.of(it.hint());
-      case Checked(CheckOutcome.Broken it) -> Optional.of(it.hint());
-      case Checked(CheckOutcome.CheckByHand it) -> Optional.of(it.hint());
+      case Checked(CheckOutcome.Broken it) -> it.hint().map(Hint::text);
+      case Checked(CheckOutcome.CheckByHand it) -> Optional.of(it.hint().text());
       case Checked _, Checking _, Missing _, Unchecked _ -> Optional.empty();
     };
   }

@@ -1,13 +1,12 @@
 package hearsay.verify.rule.check;
 
-import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.FailedCall;
+import hearsay.verify.rule.Finding;
 import hearsay.verify.rule.Meaning;
 import hearsay.verify.rule.Property;
-import hearsay.verify.rule.Step;
 import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StorySearch;
@@ -89,15 +88,13 @@ public sealed interface CheckOutcome {
   /// After a story, a node shows a wrong value.
   ///
   /// @param law the broken law that explains the witness, if there is one
-  /// @param isCustom whether it is a user's rule, whose author gets a hint
-  /// @param model the name of the rule that gave the expected values
+  /// @param hint for a user's rule, if there is evidence for one
   record Broken(
       int stories,
       Meaning meaning,
       Counterexample witness,
       Optional<Counterexample> law,
-      boolean isCustom,
-      Optional<String> model)
+      Optional<Hint> hint)
       implements CheckOutcome {
     /// Returns the evidence for [#property].
     public Counterexample counterexample() {
@@ -117,32 +114,8 @@ public sealed interface CheckOutcome {
     public List<String> details() {
       var lines = new ArrayList<>(witness.lines());
       law.ifPresent(it -> lines.addAll(it.lines()));
-      if (isCustom) {
-        lines.add(hint());
-      }
+      hint.ifPresent(it -> lines.add(it.text()));
       return lines;
-    }
-
-    /// Returns a line about the usual cause, which does not give the solution away.
-    public String hint() {
-      var steps = witness.story().steps();
-      if (steps.stream().anyMatch(s -> s instanceof Step.Apply it && it.timeMillis().isPresent())) {
-        return text("hint.time");
-      }
-      return switch (property()) {
-        case IDEMPOTENT -> text("hint.idempotent");
-        case COMMUTATIVE -> text("hint.commutative");
-        case ASSOCIATIVE, AGREEMENT -> text("hint.associative");
-        case GROWS -> text(meaning.isCart() ? "hint.grows.cart" : "hint.grows.counter");
-        case MEANING -> {
-          if (steps.stream().anyMatch(Step.Restart.class::isInstance)) {
-            yield text("hint.restart");
-          }
-          yield model.isPresent()
-              ? text("hint.model", model.get())
-              : text(meaning.isCart() ? "hint.meaning.cart" : "hint.meaning.counter");
-        }
-      };
     }
 
     /// Returns the witness.
@@ -152,51 +125,56 @@ public sealed interface CheckOutcome {
     }
   }
 
-  /// Something is wrong with the states, but no story shows harm.
-  ///
-  /// @param counterexample a broken law, or a wrong value that a new process did not show again
-  record CheckByHand(int stories, Meaning meaning, Counterexample counterexample)
-      implements CheckOutcome {
-    public Property property() {
-      return counterexample.property();
-    }
+  /// Why a finding does not settle the verdict.
+  enum Doubt {
+    /// States break a law, but no story shows harm.
+    LAW,
+    /// The finding needs two copies of an object whose class lacks equality.
+    EQUALITY,
+    /// It shows on Hearsay's copies of the states, but not on the rule's own objects.
+    COPIES,
+    /// Each call of `empty` gives another state, whereas all nodes start from copies of one.
+    EMPTY,
+    /// A new process did not show it again.
+    ONCE
+  }
 
+  /// Something was found, but it may be no mistake of the rule.
+  record CheckByHand(int stories, Meaning meaning, Finding finding, Doubt doubt, Hint hint)
+      implements CheckOutcome {
     @Override
     public String summary(String name) {
-      return text(counterexample.isForLaw() ? "hand" : "hand.once", name, property().keyword());
-    }
-
-    @Override
-    public List<String> details() {
-      var lines = new ArrayList<String>();
-      lines.add(text("hand.story", counterexample.story().toString()));
-      counterexample.lines().stream().skip(1).forEach(lines::add);
-      lines.add(hint());
-      return lines;
-    }
-
-    /// Returns a line that names the cause.
-    public String hint() {
-      if (!counterexample.isForLaw()) {
-        return text("cause.once");
-      }
-      var difference = counterexample.violation().difference();
-      return switch (difference.kind()) {
-        case INVISIBLE -> text("cause.invisible");
-        case ORDER -> text("cause.order");
-        case DUPLICATES -> text("cause.duplicates");
-        case EMPTY_ENTRY -> text("cause.empty");
-        case CONTENT ->
-            text(
-                "cause.content",
-                Printable.shortened(difference.one()),
-                Printable.shortened(difference.other()));
+      return switch (doubt) {
+        case LAW -> text("hand", name, finding.keyword());
+        case EQUALITY -> text("hand.equality", name);
+        case COPIES, EMPTY -> text("hand.copies", name);
+        case ONCE -> text("hand.once", name);
       };
     }
 
     @Override
+    public List<String> details() {
+      var lines = new ArrayList<>(evidence());
+      lines.add(hint.text());
+      return lines;
+    }
+
+    /// Returns the story, followed by the states if the rule's own objects showed them.
+    public List<String> evidence() {
+      var story = finding.story();
+      if (doubt != Doubt.LAW && doubt != Doubt.EQUALITY) {
+        return story.steps().isEmpty() ? List.of() : List.of(text("hand.steps", story.toString()));
+      }
+      var lines = new ArrayList<>(finding.lines());
+      if (finding instanceof Counterexample) {
+        lines.set(0, text("hand.story", story.toString()));
+      }
+      return lines;
+    }
+
+    @Override
     public Optional<Story> story() {
-      return Optional.of(counterexample.story());
+      return Optional.of(finding.story()).filter(story -> !story.steps().isEmpty());
     }
   }
 

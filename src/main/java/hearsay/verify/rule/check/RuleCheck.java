@@ -7,9 +7,9 @@ import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Finding;
+import hearsay.verify.rule.Meaning;
 import hearsay.verify.rule.Property;
 import hearsay.verify.rule.SearchResult;
-import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StorySearch;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.program.RuleProgram;
@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
@@ -79,7 +80,21 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
   }
 
   public CheckOutcome check(Rule builtIn, DoubleConsumer progress) {
-    return search(Subject.of(builtIn), it -> replay(Subject.of(builtIn), it), false, progress);
+    var rule = Subject.of(builtIn);
+    return search(rule, progress, (result, found) -> verdict(rule.meaning(), result, found));
+  }
+
+  /// A built-in rule's states are immutable, so its findings need no [Confirmation].
+  private static CheckOutcome verdict(Meaning meaning, SearchResult result, Finding found) {
+    int stories = result.stories();
+    return switch (found) {
+      case FailedCall it -> new CheckOutcome.Faulted(stories, meaning, it);
+      case Counterexample it when it.isForLaw() ->
+          new CheckOutcome.CheckByHand(
+              stories, meaning, it, CheckOutcome.Doubt.LAW, Hints.forLaw(it));
+      case Counterexample it ->
+          new CheckOutcome.Broken(stories, meaning, it, result.law(), Optional.empty());
+    };
   }
 
   /// Starts the rule's program, searches, and closes the program. Interrupt the thread to cancel.
@@ -142,38 +157,31 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
     try {
       subject = new ProgramSubject(program);
     } catch (RuleFault fault) {
-      return new CheckOutcome.Faulted(0, program.meaning(), FailedCall.ofEmpty(fault));
+      return new Confirmation(this, source, program.meaning(), 0).of(FailedCall.ofEmpty(fault));
     }
-    return search(subject, story -> replay(source, story), true, progress);
+    return search(
+        subject,
+        progress,
+        (result, found) ->
+            new Confirmation(this, source, program.meaning(), result.stories()).of(found));
   }
 
-  /// A witness counts only if `replay` shows it again, on a rule that has made no other call.
+  /// Searches, and leaves the verdict to `judge` unless nothing is found.
   private CheckOutcome search(
       Subject<?> rule,
-      Function<Story, Optional<Finding>> replay,
-      boolean isCustom,
-      DoubleConsumer progress) {
+      DoubleConsumer progress,
+      BiFunction<SearchResult, Finding, CheckOutcome> judge) {
     SearchResult result;
     try {
       result = besideModel(rule, subject -> searchAll(subject, progress));
     } catch (RuleFault fault) {
       return new CheckOutcome.NotLoaded(fault);
     }
-    int stories = result.stories();
-    var meaning = rule.meaning();
+    var found = result.finding().or(result::law);
     var modelName = Optional.ofNullable(model).map(Model::name);
-    return switch (result.finding().orElse(null)) {
-      case null ->
-          result.law().isPresent()
-              ? new CheckOutcome.CheckByHand(stories, meaning, result.law().get())
-              : new CheckOutcome.Passed(stories, meaning, properties, modelName);
-      case FailedCall it -> new CheckOutcome.Faulted(stories, meaning, it);
-      case Counterexample it ->
-          replay.apply(it.story()).orElse(null) instanceof Counterexample again
-                  && again.story().equals(it.story())
-              ? new CheckOutcome.Broken(stories, meaning, again, result.law(), isCustom, modelName)
-              : new CheckOutcome.CheckByHand(stories, meaning, it);
-    };
+    return found.isPresent()
+        ? judge.apply(result, found.get())
+        : new CheckOutcome.Passed(result.stories(), rule.meaning(), properties, modelName);
   }
 
   private SearchResult searchAll(Subject<?> subject, DoubleConsumer progress) {
@@ -184,22 +192,10 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
     return result;
   }
 
-  private Optional<Finding> replay(RuleSource source, Story story) {
-    try (var fresh = RuleProgram.start(source)) {
-      return replay(new ProgramSubject(fresh), story);
-    } catch (RuleFault _) {
-      return Optional.empty();
-    }
-  }
-
-  private Optional<Finding> replay(Subject<?> rule, Story story) {
-    return besideModel(rule, subject -> StorySearch.replay(subject, properties, story));
-  }
-
   /// Runs `work` on the rule, paired with a newly started model if there is one.
   ///
   /// @throws RuleFault if the rule's type is not the model's
-  private <R> R besideModel(Subject<?> rule, Function<Subject<?>, R> work) {
+  <R> R besideModel(Subject<?> rule, Function<Subject<?>, R> work) {
     return switch (model) {
       case null -> work.apply(rule);
       case Model.BuiltIn it -> work.apply(paired(rule, Subject.of(it.rule()), it.name()));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id the program's name for exactly this state
 /// @param key the ID of the first state that is equal to this one
-/// @param text that first state as people read it, on one printable line
+/// @param text this state as people read it, on one printable line
 public record ProgramState(String id, String key, String text, Value value) {
   public boolean isEqualTo(ProgramState other) {
     return key.equals(other.key);

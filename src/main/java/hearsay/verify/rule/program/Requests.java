@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.io.JsonStringEncoder;
 
@@ -30,6 +31,13 @@ final class Requests {
     var line = new StringBuilder("{\"call\":\"equal\"");
     field(line, "a", one.id());
     field(line, "b", other.id());
+    return line.append("}\n").toString().getBytes(UTF_8);
+  }
+
+  /// Tells a runner to stop copying states.
+  static byte[] handle(Handling handling) {
+    var line = new StringBuilder("{\"call\":\"handle\"");
+    field(line, "states", handling.name().toLowerCase(Locale.ROOT));
     return line.append("}\n").toString().getBytes(UTF_8);
   }
 

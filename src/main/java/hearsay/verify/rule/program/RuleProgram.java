@@ -61,6 +61,8 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   private final Map<Call<ProgramState>, ProgramState> results = new HashMap<>();
   private final Map<Call<ProgramState>, RuleFault> failures = new HashMap<>();
   private long sent;
+  private volatile @Nullable String twinClass;
+  private volatile @Nullable String sharedClass;
   private volatile @Nullable RuleFault death;
   private volatile @Nullable Call<ProgramState> fatalCall;
 
@@ -199,18 +201,53 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     acquire();
     try {
       receive();
-      return death == null && askEqual(one, other);
+      return death == null
+          && ask(Requests.equal(one, other), new Call.Merge<>(one, other))
+              .filter(reply -> reply.isTrue("equal"))
+              .isPresent();
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean askEqual(ProgramState one, ProgramState other) {
-    child.send(Requests.equal(one, other));
+  /// Tells a runner how to pass states from now on, and forgets the results of earlier calls. A
+  /// runner that has made copies must not be told. A command's program handles its states itself.
+  ///
+  /// @throws RuleFault only if the caller is interrupted, which ends the program
+  public void handleStates(Handling handling) {
+    acquire();
+    try {
+      receive();
+      if (death == null && source.command() == null) {
+        results.clear();
+        failures.clear();
+        twinClass = null;
+        sharedClass = null;
+        var _ = ask(Requests.handle(handling), new Call.Empty<>());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Returns the name of a class without equality, if the latest state since [#handleStates] holds
+  /// two of its objects that look alike in its sets or as keys.
+  public Optional<String> twinClass() {
+    return Optional.ofNullable(twinClass);
+  }
+
+  /// Returns the name of a class whose objects [Handling#SHARED] has shared since [#handleStates].
+  public Optional<String> sharedClass() {
+    return Optional.ofNullable(sharedClass);
+  }
+
+  /// Sends a request that only a runner understands. Returns nothing if it fails.
+  private Optional<Reply> ask(byte[] request, Call<ProgramState> blamed) {
+    child.send(request);
     Reply reply = null;
     try {
       reply = parse(nextLine(child, silenceLimit, faults), faults);
-      return withoutError(reply, faults).isTrue("equal");
+      return Optional.of(withoutError(reply, faults));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       child.close(); // or the next call would get this reply
@@ -218,9 +255,9 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
       throw faults.stopped();
     } catch (RuleFault fault) {
       if (reply == null || isFatal(fault, reply)) {
-        die(new Call.Merge<>(one, other), fault);
+        die(blamed, fault);
       }
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -307,6 +344,10 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     }
     try {
       var state = states.read(withoutError(reply, faults), line);
+      if (source.command() == null) {
+        twinClass = reply.text("twins");
+        sharedClass = sharedClass == null ? reply.text("shared") : sharedClass;
+      }
       var earlier = failures.containsKey(call) ? null : results.putIfAbsent(call, state);
       if (earlier != null && !earlier.isEqualTo(state)) {
         throw faults.unrepeatable(earlier.text(), state.text());

@@ -70,7 +70,9 @@ final class StateTable {
       if (equal == null || !equal.value().equals(value)) {
         throw faults.badReply(Detail.of("rule.reply.field", "equals"), line);
       }
-      state = new ProgramState(id, equal.key(), equal.text(), value);
+      // A program that names its states may give the text only once for equal ones.
+      boolean hasText = reply.text("text") != null || equal.text().equals(equal.id());
+      state = new ProgramState(id, equal.key(), hasText ? shown : equal.text(), value);
     }
     characters += Math.max(id.length(), state.text().length());
     states.put(id, state);

@@ -141,7 +141,7 @@ class RuleCheckTest {
     assertThat(broken.counterexample().story()).hasToString(story);
     assertThat(broken.property()).isEqualTo(property);
     assertThat(broken.witness().story().steps()).hasSizeLessThanOrEqualTo(12);
-    assertThat(broken.details()).endsWith(broken.hint());
+    assertThat(broken.details()).endsWith(broken.hint().orElseThrow().text());
   }
 
   /// Its `apply` and `merge` order the version vector differently, which Python finds equal.
@@ -174,7 +174,7 @@ class RuleCheckTest {
     var broken = (Broken) check(template(RuleTemplate.CART) + TAGS.formatted("op.time"));
 
     assertThat(broken.witness().story().toString()).contains("@");
-    assertThat(broken.hint()).isEqualTo(TEXTS.get("hint.time"));
+    assertThat(broken.hint()).contains(Hint.of("hint.time"));
   }
 
   /// The states with duplicates outgrow their limit in long stories, which is no fault.
@@ -186,7 +186,7 @@ class RuleCheckTest {
   void brokenLawWithoutHarmMustBeCheckedByHand(String merge, String cause) throws Exception {
     var outcome = (CheckByHand) check(LIST.formatted(merge));
 
-    assertThat(outcome.hint()).isEqualTo(TEXTS.get(cause));
+    assertThat(outcome.hint().text()).isEqualTo(TEXTS.get(cause));
   }
 
   @Test
@@ -211,7 +211,7 @@ class RuleCheckTest {
         def value(s): return 0 if is_first else right(s)
         """;
 
-    assertThat(((CheckByHand) check(PN_COUNTER + source)).hint())
+    assertThat(((CheckByHand) check(PN_COUNTER + source)).hint().text())
         .isEqualTo(TEXTS.get("cause.once"));
   }
 

@@ -129,8 +129,16 @@ class PythonStatesTest {
           """)
   void statesAreEqualWhenPythonSaysSo(String one, String equal, String different) {
     assertThat(evaluated(equal).key()).isEqualTo(evaluated(one).key());
-    assertThat(evaluated(equal).text()).isEqualTo(evaluated(one).text());
     assertThat(evaluated(different).key()).isNotEqualTo(evaluated(one).key());
+  }
+
+  @Test
+  void equalStatesKeepTheirOwnText() {
+    var first = evaluated("Keyed(5, 'first')");
+    var second = evaluated("Keyed(5, 'second')");
+
+    assertThat(second.isEqualTo(first)).isTrue();
+    assertThat(second.text()).contains("second");
   }
 
   @Test

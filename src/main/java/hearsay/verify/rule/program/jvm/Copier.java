@@ -41,6 +41,14 @@ final class Copier {
     return new Copier().copy(state);
   }
 
+  /// Returns a copy in which some objects are replaced by others.
+  static @Nullable Object copyOf(@Nullable Object state, Map<Object, Object> replacements)
+      throws ReflectiveOperationException {
+    var copier = new Copier();
+    copier.copies.putAll(replacements);
+    return copier.copy(state);
+  }
+
   private @Nullable Object copy(@Nullable Object part) throws ReflectiveOperationException {
     if (part == null
         || part instanceof String

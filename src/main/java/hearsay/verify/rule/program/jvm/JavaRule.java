@@ -2,6 +2,7 @@ package hearsay.verify.rule.program.jvm;
 
 import java.lang.reflect.Method;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A compiled rule: calls its methods and checks what they return.
-final class JavaRule {
+final class JavaRule implements Originals.Methods {
   private static final List<String> ITEMS = List.of("milk", "eggs", "bread");
   private static final int MAX_VALUE_BITS = 3_318; // 999 digits
   private static final int REPEATED_AT_FIRST = 2_000;
@@ -21,6 +22,7 @@ final class JavaRule {
   private final RuleLoader loader;
   private final States states = new States();
   private @Nullable RuleClass rule;
+  private @Nullable Originals originals;
   private long calls;
   private volatile @Nullable Method running;
 
@@ -38,8 +40,19 @@ final class JavaRule {
         rule = new RuleClass(loader);
         yield Map.of("type", rule.type());
       }
-      case "equal" -> Map.of("equal", states.areEqual(request.get("a"), request.get("b")));
-      default -> result(name, request);
+      case "handle" -> {
+        originals = originals == null ? new Originals(this) : originals;
+        originals.handle(request.get("states"));
+        yield Map.of("handles", true);
+      }
+      case "equal" -> {
+        var numbers = States.inputs(request);
+        var pair = originals == null ? states.copies(numbers) : originals.checked(numbers);
+        var one = pair.getFirst();
+        yield Map.of(
+            "equal", Outline.of(one).hasOwnEquals() && Objects.equals(one, pair.getLast()));
+      }
+      default -> originals == null ? result(name, request) : originals.result(request);
     };
   }
 
@@ -59,12 +72,13 @@ final class JavaRule {
       throws ReflectiveOperationException {
     calls++;
     boolean isRepeated = calls <= REPEATED_AT_FIRST || calls % REPEAT_INTERVAL == 0;
-    var result = call(name, request);
+    var inputs = States.inputs(request);
+    var result = call(request, states.copies(inputs));
     var outline = Outline.of(result);
     var number = states.find(outline);
     var state = number == null || isRepeated ? Copier.copyOf(result) : null;
     if (isRepeated) {
-      var again = call(name, request);
+      var again = call(request, states.copies(inputs));
       var content = Outline.of(again).content();
       if (!content.equals(outline.content())
           && !(outline.hasOwnEquals() && Objects.equals(state, again))) {
@@ -74,8 +88,8 @@ final class JavaRule {
     if (number != null) {
       return Map.of("state", number.toString());
     }
-    var value = value(state);
-    var again = isRepeated ? value(state) : value;
+    var value = value(Copier.copyOf(state));
+    var again = isRepeated ? value(Copier.copyOf(state)) : value;
     if (!value.equals(again)) {
       throw new Mistake("unrepeatable", value.toString(), again.toString());
     }
@@ -83,43 +97,37 @@ final class JavaRule {
     return states.add(state, outline, value);
   }
 
-  private @Nullable Object call(String name, Map<String, String> request)
+  @Override
+  public @Nullable Object call(Map<String, String> request, List<@Nullable Object> inputs)
       throws ReflectiveOperationException {
+    var name = String.valueOf(request.get("call"));
     var method = rule().method(name);
     running = method;
-    @Nullable Object[] arguments;
+    var arguments = new ArrayList<>(inputs);
     switch (name) {
       case "apply" -> {
         var id = request.get("node") + " " + request.get("number");
         StandIns.start(id, Long.parseLong(request.get("time")));
-        var update = rule().op().create(request);
-        arguments = new @Nullable Object[] {states.copy(request.get("state")), update};
+        arguments.add(rule().op().create(request));
       }
-      case "merge" -> {
-        StandIns.jump();
-        arguments =
-            new @Nullable Object[] {states.copy(request.get("a")), states.copy(request.get("b"))};
-      }
-      default -> {
-        StandIns.resetClock();
-        arguments = new Object[0];
-      }
+      case "merge" -> StandIns.jump();
+      default -> StandIns.resetClock();
     }
-    var state = method.invoke(null, arguments);
+    var state = method.invoke(null, arguments.toArray());
     // Null can be the empty state.
-    boolean mayBeNull =
-        name.equals("empty") || (name.equals("merge") && Arrays.asList(arguments).contains(null));
+    boolean mayBeNull = name.equals("empty") || (name.equals("merge") && arguments.contains(null));
     if (method.getReturnType() == void.class || (state == null && !mayBeNull)) {
       throw new Mistake("java.null");
     }
     return state;
   }
 
-  private Object value(@Nullable Object state) throws ReflectiveOperationException {
+  @Override
+  public Object value(@Nullable Object state) throws ReflectiveOperationException {
     var method = rule().method("value");
     running = method;
     StandIns.jump();
-    var value = method.invoke(null, new @Nullable Object[] {Copier.copyOf(state)});
+    var value = method.invoke(null, new @Nullable Object[] {state});
     if (value == null) {
       throw new Mistake("java.null");
     }

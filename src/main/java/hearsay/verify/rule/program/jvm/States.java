@@ -25,14 +25,21 @@ final class States {
     mayOutlastTrial = false;
   }
 
-  boolean areEqual(@Nullable String one, @Nullable String other)
-      throws ReflectiveOperationException {
-    var state = copy(one);
-    return Outline.of(state).hasOwnEquals() && Objects.equals(state, copy(other));
+  /// Returns the numbers of the states that a request passes to the rule.
+  static List<String> inputs(Map<String, String> request) {
+    return switch (String.valueOf(request.get("call"))) {
+      case "empty" -> List.of();
+      case "apply" -> List.of(request.get("state"));
+      default -> List.of(request.get("a"), request.get("b"));
+    };
   }
 
-  @Nullable Object copy(@Nullable String number) throws ReflectiveOperationException {
-    return Copier.copyOf(states.get(Integer.parseInt(number)));
+  List<@Nullable Object> copies(List<String> numbers) throws ReflectiveOperationException {
+    var copies = new ArrayList<@Nullable Object>(numbers.size());
+    for (var number : numbers) {
+      copies.add(Copier.copyOf(states.get(Integer.parseInt(number))));
+    }
+    return copies;
   }
 
   @Nullable Integer find(Outline outline) {
@@ -54,7 +61,7 @@ final class States {
     var id = String.valueOf(number);
     return first == number
         ? Map.of("state", id, "value", value, "text", outline.content())
-        : Map.of("state", id, "value", value, "equals", String.valueOf(first));
+        : Map.of("state", id, "value", value, "text", outline.content(), "equals", "" + first);
   }
 
   /// Asks a hand-written `equals` about every state with the same value. That is slow, so it ends

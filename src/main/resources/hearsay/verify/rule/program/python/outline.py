@@ -240,3 +240,31 @@ def comparable(thing):
     if kind.__eq__ is not object.__eq__ or not attributes(thing):
         return thing
     return kind, {name: comparable(part) for name, part in attributes(thing).items()}
+
+
+def members(state):
+    """Returns the objects in a state's collections whose class lacks equality. Each comes with its
+    content, and with whether it is in a set or a key. Two with the same content are twins."""
+    found, seen = [], set()
+
+    def visit(parts, is_in_collection, is_hashed):
+        for part in parts:
+            if isinstance(part, (type, types.FunctionType, enum.Enum)):
+                continue
+            named = attributes(part)
+            is_plain = type(part).__eq__ is object.__eq__
+            if is_in_collection and is_plain and named:
+                found.append((part, Outline(part).content, is_hashed))
+            if id(part) in seen:
+                continue
+            seen.add(id(part))
+            if isinstance(part, tuple):
+                visit(part, is_in_collection, is_hashed)
+            elif isinstance(part, CONTAINERS):
+                visit(part, True, isinstance(part, SETS + MAPPINGS))
+            if isinstance(part, MAPPINGS):  # equal entries of two keys are no twins
+                visit(part.values(), is_in_collection, False)
+            visit(named.values(), is_in_collection, is_hashed and is_generated(type(part).__eq__))
+
+    visit([state], False, False)
+    return found

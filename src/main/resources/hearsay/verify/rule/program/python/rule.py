@@ -7,7 +7,8 @@ import types
 
 from .chance import Chance
 from .faults import RULE, Fault, OpError, brief
-from .states import Snapshot, States
+from .outline import Outline, comparable
+from .states import Originals, Snapshot, States
 
 FUNCTIONS = {"empty": (), "apply": ("state", "op"), "merge": ("a", "b"), "value": ("state",)}
 ITEMS = ("milk", "eggs", "bread")
@@ -47,6 +48,7 @@ class Rule:
         self._module = types.ModuleType("__rule__")
         self._module.__file__ = file
         self._states = States()
+        self._originals = None  # replaces the states once Hearsay asks for it
         self._chance = Chance()
         self._calls = 0
 
@@ -58,7 +60,12 @@ class Rule:
             op = (CartOp if self._module.TYPE == "cart" else CounterOp)(**request["op"])
             return self._result(name, (request["state"],), op)
         if name == "equal":
-            return {"equal": self._states.are_equal(request["a"], request["b"])}
+            a, b = (self._originals or self._states).arguments((request["a"], request["b"]))
+            return {"equal": Outline(a).has_own_eq and bool(comparable(a) == comparable(b))}
+        if name == "handle":
+            self._originals = self._originals or Originals(self._call, self._value)
+            self._originals.handling = request["states"]
+            return {"handles": True}
         if name == "empty":
             return self._result(name, ())
         self._states.may_outlast_trial = "asksEqual" not in request
@@ -84,27 +91,29 @@ class Rule:
         return {"type": module.TYPE}
 
     def _result(self, name, numbers, op=None):
+        if self._originals:
+            return self._originals.result(name, numbers, op)
         self._calls += 1
         is_repeated = self._calls <= REPEATED_AT_FIRST or self._calls % REPEAT_INTERVAL == 0
-        snapshot = Snapshot(self._call(name, numbers, op))
+        self.running = name
+        snapshot = Snapshot(self._call(name, self._states.arguments(numbers), op))
         if is_repeated:
-            again = Snapshot(self._call(name, numbers, op))
+            again = Snapshot(self._call(name, self._states.arguments(numbers), op))
             if not snapshot.is_equal_to(again):
                 raise Fault("unrepeatable", brief(snapshot.copy()), brief(again.copy()))
         number = self._states.find(snapshot)
         if number is not None:
             return {"state": number}
-        value = self._value(snapshot)
+        value = self._value(snapshot.copy())
         if is_repeated:
-            again = self._value(snapshot)
+            again = self._value(snapshot.copy())
             if value != again:
                 raise Fault("unrepeatable", brief(value), brief(again))
         self.running = name
         return self._states.add(snapshot, value)
 
-    def _call(self, name, numbers, op):
+    def _call(self, name, arguments, op):
         self.running = name
-        arguments = [self._states.copy(number) for number in numbers]
         if op:
             self._chance.start_update(op)
             arguments.append(op)
@@ -126,10 +135,10 @@ class Rule:
             and not any(isinstance(part, ast.Return) for part in ast.walk(node))
             for node in ast.parse(self.source).body)
 
-    def _value(self, snapshot):
+    def _value(self, state):
         self.running = "value"
         self._chance.jump()
-        value = self._module.value(snapshot.copy())
+        value = self._module.value(state)
         if value is None:
             raise Fault("none")
         return total(value) if self._module.TYPE == "counter" else items(value)

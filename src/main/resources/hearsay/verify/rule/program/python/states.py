@@ -3,9 +3,10 @@ import collections
 import copy
 import functools
 import pickle
+import sys
 
-from .faults import Fault, describe, text_of
-from .outline import Outline, comparable
+from .faults import Fault, brief, describe, text_of
+from .outline import Outline, comparable, members
 
 MAX_TEXT = 32768
 OWN_EQ_TRIAL = 2000  # states
@@ -48,7 +49,16 @@ def position(states, state):
         return None
 
 
+def result(number, value, text, first):
+    reply = {"state": number, "value": value, "text": text}
+    if first != number:
+        reply["equals"] = first
+    return reply
+
+
 class States:
+    """Hands out copies, and keeps only one of the states that are spelt exactly alike."""
+
     def __init__(self):
         self._copiers = []  # by number
         self._by_exact = {}
@@ -57,12 +67,8 @@ class States:
         self._is_eq_lenient = False
         self.may_outlast_trial = True
 
-    def copy(self, number):
-        return self._copiers[int(number)]()
-
-    def are_equal(self, one, other):
-        state = self.copy(one)
-        return Outline(state).has_own_eq and bool(comparable(state) == comparable(self.copy(other)))
+    def arguments(self, numbers):
+        return [self._copiers[int(number)]() for number in numbers]
 
     def find(self, snapshot):
         return self._by_exact.get(snapshot.outline.exact)
@@ -78,9 +84,7 @@ class States:
         self._copiers.append(snapshot.copy)
         self._by_exact[snapshot.outline.exact] = number
         self._by_content[key] = first
-        if first == number:
-            return {"state": number, "value": value, "text": text}
-        return {"state": number, "value": value, "equals": first}
+        return result(number, value, text, first)
 
     def _first_by_own_eq(self, snapshot, value, number):
         """Asks a hand-written __eq__ about every state with the same value. That is slow, so it
@@ -99,3 +103,68 @@ class States:
         states.append(state)
         numbers.append(number)
         return number
+
+
+class Originals:
+    """Hands out the rule's own objects, and takes no two states for one. A state that is needed
+    again is rebuilt by repeating the calls that made it, which is too slow for long stories."""
+
+    def __init__(self, call, value):
+        self._call, self._value = call, value
+        self._origins = []  # by number: the call, and a snapshot of its result
+        self._unused = {}
+        self._by_content = {}
+        self._notes = {}
+        self.handling = "originals"  # see Handling.java
+
+    def result(self, name, numbers, op):
+        """Makes a call and returns the reply."""
+        self._notes = {}
+        state = self._repeat(name, self.arguments(numbers), op)
+        snapshot = Snapshot(state)
+        if not numbers:
+            again = self._repeat(name, [], op)
+            if Outline(again).exact != snapshot.outline.exact:
+                raise Fault("unrepeatable", brief(state), brief(again))
+        number, text = str(len(self._origins)), text_of(state)
+        self._origins.append(((name, numbers, op), snapshot))
+        first = {}
+        for member, content, is_hashed in members(state):
+            if is_hashed and first.setdefault(content, member) is not member:
+                self._notes["twins"] = type(member).__name__
+        value = self._value(state)
+        if Outline(state).exact == snapshot.outline.exact:
+            self._unused[number] = state
+        equal = self._by_content.setdefault((snapshot.outline.content, str(value)), number)
+        return {**result(number, value, text, equal), **self._notes}
+
+    def arguments(self, numbers):
+        """A copy stands in if the calls give another result when they are repeated, as they do
+        once they have changed a constant that empty returns."""
+        states = [self._take(number) for number in numbers]
+        snapshots = [self._origins[int(number)][1] for number in numbers]
+        return [state if Outline(state).content == snapshot.outline.content else snapshot.copy()
+                for state, snapshot in zip(states, snapshots)]
+
+    def _take(self, number):
+        if number in self._unused:
+            return self._unused.pop(number)
+        name, numbers, op = self._origins[int(number)][0]
+        return self._repeat(name, list(map(self._take, numbers)), op)
+
+    def _repeat(self, name, states, op):
+        if name == "merge" and self.handling != "originals":
+            states = [states[0], self._with_twins_of(*states)]
+        if op and self.handling == "interned":
+            op = type(op)(*(sys.intern(part) if isinstance(part, str) else part for part in op))
+        return self._call(name, states, op)
+
+    def _with_twins_of(self, own, other):
+        """Returns the other state, with the objects of the own one in place of their twins."""
+        by_content = {content: member for member, content, _ in reversed(members(own))}
+        twins = {id(member): by_content[content] for member, content, _ in members(other)
+                 if by_content.get(content, member) is not member}
+        if not twins:
+            return other
+        self._notes["shared"] = type(next(iter(twins.values()))).__name__
+        return copy.deepcopy(other, {**{id(it): it for it in Outline(other).markers}, **twins})
