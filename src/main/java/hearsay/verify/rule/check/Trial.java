@@ -58,7 +58,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
   private CheckOutcome explained(Counterexample witness) {
     var twins = program.twinClass().map(this::equality);
     var law = StorySearch.explain(subject, witness);
-    var hint = twins.or(() -> hint(witness, law));
+    var hint = twins.filter(_ -> law.isEmpty()).or(() -> hint(witness, law));
     if (disappears(witness, Handling.INTERNED)) {
       hint = Optional.of(Hint.of("hint.strings." + language()));
     }
