@@ -65,6 +65,7 @@ public final class StorySearch<S> {
   private final Situation<S> start;
   private final Random random;
   private Optional<Counterexample> brokenLaw = Optional.empty();
+  private boolean isShort;
   private boolean hasTriedSequels;
   private int stories;
 
@@ -105,32 +106,39 @@ public final class StorySearch<S> {
 
   static <S> SearchResult run(
       Subject<S> subject, List<Property> properties, DoubleConsumer progress, long seed) {
-    return new StorySearch<>(subject, properties, seed).search(waves(subject.meaning()), progress);
+    var search = new StorySearch<>(subject, properties, seed);
+    var found = search.find(waves(subject.meaning()), progress);
+    var law = found.isEmpty() ? search.brokenLaw : search.explain(found.get(), search.brokenLaw);
+    return new SearchResult(search.stories, found, law);
   }
 
-  /// Searches without the longer random stories, for a rule whose calls get slower with each step.
-  public static SearchResult runShort(Subject<?> subject, List<Property> properties) {
-    var waves = waves(subject.meaning()).subList(0, 1);
-    return new StorySearch<>(subject, properties, SEED).search(waves, _ -> {});
+  /// Searches without the laws and the longer random stories, for a rule whose calls are slow.
+  public static Optional<Finding> runShort(Subject<?> subject, List<Property> properties) {
+    var search = new StorySearch<>(subject, properties, SEED);
+    search.isShort = true;
+    return search.find(waves(subject.meaning()).subList(0, 1), _ -> {});
   }
 
-  private SearchResult search(List<Wave> waves, DoubleConsumer progress) {
-    var found = breadthFirst(progress).or(() -> atRandom(waves, progress));
-    var law = found.isEmpty() ? brokenLaw : found.flatMap(this::explain);
-    return new SearchResult(stories, found, law);
+  private Optional<Finding> find(List<Wave> waves, DoubleConsumer progress) {
+    return breadthFirst(progress).or(() -> atRandom(waves, progress));
   }
 
   /// Returns the broken law that explains a witness, if there is one.
-  public static Optional<Counterexample> explain(Subject<?> subject, Counterexample witness) {
-    return new StorySearch<>(subject, Property.LAWS, SEED).explain(witness);
+  ///
+  /// @param earlier the law that a search gave, whose story may be shorter
+  public static Optional<Counterexample> explain(
+      Subject<?> subject, Counterexample witness, Optional<Counterexample> earlier) {
+    return new StorySearch<>(subject, Property.LAWS, SEED).explain(witness, earlier);
   }
 
   /// Plays the story of a finding, tests the laws at its end if the finding needs that, and returns
   /// what goes wrong.
-  public static Optional<Finding> replay(
-      Subject<?> subject, List<Property> properties, Finding found) {
-    return replay(subject, properties, found.story())
-        .or(() -> new StorySearch<>(subject, properties, SEED).lawBrokenAgain(found));
+  public static <S> Optional<Finding> replay(
+      Subject<S> subject, List<Property> properties, Finding found) {
+    var search = new StorySearch<>(subject, properties, SEED);
+    return search
+        .firstWrongValue(found.story().steps())
+        .or(() -> search.laws.check(search.lawsOf(found)));
   }
 
   /// Plays one story, and returns its first wrong value or failed call.
@@ -144,7 +152,7 @@ public final class StorySearch<S> {
     var reached = new HashSet<Object>();
     var level = List.of(Situation.start(subject, NODES));
     for (int length = 1; length <= EXHAUSTIVE_STEPS; length++) {
-      boolean isExact = length <= EXACT_STEPS;
+      boolean isExact = !isShort && length <= EXACT_STEPS;
       var next = new ArrayList<Situation<S>>();
       var plans = level.stream().flatMap(this::everyNextStep);
       for (var batch : plans.gather(Gatherers.windowFixed(BATCH_STORIES)).toList()) {
@@ -249,7 +257,7 @@ public final class StorySearch<S> {
   /// Returns a witness or a failed call. A broken law is only noted, and the search goes on.
   private Optional<Finding> judge(List<Played<S>> played, Supplier<Stream<Equation<S>>> equations) {
     var witness = witnesses.among(played);
-    if (witness.isPresent() || brokenLaw.isPresent()) {
+    if (witness.isPresent() || brokenLaw.isPresent() || isShort) {
       return witness;
     }
     var found = laws.check(equations.get().toList());
@@ -276,31 +284,41 @@ public final class StorySearch<S> {
     return played.isEmpty() ? Optional.empty() : laws.check(lawsAround(played.getLast()));
   }
 
-  /// Tests the same states as the short stories and the random ones do.
-  private Optional<Finding> lawBrokenAgain(Finding found) {
+  /// Returns the equations at the end of a finding's story that concern it, on the states that the
+  /// short stories and the random ones test.
+  private List<Equation<S>> lawsOf(Finding found) {
     var played = found.isForLaw() ? played(found.story().steps()) : List.<Played<S>>of();
     if (played.isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
     var last = played.getLast();
     var ofNodes = laws.statesOfNodes(last.after()).stream().limit(NODES).toList();
-    return laws.check(
-        Stream.concat(laws.equations(last, ofNodes).stream(), lawsAround(last).stream())
-            .filter(it -> !(found instanceof Counterexample law) || it.law() == law.property())
-            .toList());
+    return Stream.concat(laws.equations(last, ofNodes).stream(), lawsAround(last).stream())
+        .filter(it -> !(found instanceof Counterexample law) || it.law() == law.property())
+        .toList();
   }
 
-  /// Looks among the witness's own states, because a law that broke elsewhere may be harmless. The
+  /// Looks among the witness's own states, because a law that broke elsewhere may be harmless. If
+  /// `earlier` shows the same law doing harm in a story that is no longer, that one is shown. The
   /// laws are about merging, so they explain no story without a merge.
-  private Optional<Counterexample> explain(Finding found) {
+  private Optional<Counterexample> explain(Finding found, Optional<Counterexample> earlier) {
     if (found instanceof FailedCall || !found.story().hasMerge()) {
       return Optional.empty();
     }
     var played = played(found.story().steps());
     var latest =
-        played.reversed().stream().limit(PROBES).map(it -> it.after().state(it.step().node()));
-    return laws.explain(
-        played.stream().flatMap(it -> lawsAround(it).stream()).toList(), latest.toList());
+        played.reversed().stream()
+            .limit(PROBES)
+            .map(it -> it.after().state(it.step().node()))
+            .toList();
+    return laws.explain(played.stream().flatMap(it -> lawsAround(it).stream()).toList(), latest)
+        .map(
+            law ->
+                earlier
+                    .filter(it -> it.isLike(law))
+                    .filter(it -> it.story().steps().size() <= law.story().steps().size())
+                    .flatMap(it -> laws.explain(lawsOf(it), latest))
+                    .orElse(law));
   }
 
   private List<Played<S>> played(List<Step> steps) {

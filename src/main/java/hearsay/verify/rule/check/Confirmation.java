@@ -20,12 +20,10 @@ import java.util.function.BiFunction;
 /// The search works on copies of states, and takes states that look alike for one. Neither is
 /// faithful for every class, so a finding counts only if a new process shows it again on the rule's
 /// own objects. The report is made from that second run.
-///
-/// @param stories how many stories the search tried
-record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, int stories) {
+record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, SearchResult search) {
   CheckOutcome of(Finding found) {
     if (found instanceof FailedCall call && (isCommand() || !isException(call))) {
-      return new CheckOutcome.Faulted(stories, meaning, call);
+      return new CheckOutcome.Faulted(search.stories(), meaning, call);
     }
     var outcome = confirm(found);
     if (outcome instanceof CheckByHand it
@@ -41,11 +39,10 @@ record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, int sto
 
   private Optional<Finding> searchWithoutCopies(Handling handling) {
     try {
-      SearchResult result =
-          inNewProcess(
+      return inNewProcess(
               Optional.of(handling),
-              (_, subject) -> StorySearch.runShort(subject, check.properties()));
-      return result.finding().filter(it -> !(it instanceof FailedCall call) || isException(call));
+              (_, subject) -> StorySearch.runShort(subject, check.properties()))
+          .filter(it -> !(it instanceof FailedCall call) || isException(call));
     } catch (RuleFault _) {
       return Optional.empty();
     }
@@ -66,7 +63,7 @@ record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, int sto
         return byHand(found, Doubt.EMPTY, Hint.of("cause.start"));
       }
       return found instanceof FailedCall call && call.story().steps().isEmpty()
-          ? new CheckOutcome.Faulted(stories, meaning, call)
+          ? new CheckOutcome.Faulted(search.stories(), meaning, call)
           : unconfirmed(found);
     }
   }
@@ -99,7 +96,7 @@ record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, int sto
   }
 
   CheckByHand byHand(Finding found, Doubt doubt, Hint hint) {
-    return new CheckByHand(stories, meaning, found, doubt, hint);
+    return new CheckByHand(search.stories(), meaning, found, doubt, hint);
   }
 
   boolean isCommand() {

@@ -157,13 +157,14 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
     try {
       subject = new ProgramSubject(program);
     } catch (RuleFault fault) {
-      return new Confirmation(this, source, program.meaning(), 0).of(FailedCall.ofEmpty(fault));
+      var call = FailedCall.ofEmpty(fault);
+      var result = new SearchResult(0, Optional.of(call), Optional.empty());
+      return new Confirmation(this, source, program.meaning(), result).of(call);
     }
     return search(
         subject,
         progress,
-        (result, found) ->
-            new Confirmation(this, source, program.meaning(), result.stories()).of(found));
+        (result, found) -> new Confirmation(this, source, program.meaning(), result).of(found));
   }
 
   /// Searches, and leaves the verdict to `judge` unless nothing is found.

@@ -47,7 +47,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
     }
     return switch (shown) {
       case FailedCall it ->
-          new CheckOutcome.Faulted(confirmation.stories(), confirmation.meaning(), it);
+          new CheckOutcome.Faulted(confirmation.search().stories(), confirmation.meaning(), it);
       case Counterexample it when it.isForLaw() ->
           confirmation.byHand(it, Doubt.LAW, Hints.forLaw(it));
       case Counterexample it -> explained(it);
@@ -57,7 +57,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
   /// Objects are still shared, so twins that only merging has made take no blame.
   private CheckOutcome explained(Counterexample witness) {
     var twins = program.twinClass().map(this::equality);
-    var law = StorySearch.explain(subject, witness);
+    var law = StorySearch.explain(subject, witness, confirmation.search().law());
     var hint = twins.filter(_ -> law.isEmpty()).or(() -> hint(witness, law));
     if (disappears(witness, Handling.INTERNED)) {
       hint = Optional.of(Hint.of("hint.strings." + language()));
@@ -68,7 +68,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
   private CheckOutcome broken(
       Counterexample witness, Optional<Counterexample> law, Optional<Hint> hint) {
     return new CheckOutcome.Broken(
-        confirmation.stories(), confirmation.meaning(), witness, law, hint);
+        confirmation.search().stories(), confirmation.meaning(), witness, law, hint);
   }
 
   /// Whether the same calls give the same values a second time.

@@ -126,7 +126,7 @@ class RuleCheckTest {
             "n1+milk n1-milk n2+milk n1>n2", Property.MEANING, cart + TAGS.formatted("op.number")),
         arguments("n1+1 n1-1", Property.GROWS, NET_COUNTS),
         arguments(
-            "n1+milk n1>n2 n2+milk",
+            "n1+milk n1>n2 n2-milk",
             Property.GROWS,
             OR_SET + "def seen(s, dot): return dot[2] < s[1].get(dot[1], 0)\n"));
   }

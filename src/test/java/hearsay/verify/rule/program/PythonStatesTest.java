@@ -134,8 +134,8 @@ class PythonStatesTest {
 
   @Test
   void equalStatesKeepTheirOwnText() {
-    var first = evaluated("Keyed(5, 'first')");
-    var second = evaluated("Keyed(5, 'second')");
+    var first = evaluated("Noted(5, 'first')");
+    var second = evaluated("Noted(5, 'second')");
 
     assertThat(second.isEqualTo(first)).isTrue();
     assertThat(second.text()).contains("second");
