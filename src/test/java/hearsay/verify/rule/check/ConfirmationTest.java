@@ -115,6 +115,17 @@ class ConfirmationTest {
             "a constant, and one entry for all nodes",
             "n1+1 n2+1 n1>n2",
             with(PYTHON_CONSTANT, "op.node", "0")),
+        argumentSet(
+            "a logger, and a wrong sign",
+            "n1-1",
+            with(
+                PYTHON_COUNTER,
+                "import uuid",
+                "import logging\nlogging.basicConfig()",
+                "# fields",
+                "self.log = logging.getLogger('counter')",
+                ") - sum",
+                ") + sum")),
         argumentSet("a view, and a wrong sign", "n1-1", with(JAVA_VIEW, ") - sum", ") + sum")),
         argumentSet(
             "tags without equality, and tombstones that are not merged",

@@ -137,7 +137,7 @@ class Outline:
             for name in "default_factory", "maxlen":
                 named[name] = getattr(thing, name, None)
             return content, exact + self._container(named)[1]
-        if (kind.__reduce__, kind.__reduce_ex__) != (object.__reduce__, object.__reduce_ex__):
+        if is_reduced(kind):
             named["<reduced>"] = thing.__reduce_ex__(4)[1:3]  # a date, say, has no attributes
         elif lacks_text(thing, named):
             kind.__repr__ = attributes_text  # on the class, so that it applies at any depth
@@ -208,6 +208,11 @@ def overlooks_attributes(kind, names):
     return not all(name in fields and fields[name].compare for name in names)
 
 
+def is_reduced(kind):
+    """Tells whether the class itself says what its objects hold, as a date or a logger does."""
+    return (kind.__reduce__, kind.__reduce_ex__) != (object.__reduce__, object.__reduce_ex__)
+
+
 def is_generated(method):
     """Tells whether @dataclass wrote the method."""
     code = getattr(getattr(method, "__wrapped__", method), "__code__", None)
@@ -249,7 +254,8 @@ def members(state):
 
     def visit(parts, is_in_collection, is_hashed):
         for part in parts:
-            if isinstance(part, (type, types.FunctionType, enum.Enum)):
+            if isinstance(part, (type, types.FunctionType, enum.Enum)) or (
+                    is_reduced(type(part)) and not isinstance(part, CONTAINERS)):
                 continue
             named = attributes(part)
             is_plain = type(part).__eq__ is object.__eq__
