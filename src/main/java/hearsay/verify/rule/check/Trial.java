@@ -13,7 +13,6 @@ import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.check.CheckOutcome.Doubt;
 import hearsay.verify.rule.program.Handling;
 import hearsay.verify.rule.program.RuleProgram;
-import hearsay.verify.rule.program.RuleSource;
 import java.util.Optional;
 
 /// Plays a finding in a new process, on [Handling#ORIGINALS]. It then changes one thing at a time
@@ -100,9 +99,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
   }
 
   private String language() {
-    return confirmation.source().watched().filter(RuleSource::isJava).isPresent()
-        ? "java"
-        : "python";
+    return program.interpreter().orElse("").startsWith("Java") ? "java" : "python";
   }
 
   private Optional<Finding> replay(Finding found) {

@@ -26,18 +26,18 @@ final class Requests {
     return "{\"call\":\"hello\",\"protocol\":1,\"asksEqual\":true}\n".getBytes(UTF_8);
   }
 
+  /// Tells a runner to stop copying states.
+  static byte[] handle(Handling handling) {
+    var line = new StringBuilder("{\"call\":\"handle\"");
+    field(line, "states", handling.name().toLowerCase(Locale.ROOT));
+    return line.append("}\n").toString().getBytes(UTF_8);
+  }
+
   /// Returns a request that only the runners understand.
   static byte[] equal(ProgramState one, ProgramState other) {
     var line = new StringBuilder("{\"call\":\"equal\"");
     field(line, "a", one.id());
     field(line, "b", other.id());
-    return line.append("}\n").toString().getBytes(UTF_8);
-  }
-
-  /// Tells a runner to stop copying states.
-  static byte[] handle(Handling handling) {
-    var line = new StringBuilder("{\"call\":\"handle\"");
-    field(line, "states", handling.name().toLowerCase(Locale.ROOT));
     return line.append("}\n").toString().getBytes(UTF_8);
   }
 
