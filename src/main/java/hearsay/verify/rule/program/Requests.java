@@ -9,6 +9,7 @@ import hearsay.verify.rule.project.Project;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.io.JsonStringEncoder;
 
@@ -23,6 +24,13 @@ final class Requests {
   /// Tells a runner that Hearsay will ask about the pairs of states that matter.
   static byte[] helloForSearch() {
     return "{\"call\":\"hello\",\"protocol\":1,\"asksEqual\":true}\n".getBytes(UTF_8);
+  }
+
+  /// Tells a runner to stop copying states.
+  static byte[] handle(Handling handling) {
+    var line = new StringBuilder("{\"call\":\"handle\"");
+    field(line, "states", handling.name().toLowerCase(Locale.ROOT));
+    return line.append("}\n").toString().getBytes(UTF_8);
   }
 
   /// Returns a request that only the runners understand.
