@@ -140,7 +140,7 @@ public final class CommandGate {
         cluster -> {});
   }
 
-  /// Submits an update, which is not queued behind slow commands. Any failure is shown as a
+  /// Submits an update, which is not queued behind a stuck command. Any failure is shown as a
   /// caption.
   public void operate(Function<Engine, CompletableFuture<?>> operation) {
     if (isOpen()) {

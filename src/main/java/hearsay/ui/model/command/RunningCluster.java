@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 /// thread. No method blocks except [#close].
 public final class RunningCluster implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(RunningCluster.class);
+  private static final Texts MESSAGES = Texts.of(RunningCluster.class, "commands");
 
   /// The duration after which a command shows progress text. Most commands take a few milliseconds.
   static final long SLOW_COMMAND_NANOS = 300_000_000L;
@@ -200,8 +201,8 @@ public final class RunningCluster implements AutoCloseable {
     return answer;
   }
 
-  /// Submits an update, which waits for the preceding command unless that command is slow. If the
-  /// update throws or its future fails, `failed` receives the error message on a later UI frame.
+  /// Submits an update, which waits for the preceding command unless that command is stuck. In that
+  /// case, or if the update fails, `failed` receives a message on a later UI frame.
   void operate(Function<Engine, CompletableFuture<?>> operation, Consumer<String> failed) {
     var restarting = restarting();
     if (restarting != null) {
@@ -222,8 +223,8 @@ public final class RunningCluster implements AutoCloseable {
       lastOperation =
           operations.submit(
               () -> {
-                if (before != null) {
-                  before.awaitUntilDue();
+                if (before != null && !before.await()) {
+                  reportLater(present, new TimeoutException(MESSAGES.get("overtook")), failed);
                 }
                 var _ =
                     CompletableFuture.completedFuture(present)

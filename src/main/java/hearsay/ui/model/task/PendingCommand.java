@@ -14,12 +14,16 @@ public record PendingCommand<T>(
     CompletableFuture<T> result,
     Consumer<T> done,
     Consumer<String> failed) {
-  /// Waits for the command to finish, at most until `dueNanos`. Thread-safe.
-  public void awaitUntilDue() throws InterruptedException {
+  /// How long a command may be overdue before it counts as stuck, as on a disk that never answers.
+  private static final long STUCK_NANOS = 5_000_000_000L;
+
+  /// Waits for the command to succeed or fail. Returns false if it is stuck. Thread-safe.
+  public boolean await() throws InterruptedException {
     try {
-      result.get(dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      // The caller proceeds even if the command has failed or is still running.
+      result.get(dueNanos + STUCK_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException _) {
+      return result.isDone();
     }
   }
 
