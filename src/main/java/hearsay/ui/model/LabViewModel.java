@@ -195,6 +195,8 @@ public final class LabViewModel implements AutoCloseable {
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     areLessonsKnown = settings.areLessonsKnown();
     lessons.viewProperty().subscribe(this::followLesson);
+    // Not only on a change, because the pane of a hidden lesson stays closed when the lesson ends.
+    lessons.viewProperty().subscribe(() -> question.follow(lessons));
     announceLessonsAndRules();
     openInspectorOnSelection();
   }
@@ -247,7 +249,6 @@ public final class LabViewModel implements AutoCloseable {
     var page = new ShownPage(view);
     permissions.allow(page.unlocked());
     partitions.setLessonHalves(page.halves());
-    question.follow(view);
     if (view instanceof Lessons.View.Starting(var lesson)) {
       appearance.beginLesson(lesson.kind());
     }
@@ -540,7 +541,7 @@ public final class LabViewModel implements AutoCloseable {
     var other = twin.shownProperty().get();
     if (other != null) {
       other.lessonOwner = this;
-      other.question.follow(lessons.viewProperty().get());
+      other.question.follow(lessons);
     }
   }
 

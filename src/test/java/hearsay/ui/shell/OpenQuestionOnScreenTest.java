@@ -73,6 +73,20 @@ class OpenQuestionOnScreenTest {
   }
 
   @Test
+  void hidingTheLessonRevealsNothingUntilItEnds() {
+    var lessons = lab.viewModel().lessons();
+    ask();
+
+    lab.run(lessons::toggle);
+    assertThat(lab.onFx(lessons::isHidden)).isTrue();
+    assertThat(lab.onFx(lab.viewModel().selection()::canAnalyse)).isFalse();
+    untilVectorsShown(false);
+
+    lab.run(lessons::close);
+    assertThat(lab.onFx(lab.viewModel().selection()::canAnalyse)).isTrue();
+  }
+
+  @Test
   void nothingIsHighlighted() {
     var selection = lab.viewModel().selection();
     var highlight = selection.highlightProperty();

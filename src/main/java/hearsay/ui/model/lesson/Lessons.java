@@ -197,7 +197,14 @@ public final class Lessons {
   /// Whether the current lesson asks the user to find a fault and has not been answered yet. If so,
   /// views must hide the fault.
   public boolean isHunt() {
-    return new ShownPage(view.get()).isHunt();
+    return new ShownPage(unhiddenView()).isHunt();
+  }
+
+  /// Returns what the pane shows, or would show if the user had not hidden it.
+  View unhiddenView() {
+    return isHidden
+        ? new View.Playing(requireNonNull(lesson), requireNonNull(player).progress())
+        : view.get();
   }
 
   /// Restarts the lesson on a fresh cluster.

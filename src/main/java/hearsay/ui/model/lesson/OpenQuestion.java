@@ -103,6 +103,16 @@ public final class OpenQuestion {
     return TEXTS.phrase(key);
   }
 
+  /// Follows the current lesson. Hiding its pane frees the answer keys, but reveals nothing.
+  public void follow(Lessons lessons) {
+    follow(lessons.unhiddenView());
+    if (lessons.isHidden()) {
+      optionCount = 0;
+      upcomingChoices = 0;
+      playing = Optional.empty();
+    }
+  }
+
   public void follow(View view) {
     var page = new ShownPage(view);
     optionCount = page.question().map(question -> question.options().size()).orElse(0);

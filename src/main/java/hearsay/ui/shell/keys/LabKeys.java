@@ -225,7 +225,7 @@ public final class LabKeys {
   /// presentation remote always do. Letter keys do so if the focused field is for a vote count.
   private boolean bypassesTextInput(Scene scene, KeyCode code) {
     return switch (code) {
-      case PAGE_DOWN, PAGE_UP, F1, F5, F11 -> true;
+      case PAGE_DOWN, PAGE_UP, F1, F2, F5, F11 -> true;
       case ESCAPE -> panels.helpShownProperty().get();
       default ->
           (code.isLetterKey() || code == KeyCode.PERIOD)
