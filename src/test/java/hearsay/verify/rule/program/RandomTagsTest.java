@@ -48,6 +48,7 @@ class RandomTagsTest {
             case "secure" -> SECURE.nextLong();
             case "default" -> java.util.random.RandomGenerator.getDefault().nextLong();
             case "date" -> new Date().getTime();
+            case "nano" -> System.nanoTime();
             case "zoned" -> ZonedDateTime.now();
             case "clock" -> CLOCK.millis();
             case "reseeded" -> {
@@ -111,6 +112,16 @@ class RandomTagsTest {
   })
   void eachUpdateGetsItsOwnTag(String language, String source) {
     assertThat(tag(language, source, 1).key()).isNotEqualTo(tag(language, source, 2).key());
+  }
+
+  @Test
+  void updatesInOneMillisecondGetDifferentNanoseconds() {
+    var replica = new ActorId("nano", 0);
+
+    var first = java.apply(java.empty(), new Update(Operation.of(1), replica, 1, 7));
+    var second = java.apply(java.empty(), new Update(Operation.of(1), replica, 2, 7));
+
+    assertThat(second.key()).isNotEqualTo(first.key());
   }
 
   @Test

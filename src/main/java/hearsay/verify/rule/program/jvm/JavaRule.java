@@ -106,8 +106,10 @@ final class JavaRule implements Originals.Methods {
     var arguments = new ArrayList<>(inputs);
     switch (name) {
       case "apply" -> {
-        var id = request.get("node") + " " + request.get("number");
-        StandIns.start(id, Long.parseLong(request.get("time")));
+        StandIns.start(
+            String.valueOf(request.get("node")),
+            Long.parseLong(request.get("number")),
+            Long.parseLong(request.get("time")));
         arguments.add(rule().op().create(request));
       }
       case "merge" -> StandIns.jump();

@@ -16,17 +16,20 @@ public final class StandIns {
   private static String update = "";
   private static long draws;
   private static long millis;
+  private static long number;
 
   private StandIns() {}
 
-  static void start(String id, long timeMillis) {
-    update = id;
+  static void start(String replica, long updateNumber, long timeMillis) {
+    update = replica + " " + updateNumber;
+    number = updateNumber;
     draws = 0;
     millis = timeMillis;
   }
 
   static void resetClock() {
     millis = 0;
+    number = 0;
   }
 
   /// Outside an update nothing is reset, so a repeated call exposes a use of chance.
@@ -51,8 +54,9 @@ public final class StandIns {
     return millis;
   }
 
+  /// Two updates of one replica may share a millisecond, but not a nanosecond.
   public static long nanoTime() {
-    return millis * 1_000_000;
+    return millis * 1_000_000 + number;
   }
 
   /// Returns a clock that goes on showing the time of each update.
