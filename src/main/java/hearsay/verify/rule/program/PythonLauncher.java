@@ -19,7 +19,7 @@ final class PythonLauncher {
 
   /// Each module imports only earlier ones.
   private static final List<String> MODULES =
-      List.of("faults", "outline", "states", "chance", "rule", "limits", "helpers", "main");
+      List.of("faults", "outline", "states", "chance", "helpers", "rule", "limits", "main");
 
   private PythonLauncher() {}
 

@@ -53,7 +53,7 @@ final class PythonSearch {
     if (!name.isEmpty()) {
       module.addAll(List.of(name.split("\\.")));
     }
-    if (module.isEmpty() || STANDARD.matcher(module.getFirst()).matches()) {
+    if (dots == 0 && (module.isEmpty() || STANDARD.matcher(module.getFirst()).matches())) {
       return;
     }
     for (int length = 1; length <= module.size(); length++) {

@@ -109,6 +109,17 @@ class HelperLoadingTest {
   }
 
   @Test
+  void pythonRuleInAPackageImportsItsSiblings() throws IOException {
+    write("crdt/__init__.py", "");
+    write("crdt/tally.py", "from .parts.dots import M\nN = M + 1");
+    write("crdt/parts/dots.py", "M = 20");
+    write("crdt/types.py", "K = 100");
+    var code = "from .tally import N\nfrom . import types\n" + PYTHON.formatted("N + types.K");
+
+    assertThat(value(write("crdt/rule.py", code))).isEqualTo("121");
+  }
+
+  @Test
   void twoVersionsOfAHelperAreRefusedByName() throws IOException {
     write("ann_101_9002_tally.py", "N = 1");
     write("ann_101_9003_tally-1.py", "N = 2");

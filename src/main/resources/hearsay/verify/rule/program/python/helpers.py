@@ -5,6 +5,7 @@ from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import spec_from_file_location
 
 FIELD = "file:"
+FOLDER = "__folder__"  # the package in which a relative import looks
 
 
 class Helpers:
@@ -17,11 +18,15 @@ class Helpers:
         sys.meta_path.insert(sys.meta_path.index(PathFinder), self)
 
     def find_spec(self, name, path=None, target=None):
-        is_package = any(module.startswith(name + ".") for module in self._files)
-        if not (name in self._files or is_package) or self._is_installed(name):
+        if name == FOLDER:
+            return ModuleSpec(name, None, is_package=True)
+        is_relative = name.startswith(FOLDER + ".")
+        plain = name[len(FOLDER) + 1:] if is_relative else name
+        is_package = any(module.startswith(plain + ".") for module in self._files)
+        if not (plain in self._files or is_package) or (not is_relative and self._is_installed(name)):
             return None
-        if name in self._files:
-            file = self._files[name]
+        if plain in self._files:
+            file = self._files[plain]
             return spec_from_file_location(name, file, loader=SourceFileLoader(name, file))
         # A learning platform may have dropped the package's folder.
         return PathFinder.find_spec(name, path) or ModuleSpec(name, None, is_package=True)

@@ -7,6 +7,7 @@ import types
 
 from .chance import Chance
 from .faults import RULE, Fault, OpError, brief
+from .helpers import FOLDER
 from .outline import Outline, comparable
 from .states import Originals, Snapshot, States
 
@@ -47,6 +48,7 @@ class Rule:
         self.running = ""  # the name of the function that is being called
         self._module = types.ModuleType("__rule__")
         self._module.__file__ = file
+        self._module.__package__ = FOLDER
         self._states = States()
         self._originals = None  # replaces the states once Hearsay asks for it
         self._chance = Chance()
