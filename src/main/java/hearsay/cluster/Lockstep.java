@@ -24,7 +24,7 @@ public final class Lockstep {
   private @Nullable Boolean shouldRun;
 
   /// Creates a time step for `clusters`, which must all have the same message delay. Pass the new
-  /// instance to [TimeControl#step(Lockstep)] of each cluster.
+  /// instance to [TimeControl#step] of each cluster.
   public Lockstep(List<Engine> clusters) {
     this.clusters = List.copyOf(clusters);
   }
