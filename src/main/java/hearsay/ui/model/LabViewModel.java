@@ -194,11 +194,15 @@ public final class LabViewModel implements AutoCloseable {
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     areLessonsKnown = settings.areLessonsKnown();
+    followLessons();
+    announceLessonsAndRules();
+    openInspectorOnSelection();
+  }
+
+  private void followLessons() {
     lessons.viewProperty().subscribe(this::followLesson);
     // Not only on a change, because the pane of a hidden lesson stays closed when the lesson ends.
     lessons.viewProperty().subscribe(() -> question.follow(lessons));
-    announceLessonsAndRules();
-    openInspectorOnSelection();
   }
 
   private void announceLessonsAndRules() {
