@@ -108,7 +108,7 @@ class ArchitectureTest {
       "base.contract engine.crdt engine.protocol engine.node engine.fault base.text";
   private static final String LAB =
       "base.contract engine.crdt engine.protocol engine.node engine.fault base.text base.file"
-          + " base.concurrent journal cluster teach.lesson verify.simulation teach.vote"
+          + " base.concurrent journal cluster story teach.lesson verify.simulation teach.vote"
           + " teach.classroom base.platform";
   private static final String VIEW = LAB + " ui.model ui.draw ui.control";
 
@@ -159,6 +159,7 @@ class ArchitectureTest {
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text"
                 + " engine.net.tls engine.net.http engine.net.transport engine.net.discovery"
                 + " engine.wal engine.runtime engine.server engine.rule journal base"),
+        Room.of("story", "base engine.crdt engine.rule engine.node engine.fault journal cluster"),
         Room.of(
             "verify.simulation",
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text journal"
@@ -166,11 +167,11 @@ class ArchitectureTest {
                 + " engine.wal"),
         Room.of(
             "verify.rule",
-            "base engine.crdt engine.rule engine.node engine.runtime journal cluster"),
+            "base engine.crdt engine.rule engine.node engine.runtime journal cluster story"),
         Room.of(
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
-                + " base.concurrent journal cluster verify.simulation verify.rule"
+                + " base.concurrent journal cluster story verify.simulation verify.rule"
                 + " engine.node.quorum"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract ui.model"),
@@ -228,7 +229,7 @@ class ArchitectureTest {
   @Test
   void noLayerDependsOnAHigherOne() {
     var layers =
-        Stream.of("base", "engine", "journal", "cluster", "verify", "teach", "ui", "cli")
+        Stream.of("base", "engine", "journal", "cluster", "story", "verify", "teach", "ui", "cli")
             .map(Room::pattern)
             .toList();
     for (int i = 1; i < layers.size(); i++) {

@@ -164,6 +164,12 @@ public final class Cluster implements Engine {
         past.isServerStopped());
   }
 
+  /// Continues a running or recorded cluster from the moment before `position`.
+  public static Cluster resume(Journal past, long position, ClusterSettings base)
+      throws IOException {
+    return fork(past.withExactClock(past.snapshotAt(position)), base);
+  }
+
   private interface Start {
     void begin() throws IOException;
   }

@@ -17,13 +17,17 @@ import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.InFlightMessage;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The commands with which the user is the network. During manual delivery, nodes send nothing of
@@ -103,7 +107,7 @@ public final class ManualDelivery {
 
   /// Makes a node send its whole state to some of its neighbours, and returns the message's name.
   public synchronized String send(String node, Collection<String> to) {
-    var move = new Move.Send(node, messages.nextName(), List.copyOf(to));
+    var move = new Step.Send(node, messages.nextName(), List.copyOf(to));
     play(move);
     return move.message();
   }
@@ -120,7 +124,7 @@ public final class ManualDelivery {
 
   /// Delivers a waiting or moving message now. Returns false if it has arrived or is lost.
   public synchronized boolean deliver(FrameKey frame) {
-    return onWaiting(frame, Move.Deliver::new)
+    return onWaiting(frame, Step.Deliver::new)
         || takeMoving(
             frame,
             (held, receiver) -> {
@@ -131,29 +135,60 @@ public final class ManualDelivery {
 
   /// Drops a waiting or moving message. Returns false if it has arrived or is lost.
   public synchronized boolean drop(FrameKey frame) {
-    return onWaiting(frame, Move.Drop::new) || cluster.steps().dropFrame(frame);
+    return onWaiting(frame, Step.Drop::new) || cluster.steps().dropFrame(frame);
   }
 
   /// Duplicates a waiting or moving message. Returns false if it has arrived or is lost.
   public synchronized boolean duplicate(FrameKey frame) {
-    return onWaiting(frame, Move.Duplicate::new) || cluster.steps().duplicateFrame(frame);
+    return onWaiting(frame, Step.Duplicate::new) || cluster.steps().duplicateFrame(frame);
   }
 
-  /// Makes a move by the names of its nodes and messages, which suits any cluster with the same
-  /// history of moves. Returns the reason if the node refuses an update.
-  public synchronized Optional<Detail> play(Move.Stored move) {
-    if (!isOn()) {
-      throw CommandRefusal.because("refused.manual.off");
-    }
-    switch (move) {
-      case Move.Update update -> {
-        return switch (update(update)) {
-          case Outcome.Acknowledged _ -> Optional.empty();
-          case Outcome.Refused(_, var reason) -> Optional.of(reason);
-          case Outcome.Unknown(var reason) -> Optional.of(reason);
+  /// Acts on a message that is moving in automatic mode.
+  synchronized void intercept(Step.Intercept step) {
+    var now = cluster.journal().latest();
+    var frame =
+        now.flights().values().stream()
+            .filter(it -> it.link().equals(step.link()) && !it.waits())
+            .filter(it -> step.frame() == null || it.frame().equals(step.frame()))
+            .min(
+                Comparator.comparing((InFlightMessage it) -> !now.wouldChangeReceiver(it))
+                    .thenComparingLong(InFlightMessage::position))
+            .map(InFlightMessage::frame);
+    Predicate<FrameKey> action =
+        switch (step.action()) {
+          case HOLD -> this::hold;
+          case RECEIVE -> this::deliver;
+          case DROP -> this::drop;
+          case DUPLICATE -> this::duplicate;
         };
+    if (frame.filter(action).isEmpty()) {
+      throw CommandRefusal.because("refused.moving", step.link().toString());
+    }
+  }
+
+  boolean isWaiting(String message) {
+    return messages.find(it -> it.name().equals(message)).isPresent();
+  }
+
+  /// Returns why an update was not acknowledged.
+  static Optional<Detail> reason(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Acknowledged _ -> Optional.empty();
+      case Outcome.Refused(_, var reason) -> Optional.of(reason);
+      case Outcome.Unknown(var reason) -> Optional.of(reason);
+    };
+  }
+
+  /// Makes a move whose receivers are named. Returns the reason if the node refuses an update.
+  public synchronized Optional<Detail> play(Step.Move move) {
+    switch (move) {
+      case Step.Update update -> {
+        return reason(update(update));
       }
-      case Move.Send(var node, var name, var to) -> {
+      case Step.Send send -> {
+        var node = send.node();
+        var to = send.receivers();
+        requireOn();
         if (cluster.settings().rule().isOperationBased()) {
           throw CommandRefusal.because("refused.manual.state");
         }
@@ -161,9 +196,9 @@ public final class ManualDelivery {
         requireRunning(node);
         requireRoom(to.size());
         cluster.journal().append(new JournalEvent.Moved(move));
-        share(node, name, to, true);
+        share(node, send.message(), to, true);
       }
-      case Move.OnMessage it ->
+      case Step.OnMessage it ->
           act(
               it,
               messages
@@ -176,14 +211,17 @@ public final class ManualDelivery {
     return Optional.empty();
   }
 
-  /// Applies an update at the correct time `clockMillis`, and pushes it to every neighbour. The
-  /// requests of a quorum write take the place of the push.
   synchronized Outcome operate(String node, Operation operation, long clockMillis) {
+    return update(push(node, operation, clockMillis));
+  }
+
+  /// Returns the move that applies an update at the correct time `clockMillis`, and pushes it to
+  /// every neighbour. The requests of a quorum write take the place of the push.
+  Step.Update push(String node, Operation operation, long clockMillis) {
     long timeMillis = clockMillis + clocks.offsetMillis(node);
-    return update(
-        cluster.consistency().waitsForWrites()
-            ? new Move.Update(node, operation, timeMillis, null, List.of())
-            : new Move.Update(node, operation, timeMillis, messages.nextName(), neighbours(node)));
+    return cluster.consistency().waitsForWrites()
+        ? new Step.Update(node, operation, timeMillis, null, List.of())
+        : new Step.Update(node, operation, timeMillis, messages.nextName(), neighbours(node));
   }
 
   /// Starts a read, and returns once its requests are waiting.
@@ -195,19 +233,21 @@ public final class ManualDelivery {
     return request;
   }
 
-  private Outcome update(Move.Update move) {
+  synchronized Outcome update(Step.Update move) {
+    requireOn();
     var node = move.node();
-    requireLinks(node, move.to());
+    requireLinks(node, move.receivers());
     operations.target(node, move.operation());
     int sends = cluster.consistency().waitsForWrites() ? neighbours(node).size() : 0;
-    if (!hasRoom(sends + move.to().size())) {
+    if (!hasRoom(sends + move.receivers().size())) {
       return operations.refuse(node, move.operation(), Detail.of("manual.full", MAX_WAITING));
     }
     if (members.get(node).isRunning()) {
       cluster.journal().append(new JournalEvent.Moved(move));
     }
     messages.beginMove(null);
-    var answer = operations.operateAt(node, move.operation(), move.timeMillis());
+    var answer =
+        operations.operateAt(node, move.operation(), Objects.requireNonNull(move.timeMillis()));
     var deadline = waits.forMove();
     if (!deadline.await(answer::isDone)) {
       throw deadline.missed("timeout.move", List.of(node));
@@ -216,7 +256,7 @@ public final class ManualDelivery {
     settle(members.get(node));
     var name = move.message();
     if (name != null && outcome instanceof Outcome.Acknowledged) {
-      share(node, name, move.to(), false);
+      share(node, name, move.receivers(), false);
     }
     return outcome;
   }
@@ -228,29 +268,29 @@ public final class ManualDelivery {
     settle(sender);
   }
 
-  private boolean onWaiting(FrameKey frame, BiFunction<String, String, Move.OnMessage> move) {
+  private boolean onWaiting(FrameKey frame, BiFunction<String, String, Step.OnMessage> move) {
     var found = messages.find(it -> it.key().equals(frame));
     found.ifPresent(it -> act(move.apply(it.name(), it.link().to()), it));
     return found.isPresent();
   }
 
-  private void act(Move.OnMessage move, Waiting copy) {
+  private void act(Step.OnMessage move, Waiting copy) {
     var receiver = members.get(move.to());
     commands.run(
         () -> {
           switch (move) {
-            case Move.Deliver _ -> {
+            case Step.Deliver _ -> {
               requireRunning(move.to());
               begin(move);
               if (messages.take(copy)) {
                 receiver.transport().deliver(copy.id(), copy.frame());
               }
             }
-            case Move.Drop _ -> {
+            case Step.Drop _ -> {
               begin(move);
               messages.lose(copy, LossReason.DROPPED);
             }
-            case Move.Duplicate _ -> {
+            case Step.Duplicate _ -> {
               requireRoom(1);
               begin(move);
               messages.duplicate(copy);
@@ -260,7 +300,7 @@ public final class ManualDelivery {
     settle(receiver);
   }
 
-  private void begin(Move.OnMessage move) {
+  private void begin(Step.OnMessage move) {
     messages.beginMove(null);
     if (isOn()) {
       cluster.journal().append(new JournalEvent.Moved(move));
@@ -306,6 +346,12 @@ public final class ManualDelivery {
   public List<String> neighbours(String node) {
     return NodeNames.sorted(
         links.topology().stream().filter(it -> it.from().equals(node)).map(Link::to).toList());
+  }
+
+  private void requireOn() {
+    if (!isOn()) {
+      throw CommandRefusal.because("refused.manual.off");
+    }
   }
 
   private void requireLinks(String node, List<String> receivers) {

@@ -20,7 +20,7 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.Session;
@@ -68,7 +68,7 @@ class ManualDeliveryTest {
   }
 
   private void deliver(String message, String to) {
-    manual.play(new Move.Deliver(message, to));
+    manual.play(new Step.Deliver(message, to));
   }
 
   private static List<String> waiting(Cluster cluster) {
@@ -125,7 +125,7 @@ class ManualDeliveryTest {
         .allMatch(sent -> sent.bytes() > 0);
     assertThat(Clusters.events(cluster, JournalEvent.RoundStarted.class)).isEmpty();
 
-    manual.play(new Move.Drop("m1", "n3"));
+    manual.play(new Step.Drop("m1", "n3"));
     manual.setOn(false);
     Clusters.eventually().until(() -> cluster.state("n3").version().equals(BigInteger.ONE));
   }
@@ -307,21 +307,19 @@ class ManualDeliveryTest {
     var moments = new ArrayList<List<?>>();
     for (var move :
         List.of(
-            new Move.Update("n1", Operation.of(1), 0, "m1", List.of("n2", "n3")),
-            new Move.Duplicate("m1", "n2"),
-            new Move.Deliver("m1", "n2"),
-            new Move.Drop("m1", "n3"),
-            new Move.Join("n4"),
-            new Move.Send("n2", "m2", List.of("n1", "n4")),
-            new Move.Crash("n1"),
-            new Move.Restart("n1"),
-            new Move.Configure(
-                List.of(
-                    new JournalEvent.LinkFaultsChanged(new Link("n1", "n2"), LinkFaults.SEVERED))),
-            new Move.Leave("n4"),
-            new Move.Deliver("m2", "n1"))) {
+            new Step.Update("n1", Operation.of(1), 0L, "m1", List.of("n2", "n3")),
+            new Step.Duplicate("m1", "n2"),
+            new Step.Deliver("m1", "n2"),
+            new Step.Drop("m1", "n3"),
+            new Step.Join(1, List.of("n4")),
+            new Step.Send("n2", "m2", List.of("n1", "n4")),
+            new Step.Crash("n1"),
+            new Step.Restart("n1"),
+            Step.SetFaults.of(Map.of(new Link("n1", "n2"), LinkFaults.SEVERED)),
+            new Step.Leave("n4"),
+            new Step.Deliver("m2", "n1"))) {
       moments.add(List.of(values(cluster), waiting()));
-      Replay.play(cluster, move);
+      StepRunner.perform(cluster, move);
       assertThat(ManualRun.of(cluster.journal()).orElseThrow().moves().getLast().move())
           .isEqualTo(move);
     }
@@ -359,7 +357,7 @@ class ManualDeliveryTest {
 
     try (var again = Replay.start(run, cluster.settings())) {
       again.operate("n2", new Operation.Add(Item.EGGS)).join();
-      again.manual().play(new Move.Deliver("m2", "n1"));
+      again.manual().play(new Step.Deliver("m2", "n1"));
 
       assertThat(((CartState) again.state("n1")).items()).isEqualTo(Set.of(Item.EGGS));
     }
@@ -370,9 +368,9 @@ class ManualDeliveryTest {
     startManual(3);
     update("n1", 1);
     long afterUpdate = cluster.journal().end();
-    manual.play(new Move.Duplicate("m1", "n2"));
+    manual.play(new Step.Duplicate("m1", "n2"));
     deliver("m1", "n2");
-    manual.play(new Move.Drop("m1", "n3"));
+    manual.play(new Step.Drop("m1", "n3"));
     manual.send("n2");
     var journal = cluster.journal().recordedUntil(cluster.journal().end());
     var file = folder.resolve("manual.hearsay");

@@ -5,7 +5,7 @@ import hearsay.engine.net.http.Json;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.Meaning;
-import hearsay.verify.rule.Story;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.CheckOutcome.Broken;
 import hearsay.verify.rule.check.CheckOutcome.CheckByHand;
@@ -86,14 +86,14 @@ final class OutcomeData {
   }
 
   /// Returns the story that breaks the property or leads to the fault.
-  private static Story story(CheckOutcome outcome) {
+  private static ModelStory story(CheckOutcome outcome) {
     return counterexample(outcome)
         .map(Counterexample::story)
         .or(outcome::story)
-        .orElse(Story.EMPTY);
+        .orElse(ModelStory.EMPTY);
   }
 
-  private static void putSteps(ObjectNode root, String field, Story story) {
+  private static void putSteps(ObjectNode root, String field, ModelStory story) {
     var steps = root.putArray(field);
     story.steps().forEach(step -> steps.add(step.toString()));
   }

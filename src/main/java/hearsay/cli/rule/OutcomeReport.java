@@ -2,7 +2,7 @@ package hearsay.cli.rule;
 
 import hearsay.base.text.Printable;
 import hearsay.cli.support.ConsoleWriter;
-import hearsay.verify.rule.Story;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.check.CheckOutcome;
 import java.io.IOException;
 import picocli.CommandLine.ExitCode;
@@ -42,7 +42,7 @@ record OutcomeReport(CommandSpec spec, OutputOptions output, NamedRule rule) {
     return outcome instanceof CheckOutcome.Passed ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  private String watchCommand(Story story) {
+  private String watchCommand(ModelStory story) {
     return "hearsay rule play %s \"%s\" --open".formatted(RuleTexts.quoted(rule.words()), story);
   }
 }

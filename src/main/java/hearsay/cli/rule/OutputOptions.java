@@ -5,7 +5,7 @@ import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
-import hearsay.verify.rule.Story;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.StoryException;
 import hearsay.verify.rule.StoryStepper;
 import hearsay.verify.rule.program.RuleProgram;
@@ -60,7 +60,7 @@ final class OutputOptions {
 
   /// Records the story, then opens the window and blocks until it is closed. The recording has a
   /// cluster of its own, so it is complete whatever the user does in the window.
-  void show(NamedRule rule, Story story) throws IOException, InterruptedException {
+  void show(NamedRule rule, ModelStory story) throws IOException, InterruptedException {
     var command = spec.commandLine();
     command.getOut().flush();
     if (save != null) {
@@ -82,7 +82,7 @@ final class OutputOptions {
     }
   }
 
-  private static Session record(NamedRule rule, Story story)
+  private static Session record(NamedRule rule, ModelStory story)
       throws IOException, StoryException, InterruptedException {
     return switch (rule) {
       case NamedRule.BuiltIn it -> StoryStepper.record(it.rule(), story, RECORDED_HOP_NANOS);

@@ -9,9 +9,9 @@ import hearsay.engine.net.http.Json;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.FailedCall;
+import hearsay.verify.rule.ModelStep;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.Situation;
-import hearsay.verify.rule.Step;
-import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.StoryException;
 import hearsay.verify.rule.StoryParser;
@@ -111,7 +111,7 @@ final class PlayCommand implements Callable<Integer> {
   }
 
   /// Prints the nodes at the end of the story, or returns how the rule failed.
-  private Optional<CheckOutcome> play(NamedRule rule, Story story) throws StoryException {
+  private Optional<CheckOutcome> play(NamedRule rule, ModelStory story) throws StoryException {
     return switch (rule) {
       case NamedRule.BuiltIn it -> {
         var order = it.rule().deliveryOrder();
@@ -129,7 +129,7 @@ final class PlayCommand implements Callable<Integer> {
     };
   }
 
-  private Optional<CheckOutcome> play(RuleProgram running, Story story) throws StoryException {
+  private Optional<CheckOutcome> play(RuleProgram running, ModelStory story) throws StoryException {
     FailedCall call;
     try {
       print(Situation.play(new ProgramSubject(running), story), null);
@@ -162,7 +162,7 @@ final class PlayCommand implements Callable<Integer> {
       out.println();
     }
     for (int node = 1; node <= end.size(); node++) {
-      var line = Step.nodeName(node) + ": " + end.shown(node).text();
+      var line = ModelStep.nodeName(node) + ": " + end.shown(node).text();
       var expected = end.expected(node);
       out.println(
           end.shown(node).equals(expected)
@@ -178,7 +178,7 @@ final class PlayCommand implements Callable<Integer> {
     for (int node = 1; node <= nodes; node++) {
       var messages = report.buffered(node);
       if (!messages.isEmpty()) {
-        messages.forEach(buffers.putArray(Step.nodeName(node))::add);
+        messages.forEach(buffers.putArray(ModelStep.nodeName(node))::add);
       }
     }
   }
@@ -187,7 +187,7 @@ final class PlayCommand implements Callable<Integer> {
     var root = Json.object();
     var nodes = root.putObject("nodes");
     for (int node = 1; node <= end.size(); node++) {
-      var name = Step.nodeName(node);
+      var name = ModelStep.nodeName(node);
       switch (end.shown(node)) {
         case Value.Items items -> items.keywords().forEach(nodes.putArray(name)::add);
         case Value.Total(var total) -> nodes.put(name, total);

@@ -74,7 +74,8 @@ public final class EventText {
       case JournalEvent.AmnesiaChanged(var isOn) -> TEXTS.get(isOn ? "amnesia.on" : "amnesia.off");
       case JournalEvent.DeliveryChanged(var isManual) ->
           TEXTS.get(isManual ? "delivery.manual" : "delivery.automatic");
-      case JournalEvent.Moved(var move) -> MoveText.of(move);
+      case JournalEvent.Stepped(var step, _) -> TEXTS.get("step", StepText.of(step));
+      case JournalEvent.Moved(var move) -> StepText.of(move);
       case JournalEvent.OperationEvent operation -> operation(operation);
       case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());
       case JournalEvent.FrameSent sent -> FrameText.sent(sent);

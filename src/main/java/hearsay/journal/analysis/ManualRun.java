@@ -4,8 +4,9 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +21,7 @@ import java.util.Set;
 /// @param moves the moves in order, without the updates that were refused
 public record ManualRun(ClusterSnapshot start, List<Made> moves) {
   /// A move, and the journal position of its first event.
-  public record Made(Move move, long position) {}
+  public record Made(Step move, long position) {}
 
   public ManualRun {
     moves = List.copyOf(moves);
@@ -97,7 +98,7 @@ public record ManualRun(ClusterSnapshot start, List<Made> moves) {
       switch (entry.event()) {
         case JournalEvent.Moved(var move) -> {
           add(entry, move);
-          isUpdatePending = move instanceof Move.Update;
+          isUpdatePending = move instanceof Step.Update;
         }
         case JournalEvent.OperationsApplied _ -> isUpdatePending = false;
         case JournalEvent.OperationsRefused _ when isUpdatePending -> {
@@ -105,24 +106,26 @@ public record ManualRun(ClusterSnapshot start, List<Made> moves) {
           isUpdatePending = false;
         }
         case JournalEvent.RequestStarted(var request) when request.isRead() ->
-            add(entry, new Move.Read(request.node()));
-        case JournalEvent.NodeCrashed(var node) -> add(entry, new Move.Crash(node));
-        case JournalEvent.NodeFailed(var node, _) -> add(entry, new Move.Crash(node));
+            add(entry, new Step.Read(request.node()));
+        case JournalEvent.NodeCrashed(var node) -> add(entry, new Step.Crash(node));
+        case JournalEvent.NodeFailed(var node, _) -> add(entry, new Step.Crash(node));
         case JournalEvent.NodeStarted it when it.isLocal() ->
             add(
                 entry,
-                nodes.add(it.node()) ? new Move.Join(it.node()) : new Move.Restart(it.node()));
+                nodes.add(it.node())
+                    ? new Step.Join(1, List.of(it.node()))
+                    : new Step.Restart(it.node()));
         case JournalEvent.NodeRemoved(var node) when !NodeNames.isAddress(node) ->
-            add(entry, new Move.Leave(node));
+            add(entry, new Step.Leave(node));
         case JournalEvent.TopologyChanged(var next, _) when !next.equals(topology) -> {
           topology = next;
-          configure(entry);
+          add(entry, new Step.Rewire(Topology.parse(next)));
         }
         case JournalEvent.LinkFaultsChanged changed -> faults(entry, changed);
-        case JournalEvent.ConsistencyChanged _,
-            JournalEvent.ClockChanged _,
-            JournalEvent.AmnesiaChanged _ ->
-            configure(entry);
+        case JournalEvent.ConsistencyChanged(var it) -> add(entry, new Step.SetConsistency(it));
+        case JournalEvent.ClockChanged(var node, long it) ->
+            add(entry, new Step.SetClock(node, it));
+        case JournalEvent.AmnesiaChanged(boolean isOn) -> add(entry, new Step.Amnesia(isOn));
         case JournalEvent.ClusterEvent _,
             JournalEvent.NodeEvent _,
             JournalEvent.OperationEvent _,
@@ -135,24 +138,19 @@ public record ManualRun(ClusterSnapshot start, List<Made> moves) {
 
     /// One command can change many links, so equal changes in a row are one move.
     private void faults(JournalEntry entry, JournalEvent.LinkFaultsChanged changed) {
+      var links = new HashSet<>(Set.of(changed.link()));
+      long position = entry.position();
       if (!moves.isEmpty()
-          && moves.getLast().move() instanceof Move.Configure(var events)
-          && events.getLast() instanceof JournalEvent.LinkFaultsChanged(_, var faults)
-          && faults.equals(changed.faults())) {
-        var all = new ArrayList<>(events);
-        all.add(changed);
-        long position = moves.removeLast().position();
-        moves.add(new Made(new Move.Configure(all), position));
-      } else {
-        configure(entry);
+          && moves.getLast().move() instanceof Step.SetFaults(var groups)
+          && groups.getFirst().faults().equals(changed.faults())) {
+        links.addAll(groups.getFirst().links());
+        position = moves.removeLast().position();
       }
+      var group = new Step.SetFaults.Group(links, changed.faults());
+      moves.add(new Made(new Step.SetFaults(List.of(group)), position));
     }
 
-    private void configure(JournalEntry entry) {
-      add(entry, new Move.Configure(List.of(entry.event())));
-    }
-
-    private void add(JournalEntry entry, Move move) {
+    private void add(JournalEntry entry, Step move) {
       moves.add(new Made(move, entry.position()));
     }
   }

@@ -6,7 +6,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import java.util.ArrayDeque;
@@ -54,14 +54,14 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
   }
 
   private boolean isHandled() {
-    return move() instanceof Move.Update
+    return move() instanceof Step.Update
         ? applied().isPresent()
-        : !(move() instanceof Move.Deliver) || delivery().isPresent();
+        : !(move() instanceof Step.Deliver) || delivery().isPresent();
   }
 
-  public Move move() {
+  public Step move() {
     return events.getFirst() instanceof JournalEvent.RequestStarted(var request)
-        ? new Move.Read(request.node())
+        ? new Step.Read(request.node())
         : ((JournalEvent.Moved) events.getFirst()).move();
   }
 

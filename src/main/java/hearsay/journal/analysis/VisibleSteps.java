@@ -4,7 +4,7 @@ import hearsay.engine.crdt.Handling;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step.Drop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -105,7 +105,7 @@ public final class VisibleSteps {
   /// A cut can lose its messages before it is journalled, so only a drop causes a loss among moves.
   private static boolean isEffect(JournalEvent event, JournalEvent cause) {
     return event instanceof JournalEvent.FrameLost
-        ? !isMove(cause) || cause instanceof JournalEvent.Moved(Move.Drop _)
+        ? !isMove(cause) || cause instanceof JournalEvent.Moved(Drop _)
         : event instanceof JournalEvent.FrameEvent
             || event instanceof JournalEvent.OperationEvent
             || event instanceof JournalEvent.NodeEvent;

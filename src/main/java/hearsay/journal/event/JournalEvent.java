@@ -135,8 +135,13 @@ public sealed interface JournalEvent {
   /// Manual delivery was turned on or off.
   record DeliveryChanged(boolean isManual) implements ClusterEvent {}
 
-  /// The user made a move during manual delivery. Its effects follow.
-  record Moved(Move.Stored move) implements ClusterEvent {}
+  /// The user has taken a step. Its immediate effects precede this event.
+  ///
+  /// @param begin the journal position of the moment before the step
+  record Stepped(Step step, long begin) implements ClusterEvent {}
+
+  /// Manual mode executes a move, which is a step or a part of one. Its effects follow.
+  record Moved(Step.Move move) implements ClusterEvent {}
 
   /// The nodes started to use a discovery server.
   ///

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
@@ -49,7 +49,7 @@ public final class SessionJson {
           .addMixIn(JournalEvent.class, TypeTagged.class)
           .addMixIn(Message.class, TypeTagged.class)
           .addMixIn(Basis.class, TypeTagged.class)
-          .addMixIn(Move.Stored.class, TypeTagged.class)
+          .addMixIn(Step.class, TypeTagged.class)
           .withConfigOverride(
               ClusterSnapshot.class,
               type -> type.setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties(RETIRED)))

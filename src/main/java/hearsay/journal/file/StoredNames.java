@@ -31,12 +31,13 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Lineage;
 import hearsay.journal.event.Lineages;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeLineage;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.event.Requests;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Topology;
 import hearsay.journal.event.TraceNote;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
@@ -235,11 +236,42 @@ public final class StoredNames {
   static {
     subtype(JournalEvent.DeliveryChanged.class, "DeliveryChanged", "isManual");
     subtype(JournalEvent.Moved.class, "Moved", "move");
-    subtype(Move.Update.class, "Update", "node operation timeMillis message to");
-    subtype(Move.Send.class, "Send", "node message to");
-    subtype(Move.Deliver.class, "Deliver", "message to");
-    subtype(Move.Drop.class, "Drop", "message to");
-    subtype(Move.Duplicate.class, "Duplicate", "message to");
+    subtype(Step.Update.class, "Update", "node operation timeMillis message to");
+    subtype(Step.Send.class, "Send", "node message to");
+    subtype(Step.Deliver.class, "Deliver", "message to");
+    subtype(Step.Drop.class, "Drop", "message to");
+    subtype(Step.Duplicate.class, "Duplicate", "message to");
+  }
+
+  // Steps
+  static {
+    subtype(JournalEvent.Stepped.class, "Stepped", "step begin");
+    subtype(Step.Operate.class, "Operate", "node operation clockMillis");
+    subtype(Step.Together.class, "Together", "operations clockMillis");
+    subtype(Step.DeliverCopy.class, "DeliverCopy", "message to");
+    subtype(Step.Merge.class, "Merge", "from to number");
+    subtype(Step.Intercept.class, "Intercept", "action link frame");
+    subtype(Step.Read.class, "ReadAt", "node");
+    subtype(Step.Round.class, "Round", "node");
+    subtype(Step.Cut.class, "Cut", "links");
+    subtype(Step.Split.class, "Split", "groups");
+    subtype(Step.Isolate.class, "Isolate", "node");
+    subtype(Step.Heal.class, "Heal", "links");
+    subtype(Step.Lose.class, "Lose", "loss links");
+    subtype(Step.SetFaults.class, "SetFaults", "groups");
+    subtype(Step.Rewire.class, "Rewire", "topology");
+    subtype(Step.Crash.class, "Crash", "node");
+    subtype(Step.Restart.class, "Restart", "node");
+    subtype(Step.Reset.class, "Reset", "node");
+    subtype(Step.Join.class, "Join", "count added");
+    subtype(Step.Leave.class, "Leave", "nodes");
+    subtype(Step.SetClock.class, "SetClock", "node offsetMillis");
+    subtype(Step.SetConsistency.class, "SetConsistency", "consistency");
+    subtype(Step.Amnesia.class, "Amnesia", "isOn");
+    subtype(Step.SetManual.class, "SetManual", "isOn");
+    members(Step.SetFaults.Group.class, "links faults");
+    members(Step.Intercept.Action.class, "HOLD RECEIVE DROP DUPLICATE");
+    members(Topology.class, "mesh ring line star grid random");
   }
 
   // The operation-based counter

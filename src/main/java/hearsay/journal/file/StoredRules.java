@@ -55,6 +55,7 @@ final class StoredRules {
   private static int version(JournalEvent event) {
     return switch (event) {
       case JournalEvent.ClusterStarted started -> version(started.rule());
+      case JournalEvent.Stepped _ -> SessionHeader.VERSION;
       case JournalEvent.FrameSent sent -> version(sent.message());
       case JournalEvent.OperationsApplied applied
           when applied.note() != null && applied.note().clock() != null ->
@@ -74,7 +75,7 @@ final class StoredRules {
 
   private static int version(Message message) {
     if (message instanceof Message.OfOperations) {
-      return SessionHeader.VERSION;
+      return SessionHeader.OPERATIONS_VERSION;
     }
     return message instanceof Message.Whole whole
         ? version(whole.state().rule())
@@ -83,7 +84,7 @@ final class StoredRules {
 
   private static int version(Rule rule) {
     if (rule.isOperationBased()) {
-      return SessionHeader.VERSION;
+      return SessionHeader.OPERATIONS_VERSION;
     }
     if (rule.isCustom()) {
       return SessionHeader.CUSTOM_VERSION;

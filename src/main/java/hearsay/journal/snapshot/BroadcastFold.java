@@ -5,7 +5,7 @@ import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import java.util.function.Predicate;
 
 /// The part of [ClusterFold] that updates the [BroadcastLedger].
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 record BroadcastFold(BroadcastLedger ledger, ClusterSnapshot before) {
   BroadcastLedger after(JournalEvent event) {
     return switch (event) {
-      case JournalEvent.Moved(Move.Update move) ->
+      case JournalEvent.Moved(Step.Update move) ->
           owing(ledger.withNextName(move.message()), move.node(), move.to()::contains);
       case JournalEvent.OperationsApplied applied when applied.broadcast() != null ->
           owing(ledger.made(applied.broadcast()), applied.node(), _ -> !before.isManual());

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package hearsay.teach.lesson;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.expression.Expression;
@@ -90,8 +92,7 @@ public record Lesson(
   /// Whether the cluster must have manual delivery from its start. Otherwise the nodes would gossip
   /// before the first command, and the diagram would have events that the lesson does not count.
   public boolean startsManual() {
-    return hasLabels()
-        && pages.getFirst().entryCommands().indexOf(new Command.SetManual(true)) == 0;
+    return hasLabels() && pages.getFirst().entryCommands().indexOf(new Step.SetManual(true)) == 0;
   }
 
   public boolean hasExternalNodes() {

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson;
 
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.event.Command;
 import hearsay.teach.lesson.expression.Expression;
 import java.time.Duration;
 import java.util.List;

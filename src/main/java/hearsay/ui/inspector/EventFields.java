@@ -19,7 +19,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.FaultText;
-import hearsay.journal.analysis.MoveText;
+import hearsay.journal.analysis.StepText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
@@ -28,10 +28,10 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.Requests;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.event.TraceNote;
 import hearsay.journal.file.StoredNames;
@@ -141,7 +141,7 @@ final class EventFields {
               : CART.get("updates", tally.increments());
       case Long millis when name.equals("offsetMillis") -> NodeCommands.clockName(millis);
       case OperationLedger ledger -> text(context, name, PnOperations.sum(ledger.acknowledged()));
-      case Move move -> MoveText.of(move);
+      case Step move -> StepText.of(move);
       case StampedOperation operation ->
           OperationSections.of(context.snapshot())
               .map(it -> it.label(operation).text())

@@ -4,8 +4,8 @@ import static hearsay.ui.lesson.PageParts.label;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
 import hearsay.teach.lesson.AlternativeSetup;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Page.Option;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.setup.ClusterChoice;

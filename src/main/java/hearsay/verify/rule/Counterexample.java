@@ -6,7 +6,7 @@ import java.util.List;
 
 /// A story whose last step breaks a property. Unless the property is a law, it is a witness: the
 /// harm can be seen in what the nodes show.
-public record Counterexample(Story story, Violation violation) implements Finding {
+public record Counterexample(ModelStory story, Violation violation) implements Finding {
   @Override
   public List<String> lines() {
     var lines = new ArrayList<String>();

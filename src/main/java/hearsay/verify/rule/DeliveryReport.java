@@ -30,14 +30,15 @@ public final class DeliveryReport {
   private final Situation<OperationModel.State> end;
 
   /// Plays the story.
-  public DeliveryReport(DeliveryOrder order, Story story) throws StoryException {
+  public DeliveryReport(DeliveryOrder order, ModelStory story) throws StoryException {
     var now = Situation.start(new OperationModel(order), story.nodes());
     for (var step : story.steps()) {
       var before = now.state(step.node()).applied();
       now = now.then(step);
       released.add(Math.max(0, now.state(step.node()).applied().size() - before.size() - 1));
-      if (step instanceof Step.Apply) {
-        var name = step.sent().isPresent() ? Step.messageName(step.sent().getAsInt()) : "" + step;
+      if (step instanceof ModelStep.Apply) {
+        var name =
+            step.sent().isPresent() ? ModelStep.messageName(step.sent().getAsInt()) : "" + step;
         origins.put(now.state(step.node()).applied().get(before.size()), new Origin(name, before));
       }
     }
@@ -97,11 +98,12 @@ public final class DeliveryReport {
                 .thenComparing(Comparator.naturalOrder()));
     origins.keySet().forEach(it -> columns.add(it.author()));
     for (int node = 1; node <= end.size(); node++) {
-      columns.add(Step.replica(Step.nodeName(node), 1));
+      columns.add(ModelStep.replica(ModelStep.nodeName(node), 1));
     }
     boolean isNamed = columns.size() > end.size();
     return columns.stream()
-        .map(it -> (isNamed ? Step.replicaName(it) + ": " : "") + vector.tally(it).increments())
+        .map(
+            it -> (isNamed ? ModelStep.replicaName(it) + ": " : "") + vector.tally(it).increments())
         .collect(Collectors.joining(", ", "(", ")"));
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 /// @param arguments the value of each parameter
 /// @param isForLaw true if the story plays to its end, and the call then tests a law of merging
 public record FailedCall(
-    Story story, RuleFault fault, String call, List<Row> arguments, boolean isForLaw)
+    ModelStory story, RuleFault fault, String call, List<Row> arguments, boolean isForLaw)
     implements Finding {
   private static final Texts TEXTS = Texts.of(FailedCall.class);
 
@@ -25,25 +25,25 @@ public record FailedCall(
 
   /// Returns the failure of the call that precedes every story.
   public static FailedCall ofEmpty(RuleFault fault) {
-    return new FailedCall(Story.EMPTY, fault, "empty()", List.of(), false);
+    return new FailedCall(ModelStory.EMPTY, fault, "empty()", List.of(), false);
   }
 
   /// Whether a search holds the fault against the rule. If not, it only ends the story.
-  static boolean counts(Subject<?> subject, Story story, RuleFault fault) {
+  static boolean counts(Subject<?> subject, ModelStory story, RuleFault fault) {
     return fault.kind() != RuleFault.Kind.TOO_LARGE
         || !subject.isAnswering()
         || story.steps().size() <= SMALL_STATE_STEPS;
   }
 
   static <S> FailedCall of(
-      Subject<S> subject, Story story, Call<S> call, RuleFault fault, boolean isForLaw) {
+      Subject<S> subject, ModelStory story, Call<S> call, RuleFault fault, boolean isForLaw) {
     return switch (call) {
       case Call.Empty<S> _ -> ofEmpty(fault);
       case Call.Apply<S>(var state, var update) -> {
         var op =
             TEXTS.get(
                 "found.op",
-                Step.replicaName(update.replica()) + update.operation(),
+                ModelStep.replicaName(update.replica()) + update.operation(),
                 Long.toString(update.number()),
                 Long.toString(update.timeMillis()));
         var rows = List.of(new Row("state", subject.text(state)), new Row("op", op));

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// A story at whose last step a rule goes wrong.
 public sealed interface Finding permits Counterexample, FailedCall {
-  Story story();
+  ModelStory story();
 
   /// Returns the story and the states that matter, as lines for a monospaced font.
   List<String> lines();

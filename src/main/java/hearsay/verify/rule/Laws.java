@@ -48,9 +48,9 @@ final class Laws<S> {
 
   /// Two terms that `law` requires to be equal at the end of `story`.
   record Equation<S>(
-      Story story, Property law, List<Term<S>> inputs, Term<S> left, Term<S> right) {}
+      ModelStory story, Property law, List<Term<S>> inputs, Term<S> left, Term<S> right) {}
 
-  private record Merge<S>(Story story, Merged<S> term, Call.Merge<S> call) {}
+  private record Merge<S>(ModelStory story, Merged<S> term, Call.Merge<S> call) {}
 
   /// How many broken equations with equal values are tested for later harm.
   private static final int MAX_PROBED_EQUATIONS = 50;
@@ -79,7 +79,7 @@ final class Laws<S> {
         }
       }
     }
-    if (played.step() instanceof Step.Apply it) {
+    if (played.step() instanceof ModelStep.Apply it) {
       var before = new Named<>("before", played.before().state(it.node()));
       var after = new Named<>("after", played.after().state(it.node()));
       all.add(new Equation<>(story, Property.GROWS, List.of(before), after, merge(before, after)));
@@ -100,14 +100,14 @@ final class Laws<S> {
     var own = new Named<>("before", played.before().state(played.step().node()));
     Stream<Term<S>> merged =
         switch (played.step()) {
-          case Step.Merge(int from, _) -> Stream.of(named(after, from), own);
-          case Step.Deliver(int name, _) ->
-              Stream.of(new Named<>(Step.messageName(name), after.messageState(name)), own);
-          case Step.Apply _, Step.Send _, Step.Restart _ -> Stream.empty();
+          case ModelStep.Merge(int from, _) -> Stream.of(named(after, from), own);
+          case ModelStep.Deliver(int name, _) ->
+              Stream.of(new Named<>(ModelStep.messageName(name), after.messageState(name)), own);
+          case ModelStep.Apply _, ModelStep.Send _, ModelStep.Restart _ -> Stream.empty();
         };
     var nodes =
         IntStream.concat(
-            after.story().steps().reversed().stream().mapToInt(Step::node),
+            after.story().steps().reversed().stream().mapToInt(ModelStep::node),
             IntStream.rangeClosed(1, after.size()));
     return distinct(Stream.concat(merged, nodes.distinct().mapToObj(n -> named(after, n)))).stream()
         .limit(count)
@@ -177,7 +177,7 @@ final class Laws<S> {
     return Optional.empty();
   }
 
-  private void addPossibleMerges(Story story, Term<S> term, List<Merge<S>> merges) {
+  private void addPossibleMerges(ModelStory story, Term<S> term, List<Merge<S>> merges) {
     if (term instanceof Merged<S> it && it.state == null) {
       var own = it.own.state();
       var other = it.other.state();
@@ -214,7 +214,7 @@ final class Laws<S> {
   }
 
   private Term<S> named(Situation<S> situation, int node) {
-    return new Named<>(Step.nodeName(node), situation.state(node));
+    return new Named<>(ModelStep.nodeName(node), situation.state(node));
   }
 
   private Term<S> merge(Term<S> own, Term<S> other) {

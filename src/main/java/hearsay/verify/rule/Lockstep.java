@@ -12,12 +12,12 @@ import java.util.function.Function;
 /// can be written without knowing the rule.
 final class Lockstep {
   /// Steps to play from a situation.
-  record Plan<S>(Situation<S> start, List<Step> steps) {}
+  record Plan<S>(Situation<S> start, List<ModelStep> steps) {}
 
-  record Played<S>(Situation<S> before, Step step, Situation<S> after) {}
+  record Played<S>(Situation<S> before, ModelStep step, Situation<S> after) {}
 
   private static final class Player<S> {
-    final Iterator<Step> rest;
+    final Iterator<ModelStep> rest;
     Situation<S> now;
     boolean hasEnded;
 
@@ -37,7 +37,7 @@ final class Lockstep {
     }
   }
 
-  private record Move<S>(Player<S> player, Step step, Optional<Call<S>> call) {}
+  private record Move<S>(Player<S> player, ModelStep step, Optional<Call<S>> call) {}
 
   private Lockstep() {}
 

@@ -2,8 +2,7 @@ package hearsay.verify.rule;
 
 import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.event.Consistency;
-import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +18,7 @@ public final class RunStory {
 
   private final ManualRun run;
   private final boolean needsTimes;
-  private final List<Step> steps = new ArrayList<>();
+  private final List<ModelStep> steps = new ArrayList<>();
   private final Set<String> crashed = new LinkedHashSet<>();
   private Consistency consistency;
   private boolean restartsEmpty;
@@ -36,7 +35,7 @@ public final class RunStory {
   /// of their timestamps. A state that goes to one node and arrives at once becomes `n1>n2`.
   ///
   /// @throws StoryException with the reason, if the notation cannot express the run
-  public static Story of(ManualRun run) throws StoryException {
+  public static ModelStory of(ManualRun run) throws StoryException {
     if (!run.startsEmpty()) {
       throw new StoryException("run.earlier");
     }
@@ -50,7 +49,7 @@ public final class RunStory {
   private static boolean areTimesAscending(ManualRun run) {
     long lastMillis = Long.MIN_VALUE;
     for (var made : run.moves()) {
-      if (made.move() instanceof Move.Update update) {
+      if (made.move() instanceof Step.Update update && update.timeMillis() != null) {
         if (update.timeMillis() <= lastMillis) {
           return false;
         }
@@ -60,16 +59,17 @@ public final class RunStory {
     return true;
   }
 
-  private Story write() throws StoryException {
+  private ModelStory write() throws StoryException {
     var moves = run.moves();
     int next = 0;
     while (next < moves.size()) {
       var move = moves.get(next++).move();
-      if (move instanceof Move.Send(var node, var name, var to)
+      if (move instanceof Step.Send(var node, var name, var to)
+          && to != null
           && to.size() == 1
           && next < moves.size()
-          && moves.get(next).move().equals(new Move.Deliver(name, to.getFirst()))) {
-        steps.add(new Step.Merge(number(node), number(to.getFirst())));
+          && moves.get(next).move().equals(new Step.Deliver(name, to.getFirst()))) {
+        steps.add(new ModelStep.Merge(number(node), number(to.getFirst())));
         next++;
       } else {
         add(move);
@@ -78,41 +78,38 @@ public final class RunStory {
     if (!crashed.isEmpty()) {
       throw new StoryException("run.crashed", crashed.iterator().next());
     }
-    return new Story(steps);
+    return new ModelStory(steps);
   }
 
-  private void add(Move move) throws StoryException {
+  private void add(Step move) throws StoryException {
     switch (move) {
-      case Move.Update(var node, var operation, long timeMillis, var name, _) -> {
+      case Step.Update(var node, var operation, var time, var name, _) -> {
+        long timeMillis = time == null ? 0 : time;
         refuseIf(consistency.waitsForWrites(), "run.quorums");
         boolean hasTime = needsTimes && timeMillis != steps.size() + 1;
         steps.add(
-            new Step.Apply(
+            new ModelStep.Apply(
                 number(node),
                 operation,
                 hasTime ? OptionalLong.of(timeMillis) : OptionalLong.empty(),
                 name == null ? OptionalInt.empty() : OptionalInt.of(number(name))));
       }
-      case Move.Send(var node, var name, _) -> steps.add(new Step.Send(number(node), number(name)));
-      case Move.Deliver(var name, var to) -> steps.add(new Step.Deliver(number(name), number(to)));
-      case Move.Read _ -> refuseIf(!consistency.read().isLocal(), "run.quorums");
-      case Move.Crash(var node) -> crashed.add(node);
-      case Move.Leave(var node) -> crashed.remove(node);
-      case Move.Restart(var node) -> {
+      case Step.Send(var node, var name, _) ->
+          steps.add(new ModelStep.Send(number(node), number(name)));
+      case Step.Deliver(var name, var to) ->
+          steps.add(new ModelStep.Deliver(number(name), number(to)));
+      case Step.Read _ -> refuseIf(!consistency.read().isLocal(), "run.quorums");
+      case Step.Crash(var node) -> crashed.add(node);
+      case Step.Leave(var nodes) -> nodes.forEach(crashed::remove);
+      case Step.Restart(var node) -> {
         refuseIf(!restartsEmpty, "run.restart");
         crashed.remove(node);
-        steps.add(new Step.Restart(number(node)));
+        steps.add(new ModelStep.Restart(number(node)));
       }
-      case Move.Configure(var events) -> configure(events.getFirst());
-      case Move.Drop _, Move.Duplicate _, Move.Join _ -> {}
-    }
-  }
-
-  private void configure(JournalEvent event) {
-    if (event instanceof JournalEvent.ConsistencyChanged(var levels)) {
-      consistency = levels;
-    } else if (event instanceof JournalEvent.AmnesiaChanged(boolean isOn)) {
-      restartsEmpty = !isOn && !run.start().environment().isLogged();
+      case Step.SetConsistency(var levels) -> consistency = levels;
+      case Step.Amnesia(boolean isOn) ->
+          restartsEmpty = !isOn && !run.start().environment().isLogged();
+      case Step _ -> {}
     }
   }
 

@@ -21,24 +21,24 @@ final class Shrinker {
   /// In a story of up to this length, any two steps are left out together.
   private static final int MAX_STEPS_FOR_PAIRS = 14;
 
-  private static final Comparator<Story> PLAINEST_FIRST =
-      Comparator.<Story>comparingInt(story -> story.steps().size())
+  private static final Comparator<ModelStory> PLAINEST_FIRST =
+      Comparator.<ModelStory>comparingInt(story -> story.steps().size())
           .thenComparingInt(story -> story.toString().length())
-          .thenComparing(Story::toString);
+          .thenComparing(ModelStory::toString);
 
-  private final Function<List<Step>, Optional<Finding>> replay;
+  private final Function<List<ModelStep>, Optional<Finding>> replay;
   private Finding best;
   private int work;
 
-  private Shrinker(Finding found, Function<List<Step>, Optional<Finding>> replay) {
+  private Shrinker(Finding found, Function<List<ModelStep>, Optional<Finding>> replay) {
     this.replay = replay;
     best = found;
   }
 
   /// Returns the plainest finding like `found`. `replay` must leave out impossible steps.
-  static Finding shrink(Finding found, Function<List<Step>, Optional<Finding>> replay) {
+  static Finding shrink(Finding found, Function<List<ModelStep>, Optional<Finding>> replay) {
     var shrinker = new Shrinker(found, replay);
-    Story before;
+    ModelStory before;
     do {
       before = shrinker.best.story();
       shrinker.simplifyAllUpdates();
@@ -81,12 +81,13 @@ final class Shrinker {
     for (int i = 0; i < steps().size(); i++) {
       var plainer =
           switch (steps().get(i)) {
-            case Step.Apply it -> Stream.of(byOne(it), at(it, OptionalLong.empty()));
-            case Step.Deliver(int message, int node) ->
-                Stream.of(new Step.Merge(best.story().sender(message).orElseThrow(), node));
-            case Step.Send _, Step.Merge _, Step.Restart _ -> Stream.<Step>empty();
+            case ModelStep.Apply it -> Stream.of(byOne(it), at(it, OptionalLong.empty()));
+            case ModelStep.Deliver(int message, int node) ->
+                Stream.of(new ModelStep.Merge(best.story().sender(message).orElseThrow(), node));
+            case ModelStep.Send _, ModelStep.Merge _, ModelStep.Restart _ ->
+                Stream.<ModelStep>empty();
           };
-      for (Step step : plainer.toList()) {
+      for (ModelStep step : plainer.toList()) {
         if (i < steps().size()) {
           var changed = new ArrayList<>(steps());
           changed.set(i, step);
@@ -110,16 +111,16 @@ final class Shrinker {
   /// Names the items in their usual order, unless the mistake depends on the item.
   private void renameItems() {
     var used = new ArrayList<Item>();
-    var renamed = new ArrayList<Step>();
+    var renamed = new ArrayList<ModelStep>();
     for (var step : steps()) {
-      if (step instanceof Step.Apply(int node, Operation.OnCart old, var time, var sent)) {
+      if (step instanceof ModelStep.Apply(int node, Operation.OnCart old, var time, var sent)) {
         if (!used.contains(old.item())) {
           used.add(old.item());
         }
         var item = List.of(Item.values()).get(used.indexOf(old.item()));
         var operation =
             old instanceof Operation.Add ? new Operation.Add(item) : new Operation.Remove(item);
-        renamed.add(new Step.Apply(node, operation, time, sent));
+        renamed.add(new ModelStep.Apply(node, operation, time, sent));
       } else {
         renamed.add(step);
       }
@@ -127,30 +128,33 @@ final class Shrinker {
     replay.apply(renamed).filter(best::isLike).ifPresent(found -> best = found);
   }
 
-  private void attemptOnUpdates(UnaryOperator<Step.Apply> change) {
-    attempt(steps().stream().map(it -> it instanceof Step.Apply a ? change.apply(a) : it).toList());
+  private void attemptOnUpdates(UnaryOperator<ModelStep.Apply> change) {
+    attempt(
+        steps().stream()
+            .map(it -> it instanceof ModelStep.Apply a ? change.apply(a) : it)
+            .toList());
   }
 
   private void attemptRenaming(IntUnaryOperator name) {
     attempt(steps().stream().flatMap(step -> renamed(step, name)).toList());
   }
 
-  private void attempt(List<Step> steps) {
-    var story = new Story(withTidyMessages(steps));
+  private void attempt(List<ModelStep> steps) {
+    var story = new ModelStory(withTidyMessages(steps));
     if (work < MAX_WORK && PLAINEST_FIRST.compare(story, best.story()) < 0) {
       work += steps.size();
       replay.apply(story.steps()).filter(best::isLike).ifPresent(found -> best = found);
     }
   }
 
-  private List<Step> steps() {
+  private List<ModelStep> steps() {
     return best.story().steps();
   }
 
   private Stream<Long> times() {
     return steps().stream()
-        .filter(Step.Apply.class::isInstance)
-        .flatMap(step -> ((Step.Apply) step).timeMillis().stream().boxed());
+        .filter(ModelStep.Apply.class::isInstance)
+        .flatMap(step -> ((ModelStep.Apply) step).timeMillis().stream().boxed());
   }
 
   /// Returns the nodes in the order in which the story names them.
@@ -158,7 +162,7 @@ final class Shrinker {
     return steps().stream()
         .flatMapToInt(
             step ->
-                step instanceof Step.Merge(int from, int node)
+                step instanceof ModelStep.Merge(int from, int node)
                     ? IntStream.of(from, node)
                     : IntStream.of(step.node()))
         .distinct()
@@ -166,54 +170,54 @@ final class Shrinker {
         .toList();
   }
 
-  private static Step.Apply at(Step.Apply step, OptionalLong time) {
+  private static ModelStep.Apply at(ModelStep.Apply step, OptionalLong time) {
     return step.timeMillis().isEmpty()
         ? step
-        : new Step.Apply(step.node(), step.operation(), time, step.sent());
+        : new ModelStep.Apply(step.node(), step.operation(), time, step.sent());
   }
 
-  private static Step.Apply byOne(Step.Apply step) {
+  private static ModelStep.Apply byOne(ModelStep.Apply step) {
     var operation =
         step.operation() instanceof Operation.OnCounter it
             ? Operation.of(Integer.signum(it.signedAmount()))
             : step.operation();
-    return new Step.Apply(step.node(), operation, step.timeMillis(), step.sent());
+    return new ModelStep.Apply(step.node(), operation, step.timeMillis(), step.sent());
   }
 
-  private static Stream<Step> renamed(Step step, IntUnaryOperator name) {
+  private static Stream<ModelStep> renamed(ModelStep step, IntUnaryOperator name) {
     int node = name.applyAsInt(step.node());
     return switch (step) {
-      case Step.Apply it ->
-          Stream.of(new Step.Apply(node, it.operation(), it.timeMillis(), it.sent()));
-      case Step.Send(_, int message) -> Stream.of(new Step.Send(node, message));
-      case Step.Deliver(int message, _) -> Stream.of(new Step.Deliver(message, node));
-      case Step.Merge(int from, _) ->
+      case ModelStep.Apply it ->
+          Stream.of(new ModelStep.Apply(node, it.operation(), it.timeMillis(), it.sent()));
+      case ModelStep.Send(_, int message) -> Stream.of(new ModelStep.Send(node, message));
+      case ModelStep.Deliver(int message, _) -> Stream.of(new ModelStep.Deliver(message, node));
+      case ModelStep.Merge(int from, _) ->
           name.applyAsInt(from) == node
               ? Stream.empty()
-              : Stream.of(new Step.Merge(name.applyAsInt(from), node));
-      case Step.Restart _ -> Stream.of(new Step.Restart(node));
+              : Stream.of(new ModelStep.Merge(name.applyAsInt(from), node));
+      case ModelStep.Restart _ -> Stream.of(new ModelStep.Restart(node));
     };
   }
 
   /// Leaves out messages that are not both sent and delivered, and numbers the others from 1.
-  private static List<Step> withTidyMessages(List<Step> steps) {
+  private static List<ModelStep> withTidyMessages(List<ModelStep> steps) {
     var names = new ArrayList<Integer>();
-    var tidy = new ArrayList<Step>();
+    var tidy = new ArrayList<ModelStep>();
     for (var step : steps) {
       switch (step) {
-        case Step.Send(int node, int message) -> {
+        case ModelStep.Send(int node, int message) -> {
           if (steps.stream()
-              .anyMatch(s -> s instanceof Step.Deliver it && it.message() == message)) {
+              .anyMatch(s -> s instanceof ModelStep.Deliver it && it.message() == message)) {
             names.add(message);
-            tidy.add(new Step.Send(node, names.size()));
+            tidy.add(new ModelStep.Send(node, names.size()));
           }
         }
-        case Step.Deliver(int message, int node) -> {
+        case ModelStep.Deliver(int message, int node) -> {
           if (names.contains(message)) {
-            tidy.add(new Step.Deliver(names.indexOf(message) + 1, node));
+            tidy.add(new ModelStep.Deliver(names.indexOf(message) + 1, node));
           }
         }
-        case Step.Apply _, Step.Merge _, Step.Restart _ -> tidy.add(step);
+        case ModelStep.Apply _, ModelStep.Merge _, ModelStep.Restart _ -> tidy.add(step);
       }
     }
     return tidy;

@@ -50,7 +50,7 @@ public final class Situation<S> {
   }
 
   private final Subject<S> subject;
-  private final Story story;
+  private final ModelStory story;
   private final List<Content<S>> nodes;
   private final List<Writer> writers;
 
@@ -59,7 +59,7 @@ public final class Situation<S> {
 
   private Situation(
       Subject<S> subject,
-      Story story,
+      ModelStory story,
       List<Content<S>> nodes,
       List<Writer> writers,
       Map<Integer, Content<S>> network) {
@@ -73,7 +73,7 @@ public final class Situation<S> {
   public static <S> Situation<S> start(Subject<S> subject, int nodes) {
     return new Situation<>(
         subject,
-        Story.EMPTY,
+        ModelStory.EMPTY,
         Collections.nCopies(nodes, new Content<>(subject.empty(), UpdateIds.NONE)),
         Collections.nCopies(nodes, new Writer(List.of(), 1, 0)),
         Map.of());
@@ -82,7 +82,7 @@ public final class Situation<S> {
   /// Returns the situation at the end of a story.
   ///
   /// @throws StoryException as [#then] does
-  public static <S> Situation<S> play(Subject<S> subject, Story story) throws StoryException {
+  public static <S> Situation<S> play(Subject<S> subject, ModelStory story) throws StoryException {
     var now = start(subject, story.nodes());
     for (var step : story.steps()) {
       now = now.then(step);
@@ -94,8 +94,8 @@ public final class Situation<S> {
   ///
   /// @throws StoryException if the step does not suit the data type, the messages so far or what
   ///   its node shows, or if the rule fails
-  public Situation<S> then(Step step) throws StoryException {
-    require(new Story(List.of(step)).nodes() <= size(), "the step names an unknown node");
+  public Situation<S> then(ModelStep step) throws StoryException {
+    require(new ModelStory(List.of(step)).nodes() <= size(), "the step names an unknown node");
     var refusal = refusal(step);
     if (refusal.isPresent()) {
       throw refusal.get().at(story.steps().size() + 1, step.toString());
@@ -109,7 +109,7 @@ public final class Situation<S> {
   }
 
   /// Returns the steps that led here.
-  public Story story() {
+  public ModelStory story() {
     return story;
   }
 
@@ -161,19 +161,19 @@ public final class Situation<S> {
         nodes.stream().map(it -> it.map(stateKey)).toList(), writers, Map.copyOf(messages));
   }
 
-  boolean allows(Step step) {
+  boolean allows(ModelStep step) {
     return refusal(step).isEmpty();
   }
 
-  private Optional<Refusal> refusal(Step step) {
-    if (step instanceof Step.Apply(int node, var operation, _, _)) {
+  private Optional<Refusal> refusal(ModelStep step) {
+    if (step instanceof ModelStep.Apply(int node, var operation, _, _)) {
       var meaning = subject.meaning();
       if (!meaning.accepts(operation)) {
         return Refusal.of(meaning.isCart() ? "step.cart" : "step.counter");
       }
       if (!meaning.allows(shown(node), operation)) {
         var key = meaning.isCart() ? "step.absent" : "step.negative";
-        return Refusal.of(key, Step.nodeName(node), shown(node));
+        return Refusal.of(key, ModelStep.nodeName(node), shown(node));
       }
     }
     return subject.sendsStates()
@@ -182,40 +182,43 @@ public final class Situation<S> {
   }
 
   /// Returns the call that a step would make.
-  public Optional<Call<S>> call(Step step) {
+  public Optional<Call<S>> call(ModelStep step) {
     var own = state(step.node());
     return switch (step) {
-      case Step.Apply apply -> Optional.of(new Call.Apply<>(own, update(apply)));
-      case Step.Merge(int from, _) -> Optional.of(new Call.Merge<>(own, state(from)));
-      case Step.Deliver(int name, _) -> Optional.of(new Call.Merge<>(own, message(name).state()));
-      case Step.Send _, Step.Restart _ -> Optional.empty();
+      case ModelStep.Apply apply -> Optional.of(new Call.Apply<>(own, update(apply)));
+      case ModelStep.Merge(int from, _) -> Optional.of(new Call.Merge<>(own, state(from)));
+      case ModelStep.Deliver(int name, _) ->
+          Optional.of(new Call.Merge<>(own, message(name).state()));
+      case ModelStep.Send _, ModelStep.Restart _ -> Optional.empty();
     };
   }
 
   /// Plays a step that this situation allows.
-  Situation<S> after(Step step) {
+  Situation<S> after(ModelStep step) {
     var own = nodes.get(step.node() - 1);
     var writer = writers.get(step.node() - 1);
     return switch (step) {
-      case Step.Apply apply -> applied(apply, own, writer);
-      case Step.Send(_, int name) -> next(step, own, writer, sending(name, own));
-      case Step.Deliver(int name, _) -> next(step, merged(own, message(name)), writer, network);
-      case Step.Merge(int from, _) -> next(step, merged(own, nodes.get(from - 1)), writer, network);
-      case Step.Restart _ ->
+      case ModelStep.Apply apply -> applied(apply, own, writer);
+      case ModelStep.Send(_, int name) -> next(step, own, writer, sending(name, own));
+      case ModelStep.Deliver(int name, _) ->
+          next(step, merged(own, message(name)), writer, network);
+      case ModelStep.Merge(int from, _) ->
+          next(step, merged(own, nodes.get(from - 1)), writer, network);
+      case ModelStep.Restart _ ->
           next(step, new Content<>(subject.empty(), UpdateIds.NONE), writer.restarted(), network);
     };
   }
 
-  private Update update(Step.Apply step) {
+  private Update update(ModelStep.Apply step) {
     var writer = writers.get(step.node() - 1);
     return new Update(
         step.operation(),
-        Step.replica(Step.nodeName(step.node()), writer.replica()),
+        ModelStep.replica(ModelStep.nodeName(step.node()), writer.replica()),
         writer.count() + 1,
         step.timeMillisAt(story.steps().size() + 1));
   }
 
-  private Situation<S> applied(Step.Apply step, Content<S> before, Writer writer) {
+  private Situation<S> applied(ModelStep.Apply step, Content<S> before, Writer writer) {
     // The ID ignores other nodes' steps, so that their order does not affect the key.
     int id = writer.updates().size() * size() + step.node() - 1;
     var update = update(step);
@@ -247,7 +250,7 @@ public final class Situation<S> {
   }
 
   private Situation<S> next(
-      Step step, Content<S> own, Writer writer, Map<Integer, Content<S>> messages) {
+      ModelStep step, Content<S> own, Writer writer, Map<Integer, Content<S>> messages) {
     int index = step.node() - 1;
     return new Situation<>(
         subject, story.then(step), with(nodes, index, own), with(writers, index, writer), messages);

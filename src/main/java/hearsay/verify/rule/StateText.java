@@ -18,7 +18,11 @@ final class StateText {
     state.forEach(
         (replica, tally) ->
             entries.add(
-                Step.replicaName(replica) + " +" + tally.increments() + " -" + tally.decrements()));
+                ModelStep.replicaName(replica)
+                    + " +"
+                    + tally.increments()
+                    + " -"
+                    + tally.decrements()));
     return state.value().toString() + entries;
   }
 
@@ -32,7 +36,7 @@ final class StateText {
       case Basis.None _ -> items;
       case Basis.Printed(var text) -> text;
       case Basis.Timestamp(long time, var writer) ->
-          TEXTS.get("state.timestamp", items, Long.toString(time), Step.replicaName(writer));
+          TEXTS.get("state.timestamp", items, Long.toString(time), ModelStep.replicaName(writer));
       case Basis.Siblings(var siblings) -> {
         var list = new StringJoiner("; ");
         siblings.forEach(it -> list.add(new Value.Items(it.items()).text() + vector(it.vector())));
@@ -45,7 +49,7 @@ final class StateText {
                 list.add(
                     dot.item().keyword()
                         + " "
-                        + Step.replicaName(dot.replica())
+                        + ModelStep.replicaName(dot.replica())
                         + ":"
                         + dot.number()));
         yield TEXTS.get("state.dots", list.toString(), vector(seen).strip());
@@ -57,7 +61,7 @@ final class StateText {
   private static String vector(PnCounter vector) {
     var entries = new StringJoiner(" ", " [", "]");
     vector.forEach(
-        (replica, tally) -> entries.add(Step.replicaName(replica) + ":" + tally.increments()));
+        (replica, tally) -> entries.add(ModelStep.replicaName(replica) + ":" + tally.increments()));
     return entries.toString();
   }
 }

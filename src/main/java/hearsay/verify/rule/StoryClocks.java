@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /// @param nodes the nodes' names, in the order of a vector's entries
 /// @param events the events in the story's order
 public record StoryClocks(List<String> nodes, List<Event> events) {
-  public record Event(Step step, String node, Timestamp time) {}
+  public record Event(ModelStep step, String node, Timestamp time) {}
 
   public StoryClocks {
     nodes = List.copyOf(nodes);
@@ -23,42 +23,42 @@ public record StoryClocks(List<String> nodes, List<Event> events) {
   }
 
   /// Counts the events of a story that [StoryParser] accepts.
-  public static StoryClocks of(Story story) {
+  public static StoryClocks of(ModelStory story) {
     return of(story, _ -> 0);
   }
 
   /// Also counts each delivery from a buffer, as a local event after the arrival that causes it.
   ///
   /// @param released gives the number of such deliveries for the index of a step
-  public static StoryClocks of(Story story, IntUnaryOperator released) {
+  public static StoryClocks of(ModelStory story, IntUnaryOperator released) {
     var clocks = new LogicalClocks();
     var messages = new HashMap<Integer, Timestamp>();
     var events = new ArrayList<Event>();
     for (int index = 0; index < story.steps().size(); index++) {
       var step = story.steps().get(index);
-      var node = Step.nodeName(step.node());
+      var node = ModelStep.nodeName(step.node());
       switch (step) {
-        case Step.Apply _, Step.Send _ -> {
+        case ModelStep.Apply _, ModelStep.Send _ -> {
           var time = clocks.tick(node).time();
           step.sent().ifPresent(message -> messages.put(message, time));
           events.add(new Event(step, node, time));
         }
-        case Step.Deliver(int message, _) -> {
+        case ModelStep.Deliver(int message, _) -> {
           var sent = Objects.requireNonNull(messages.get(message), "the message was never sent");
           events.add(new Event(step, node, clocks.tick(node, List.of(sent)).time()));
           for (int left = released.applyAsInt(index); left > 0; left--) {
             events.add(new Event(step, node, clocks.tick(node).time()));
           }
         }
-        case Step.Merge(int from, _) -> {
-          var send = clocks.tick(Step.nodeName(from));
+        case ModelStep.Merge(int from, _) -> {
+          var send = clocks.tick(ModelStep.nodeName(from));
           events.add(new Event(step, send.node(), send.time()));
           events.add(new Event(step, node, clocks.tick(node, List.of(send.time())).time()));
         }
-        case Step.Restart _ -> {}
+        case ModelStep.Restart _ -> {}
       }
     }
     return new StoryClocks(
-        IntStream.rangeClosed(1, story.nodes()).mapToObj(Step::nodeName).toList(), events);
+        IntStream.rangeClosed(1, story.nodes()).mapToObj(ModelStep::nodeName).toList(), events);
   }
 }

@@ -71,18 +71,18 @@ public final class StoryParser {
   /// Reads a story whose messages are each sent once, before they arrive at other nodes.
   ///
   /// @throws StoryException naming the first step that is wrong
-  public static Story parse(String text) throws StoryException {
+  public static ModelStory parse(String text) throws StoryException {
     return parse(text, false);
   }
 
   /// Reads steps that continue a run, and so may deliver messages that they do not send.
   ///
   /// @throws StoryException naming the first step that is wrong
-  public static Story parseContinuation(String text) throws StoryException {
+  public static ModelStory parseContinuation(String text) throws StoryException {
     return parse(text, true);
   }
 
-  private static Story parse(String text, boolean isContinuation) throws StoryException {
+  private static ModelStory parse(String text, boolean isContinuation) throws StoryException {
     if (text.length() > MAX_CHARS) {
       throw new StoryException("story.long", MAX_STEPS, MAX_CHARS);
     }
@@ -94,12 +94,14 @@ public final class StoryParser {
     if (words.length > MAX_STEPS) {
       throw new StoryException("story.long", MAX_STEPS, MAX_CHARS);
     }
-    var story = Story.EMPTY;
+    var story = ModelStory.EMPTY;
     for (int i = 0; i < words.length; i++) {
       var step = new StoryParser(words[i], i + 1).step();
       var refusal = story.refusal(step);
       boolean wasSentBefore =
-          isContinuation && step instanceof Step.Deliver it && story.sender(it.message()).isEmpty();
+          isContinuation
+              && step instanceof ModelStep.Deliver it
+              && story.sender(it.message()).isEmpty();
       if (refusal.isPresent() && !wasSentBefore) {
         throw refusal.get().at(i + 1, Printable.shortened(words[i]));
       }
@@ -116,16 +118,16 @@ public final class StoryParser {
     return clean.strip();
   }
 
-  private Step step() throws StoryException {
+  private ModelStep step() throws StoryException {
     var parts = APPLY.matcher(word);
     if (parts.matches()) {
       return apply(parts);
     }
     if (parts.usePattern(SEND).matches()) {
-      return new Step.Send(node(parts.group(1)), message(parts.group(2)));
+      return new ModelStep.Send(node(parts.group(1)), message(parts.group(2)));
     }
     if (parts.usePattern(DELIVER).matches()) {
-      return new Step.Deliver(message(parts.group(1)), node(parts.group(2)));
+      return new ModelStep.Deliver(message(parts.group(1)), node(parts.group(2)));
     }
     if (parts.usePattern(MERGE).matches()) {
       int from = node(parts.group(1));
@@ -133,18 +135,18 @@ public final class StoryParser {
       if (from == to) {
         throw error("step.self");
       }
-      return new Step.Merge(from, to);
+      return new ModelStep.Merge(from, to);
     }
     if (parts.usePattern(RESTART).matches()) {
-      return new Step.Restart(node(parts.group(1)));
+      return new ModelStep.Restart(node(parts.group(1)));
     }
     throw error(word.matches(NODE + "|" + MESSAGE) ? StoryException.INCOMPLETE : "step.form");
   }
 
-  private Step apply(Matcher parts) throws StoryException {
+  private ModelStep apply(Matcher parts) throws StoryException {
     var time = parts.group(4);
     var message = parts.group(5);
-    return new Step.Apply(
+    return new ModelStep.Apply(
         node(parts.group(1)),
         operation(parts.group(2).equals("+"), parts.group(3)),
         time == null ? OptionalLong.empty() : OptionalLong.of(timeMillis(time)),

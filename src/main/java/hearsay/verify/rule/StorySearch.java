@@ -29,7 +29,7 @@ public final class StorySearch<S> {
   public static final int EXHAUSTIVE_STEPS = 4;
 
   private interface Author {
-    List<Step> story(Meaning meaning, int length, Random random);
+    List<ModelStep> story(Meaning meaning, int length, Random random);
   }
 
   private record Wave(Author author, int stories, int shortest, int longest) {
@@ -143,7 +143,7 @@ public final class StorySearch<S> {
 
   /// Plays one story, and returns its first wrong value or failed call.
   public static <S> Optional<Finding> replay(
-      Subject<S> subject, List<Property> properties, Story story) {
+      Subject<S> subject, List<Property> properties, ModelStory story) {
     return new StorySearch<>(subject, properties, SEED).firstWrongValue(story.steps());
   }
 
@@ -177,16 +177,16 @@ public final class StorySearch<S> {
   }
 
   private Stream<Plan<S>> everyNextStep(Situation<S> situation) {
-    var steps = new ArrayList<Step>();
+    var steps = new ArrayList<ModelStep>();
     for (int node = 1; node <= NODES; node++) {
       for (var operation : subject.meaning().operations()) {
-        steps.add(new Step.Apply(node, operation));
+        steps.add(new ModelStep.Apply(node, operation));
       }
     }
     for (int from = 1; from <= NODES; from++) {
       for (int to = 1; to <= NODES; to++) {
         if (to != from) {
-          steps.add(new Step.Merge(from, to));
+          steps.add(new ModelStep.Merge(from, to));
         }
       }
     }
@@ -275,11 +275,11 @@ public final class StorySearch<S> {
         : found;
   }
 
-  private Optional<Finding> firstWrongValue(List<Step> steps) {
+  private Optional<Finding> firstWrongValue(List<ModelStep> steps) {
     return Lockstep.play(subject, List.of(new Plan<>(start, steps)), witnesses::among);
   }
 
-  private Optional<Finding> lawBrokenAtEnd(List<Step> steps) {
+  private Optional<Finding> lawBrokenAtEnd(List<ModelStep> steps) {
     var played = played(steps);
     return played.isEmpty() ? Optional.empty() : laws.check(lawsAround(played.getLast()));
   }
@@ -321,7 +321,7 @@ public final class StorySearch<S> {
                     .orElse(law));
   }
 
-  private List<Played<S>> played(List<Step> steps) {
+  private List<Played<S>> played(List<ModelStep> steps) {
     var all = new ArrayList<Played<S>>();
     var _ =
         Lockstep.play(

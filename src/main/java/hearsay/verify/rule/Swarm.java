@@ -32,7 +32,7 @@ final class Swarm {
   }
 
   private final Random random;
-  private final List<Step> steps = new ArrayList<>();
+  private final List<ModelStep> steps = new ArrayList<>();
   private final List<Integer> nodes;
   private final List<Operation> raising = new ArrayList<>();
   private final List<Operation> lowering = new ArrayList<>();
@@ -70,7 +70,7 @@ final class Swarm {
   }
 
   /// Returns a story of about this length.
-  static List<Step> story(Meaning meaning, int length, Random random) {
+  static List<ModelStep> story(Meaning meaning, int length, Random random) {
     var swarm = new Swarm(random, nodes(length, random), operations(meaning, random));
     switch (random.nextInt(5)) {
       case 0 -> swarm.nodes.forEach(node -> swarm.update(node, swarm.anyOf(swarm.raising)));
@@ -82,24 +82,24 @@ final class Swarm {
   }
 
   /// Returns a story in which one replica makes almost as many updates as a story can hold.
-  static List<Step> longRun(Meaning meaning, int length, Random random) {
+  static List<ModelStep> longRun(Meaning meaning, int length, Random random) {
     var swarm = new Swarm(random, List.of(1, 2, 3), operations(meaning, random));
     swarm.soloRun(length * 4 / 5);
     return swarm.finish(length);
   }
 
   /// Returns a story that goes on from one that breaks a law, on the nodes that were active last.
-  static List<Step> sequel(Meaning meaning, Story story, int length, Random random) {
+  static List<ModelStep> sequel(Meaning meaning, ModelStory story, int length, Random random) {
     var past = story.steps();
     var nodes = new ArrayList<Integer>();
-    past.reversed().stream().map(Step::node).distinct().limit(3).forEach(nodes::add);
+    past.reversed().stream().map(ModelStep::node).distinct().limit(3).forEach(nodes::add);
     int messages = past.stream().mapToInt(step -> step.sent().orElse(0)).max().orElse(0);
     var steps = new ArrayList<>(past);
-    steps.add(past.size() - 1, new Step.Send(past.getLast().node(), ++messages));
+    steps.add(past.size() - 1, new ModelStep.Send(past.getLast().node(), ++messages));
     for (int node : nodes) {
-      steps.add(new Step.Send(node, ++messages));
+      steps.add(new ModelStep.Send(node, ++messages));
     }
-    if (past.getLast() instanceof Step.Merge(int from, _) && !nodes.contains(from)) {
+    if (past.getLast() instanceof ModelStep.Merge(int from, _) && !nodes.contains(from)) {
       nodes.add(from);
     }
     IntStream.rangeClosed(1, StoryParser.MAX_NODES)
@@ -109,8 +109,8 @@ final class Swarm {
     Collections.shuffle(nodes, random);
     var operations =
         past.stream()
-            .filter(Step.Apply.class::isInstance)
-            .map(step -> ((Step.Apply) step).operation())
+            .filter(ModelStep.Apply.class::isInstance)
+            .map(step -> ((ModelStep.Apply) step).operation())
             .filter(Operation.Add.class::isInstance)
             .distinct()
             .toList();
@@ -167,7 +167,7 @@ final class Swarm {
 
   /// The ending gathers all updates at one node. Carts are emptied there or everywhere else, so
   /// that no other add hides one that was wrongly kept or lost.
-  private List<Step> finish(int length) {
+  private List<ModelStep> finish(int length) {
     while (steps.size() < length - 2 * nodes.size()) {
       addAnyStep();
     }
@@ -180,7 +180,7 @@ final class Swarm {
     }
     gather(hub);
     deliver(hub);
-    steps.add(new Step.Merge(hub, otherThan(hub)));
+    steps.add(new ModelStep.Merge(hub, otherThan(hub)));
     return steps;
   }
 
@@ -189,13 +189,13 @@ final class Swarm {
     if (happens(updateShare)) {
       update(happens(busyShare) ? nodes.getFirst() : node, anyOperation());
     } else if (happens(restartShare)) {
-      steps.add(new Step.Restart(node));
+      steps.add(new ModelStep.Restart(node));
     } else if (happens(gatherShare)) {
       gather(node);
     } else if (!happens(lateShare)) {
-      steps.add(new Step.Merge(otherThan(node), node));
+      steps.add(new ModelStep.Merge(otherThan(node), node));
     } else if (random.nextInt(3) == 0) {
-      steps.add(new Step.Send(node, ++messages));
+      steps.add(new ModelStep.Send(node, ++messages));
     } else {
       deliver(node);
     }
@@ -211,7 +211,7 @@ final class Swarm {
       update(nodes.getFirst(), (undoes ? lowering : raising).get(index));
       last = undoes ? -1 : index;
       if (happens(lateShare / 10)) {
-        steps.add(new Step.Send(nodes.getFirst(), ++messages));
+        steps.add(new ModelStep.Send(nodes.getFirst(), ++messages));
       }
     }
     if (random.nextBoolean()) {
@@ -228,7 +228,7 @@ final class Swarm {
       int node = nodes.get(i % nodes.size());
       for (var operations : List.of(raising, lowering)) {
         update(node, operations.get(index));
-        steps.add(new Step.Send(node, ++messages));
+        steps.add(new ModelStep.Send(node, ++messages));
       }
     }
     var readers =
@@ -238,12 +238,12 @@ final class Swarm {
             .boxed()
             .toList();
     for (int reader : readers) {
-      var arrivals = new ArrayList<Step>();
+      var arrivals = new ArrayList<ModelStep>();
       IntStream.rangeClosed(first, messages)
-          .forEach(m -> arrivals.add(new Step.Deliver(m, reader)));
+          .forEach(m -> arrivals.add(new ModelStep.Deliver(m, reader)));
       readers.stream()
           .filter(it -> it < reader)
-          .forEach(it -> arrivals.add(new Step.Merge(it, reader)));
+          .forEach(it -> arrivals.add(new ModelStep.Merge(it, reader)));
       Collections.shuffle(arrivals, random);
       steps.addAll(
           reader == readers.getLast() ? arrivals : arrivals.subList(0, random.nextInt(1, 5)));
@@ -255,17 +255,19 @@ final class Swarm {
   }
 
   private void gather(int hub) {
-    nodes.stream().filter(node -> node != hub).forEach(it -> steps.add(new Step.Merge(it, hub)));
+    nodes.stream()
+        .filter(node -> node != hub)
+        .forEach(it -> steps.add(new ModelStep.Merge(it, hub)));
   }
 
   private void deliver(int node) {
     if (messages > 0) {
-      steps.add(new Step.Deliver(random.nextInt(messages) + 1, node));
+      steps.add(new ModelStep.Deliver(random.nextInt(messages) + 1, node));
     }
   }
 
   private void update(int node, Operation operation) {
-    steps.add(new Step.Apply(node, operation, time(node), OptionalInt.empty()));
+    steps.add(new ModelStep.Apply(node, operation, time(node), OptionalInt.empty()));
   }
 
   private OptionalLong time(int node) {

@@ -47,10 +47,11 @@ record Witnesses<S>(Subject<S> subject, boolean checksMeaning) {
   private Optional<Violation> violation(
       Property property, Situation<S> now, List<Integer> nodes, Row... more) {
     var rows = new ArrayList<Row>();
-    nodes.forEach(node -> rows.add(new Row(Step.nodeName(node), subject.text(now.state(node)))));
+    nodes.forEach(
+        node -> rows.add(new Row(ModelStep.nodeName(node), subject.text(now.state(node)))));
     if (!subject.isValueInText()) {
       for (int node : nodes) {
-        rows.add(new Row("value(" + Step.nodeName(node) + ")", now.shown(node).text()));
+        rows.add(new Row("value(" + ModelStep.nodeName(node) + ")", now.shown(node).text()));
       }
     }
     rows.addAll(List.of(more));

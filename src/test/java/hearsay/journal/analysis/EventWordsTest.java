@@ -26,8 +26,8 @@ import hearsay.journal.event.EventKinds;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.OperationLedger;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import java.util.List;
 import java.util.Locale;
@@ -286,7 +286,7 @@ class EventWordsTest {
         arguments(new JournalEvent.Paused(), ANALYSIS.text("paused")),
         arguments(new JournalEvent.DeliveryChanged(true), ANALYSIS.text("delivery.manual")),
         arguments(
-            new JournalEvent.Moved(new Move.Deliver("m1", "n3")),
+            new JournalEvent.Moved(new Step.Deliver("m1", "n3")),
             ANALYSIS.text("move.deliver", "m1", "n3")),
         arguments(new JournalEvent.Resumed(), ANALYSIS.text("resumed")),
         arguments(new JournalEvent.PaceChanged(0, 1), ANALYSIS.text("pace.real")),

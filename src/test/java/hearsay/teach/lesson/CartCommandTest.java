@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
-import hearsay.teach.lesson.syntax.SyntaxException;
+import hearsay.journal.event.Step;
+import hearsay.story.syntax.SyntaxException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,16 +28,18 @@ class CartCommandTest {
         "wait until has(n1, milk) and settled"
       })
   void isWrittenAsItWasRead(String text) {
-    assertThat(Command.parse(text)).hasToString(text);
+    assertThat(LessonCommands.parse(text)).hasToString(text);
   }
 
   @Test
   void signsAndUnitsAreUnderstood() {
-    assertThat(Command.parse("clock n2 1.5 s slow")).isEqualTo(new Command.SetClock("n2", -1_500));
-    assertThat(Command.parse("clock n2 2 min fast")).isEqualTo(new Command.SetClock("n2", 120_000));
-    assertThat(Command.parse("together n1 +milk, n2 -eggs"))
+    assertThat(LessonCommands.parse("clock n2 1.5 s slow"))
+        .isEqualTo(new Step.SetClock("n2", -1_500));
+    assertThat(LessonCommands.parse("clock n2 2 min fast"))
+        .isEqualTo(new Step.SetClock("n2", 120_000));
+    assertThat(LessonCommands.parse("together n1 +milk, n2 -eggs"))
         .isEqualTo(
-            new Command.Together(
+            new Step.Together(
                 Map.of("n1", new Operation.Add(Item.MILK), "n2", new Operation.Remove(Item.EGGS))));
   }
 
@@ -58,7 +61,7 @@ class CartCommandTest {
       })
   void errorPointsAtTheMistake(String text, int column) {
     assertThatExceptionOfType(SyntaxException.class)
-        .isThrownBy(() -> Command.parse(text))
+        .isThrownBy(() -> LessonCommands.parse(text))
         .extracting(SyntaxException::column)
         .isEqualTo(column);
   }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import hearsay.base.text.Approvals;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.syntax.SyntaxException;
+import hearsay.story.CommandParser;
+import hearsay.story.syntax.SyntaxException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +52,7 @@ class CommandTest {
         "remember before"
       })
   void theNotationIsGivenBackAsItWasRead(String notation) {
-    assertThat(Command.parse(notation)).hasToString(notation);
+    assertThat(LessonCommands.parse(notation)).hasToString(notation);
   }
 
   @Test
@@ -59,7 +62,7 @@ class CommandTest {
     for (int i = 0; i < 5_000; i++) {
       var command = any(random);
 
-      assertThat(Command.parse(command.toString()))
+      assertThat(LessonCommands.parse(command.toString()))
           .as("seed %d: %s", seed, command)
           .isEqualTo(command);
     }
@@ -67,10 +70,10 @@ class CommandTest {
 
   @Test
   void anArrowCutsOneDirection() {
-    assertThat(Command.parse("cut n1->n2"))
-        .isEqualTo(new Command.Cut(Set.of(new Link("n1", "n2"))));
-    assertThat(Command.parse("cut n1-n2"))
-        .isEqualTo(new Command.Cut(Set.of(new Link("n1", "n2"), new Link("n2", "n1"))));
+    assertThat(LessonCommands.parse("cut n1->n2"))
+        .isEqualTo(new Step.Cut(Set.of(new Link("n1", "n2"))));
+    assertThat(LessonCommands.parse("cut n1-n2"))
+        .isEqualTo(new Step.Cut(Set.of(new Link("n1", "n2"), new Link("n2", "n1"))));
   }
 
   @Test
@@ -100,7 +103,7 @@ class CommandTest {
             "start again",
             "start over with pm",
             "amnesia no")) {
-      var error = catchThrowableOfType(SyntaxException.class, () -> Command.parse(text));
+      var error = catchThrowableOfType(SyntaxException.class, () -> LessonCommands.parse(text));
       table.append(text + "; " + error.column() + "; " + error.getMessage() + "\n");
     }
 
@@ -137,7 +140,7 @@ class CommandTest {
           .ints(random.nextInt(9), 0, pieces.size())
           .forEach(piece -> text.append(pieces.get(piece)).append(" "));
       try {
-        Command.parse(text.toString());
+        LessonCommands.parse(text.toString());
       } catch (SyntaxException expected) {
         assertThat(expected.column()).as("seed %d: %s", seed, text).isBetween(1, text.length() + 1);
       }
@@ -146,27 +149,27 @@ class CommandTest {
 
   private static Command any(Random random) {
     return switch (random.nextInt(19)) {
-      case 0 -> new Command.Operate(node(random), amount(random));
+      case 0 -> new Step.Operate(node(random), amount(random));
       case 1 -> {
         var amounts = new HashMap<String, Operation>();
         random
             .ints(1 + random.nextInt(4))
             .forEach(_ -> amounts.put(node(random), Operation.of(amount(random))));
-        yield new Command.Together(amounts);
+        yield new Step.Together(amounts);
       }
-      case 2 -> new Command.Cut(links(random, 1));
-      case 3 -> new Command.Split(List.of(Set.of("n1", "n12"), Set.of("n3"), Set.of("n2", "n4")));
-      case 4 -> new Command.Heal(links(random, 0));
-      case 5 -> new Command.Lose(random.nextInt(1_001) / 1_000.0, links(random, 0));
-      case 6 -> new Command.Crash(node(random));
-      case 7 -> new Command.Restart(node(random));
-      case 8 -> new Command.Join(1 + random.nextInt(1_000));
-      case 9 -> new Command.Leave(node(random));
-      case 10 -> new Command.Amnesia(random.nextBoolean());
-      case 11 -> new Command.Rewire(Topology.values()[random.nextInt(Topology.values().length)]);
+      case 2 -> new Step.Cut(links(random, 1));
+      case 3 -> new Step.Split(List.of(Set.of("n1", "n12"), Set.of("n3"), Set.of("n2", "n4")));
+      case 4 -> new Step.Heal(links(random, 0));
+      case 5 -> new Step.Lose(random.nextInt(1_001) / 1_000.0, links(random, 0));
+      case 6 -> new Step.Crash(node(random));
+      case 7 -> new Step.Restart(node(random));
+      case 8 -> new Step.Join(1 + random.nextInt(1_000));
+      case 9 -> new Step.Leave(node(random));
+      case 10 -> new Step.Amnesia(random.nextBoolean());
+      case 11 -> new Step.Rewire(Topology.values()[random.nextInt(Topology.values().length)]);
       case 12 -> new Command.Pause();
       case 13 -> new Command.Play();
-      case 14 -> new Command.Isolate(node(random));
+      case 14 -> new Step.Isolate(node(random));
       case 15 -> new Command.StartOver(random.nextBoolean() ? Rule.VERSIONED : null);
       case 16 -> new Command.StartExternalNode();
       case 17 -> new Command.Wait();

@@ -3,8 +3,8 @@ package hearsay.teach.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.story.syntax.SyntaxException;
 import hearsay.teach.lesson.file.LessonFile;
-import hearsay.teach.lesson.syntax.SyntaxException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +20,7 @@ class QuorumCommandTest {
         "consistency write majority read linearizable"
       })
   void printsWhatItParsed(String text) {
-    assertThat(Command.parse(text)).hasToString(text);
+    assertThat(LessonCommands.parse(text)).hasToString(text);
   }
 
   @ParameterizedTest
@@ -34,7 +34,7 @@ class QuorumCommandTest {
         "write linearizable read 1"
       })
   void rejectsInvalidLevels(String levels) {
-    assertThatThrownBy(() -> Command.parse("consistency " + levels))
+    assertThatThrownBy(() -> LessonCommands.parse("consistency " + levels))
         .isInstanceOf(SyntaxException.class);
   }
 

@@ -5,15 +5,16 @@ import static hearsay.base.text.Wording.SPEECH;
 import static java.util.Comparator.naturalOrder;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
-import hearsay.teach.lesson.play.CommandRunner;
 import hearsay.teach.lesson.play.LessonCluster;
 import hearsay.ui.model.narration.SpokenEvents;
 import java.io.IOException;
@@ -71,7 +72,7 @@ final class HeardStage implements LessonCluster, AutoCloseable {
         listener.accept(SPEECH.text("event.fresh"));
         return;
       }
-      CommandRunner.perform(cluster, command);
+      StepRunner.perform(cluster, command);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -84,7 +85,7 @@ final class HeardStage implements LessonCluster, AutoCloseable {
         // What a node says by then may include what others told it meanwhile.
         .map(line -> isDelivery(line) ? line.replaceAll("(?<= )−?[0-9,]+$", "…") : line)
         // Nobody is first among those that are clicked at once.
-        .sorted(command instanceof Command.Together ? naturalOrder() : (one, other) -> 0)
+        .sorted(command instanceof Step.Together ? naturalOrder() : (one, other) -> 0)
         .forEach(listener);
   }
 

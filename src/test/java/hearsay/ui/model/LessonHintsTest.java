@@ -4,9 +4,10 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.journal.file.Session;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -133,7 +134,7 @@ class LessonHintsTest {
   }
 
   private static void edit(LessonDriver user, MatchResult found) {
-    var update = (Command.Operate) Command.parse(found.group().toLowerCase(Locale.ROOT));
+    var update = (Step.Operate) LessonCommands.parse(found.group().toLowerCase(Locale.ROOT));
     user.model.operations().operate(update.node(), update.operation());
   }
 

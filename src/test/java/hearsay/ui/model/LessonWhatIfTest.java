@@ -2,7 +2,7 @@ package hearsay.ui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
@@ -49,6 +49,6 @@ class LessonWhatIfTest {
 
     assertThat(commands)
         .isNotEmpty()
-        .doesNotHaveAnyElementsOfTypes(Command.Operate.class, Command.Together.class);
+        .doesNotHaveAnyElementsOfTypes(Step.Operate.class, Step.Together.class);
   }
 }

@@ -68,7 +68,7 @@ class FailedCallSearchTest {
     }
   }
 
-  private static List<Step> failingStory(boolean isFatal) {
+  private static List<ModelStep> failingStory(boolean isFatal) {
     var found = StorySearch.run(new FailsLate(isFatal), Property.LAWS).finding().orElseThrow();
     assertThat(found).isInstanceOf(FailedCall.class);
     return found.story().steps();
@@ -84,7 +84,8 @@ class FailedCallSearchTest {
     var steps = failingStory(true);
 
     assertThat(steps)
-        .filteredOn(step -> step instanceof Step.Apply && step.node() == steps.getLast().node())
+        .filteredOn(
+            step -> step instanceof ModelStep.Apply && step.node() == steps.getLast().node())
         .hasSizeGreaterThanOrEqualTo(6);
   }
 }

@@ -8,7 +8,7 @@ public final class RandomStories {
   private RandomStories() {}
 
   /// Returns a story of 2 to 5 nodes and up to 20 steps.
-  public static Story of(long seed) throws StoryException {
+  public static ModelStory of(long seed) throws StoryException {
     var random = new Random(seed * 7_919);
     int nodes = 2 + random.nextInt(4);
     var senders = new ArrayList<Integer>();

@@ -62,7 +62,7 @@ class RareMistakesTest {
         var replica =
             mistake == Mistake.ID_WITHOUT_INCARNATION
                 ? update.replica().name()
-                : Step.replicaName(update.replica());
+                : ModelStep.replicaName(update.replica());
         long number = update.number() % (mistake == Mistake.NUMBERS_WRAP_AT_100 ? 100 : 1000);
         dots.add(new Dot(item, replica, number));
         vector.put(replica, number);

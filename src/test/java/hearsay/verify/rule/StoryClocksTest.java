@@ -79,10 +79,10 @@ class StoryClocksTest {
     var earlier = events.get(from);
     var later = events.get(to);
     return earlier.node().equals(later.node())
-        || (later.step() instanceof Step.Deliver(int message, _)
+        || (later.step() instanceof ModelStep.Deliver(int message, _)
             && earlier.step().sent().orElse(0) == message)
-        || (later.step() instanceof Step.Merge(_, int node)
-            && later.node().equals(Step.nodeName(node))
+        || (later.step() instanceof ModelStep.Merge(_, int node)
+            && later.node().equals(ModelStep.nodeName(node))
             && from == to - 1);
   }
 }

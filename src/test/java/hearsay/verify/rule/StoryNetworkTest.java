@@ -68,9 +68,9 @@ class StoryNetworkTest {
   @Test
   void stepLeavesTheEarlierSituationAsItWas() throws StoryException {
     var before = play(Rule.PN, "n2+1");
-    var delivery = new Step.Deliver(1, 1);
+    var delivery = new ModelStep.Deliver(1, 1);
 
-    var after = before.then(new Step.Send(2, 1)).then(delivery);
+    var after = before.then(new ModelStep.Send(2, 1)).then(delivery);
 
     assertThat(after.story()).hasToString("n2+1 n2>m1 m1>n1");
     assertThat(after.shown(1).text()).isEqualTo("1");
@@ -105,20 +105,20 @@ class StoryNetworkTest {
     assertThat(StoryParser.parse(now.story().toString())).isEqualTo(now.story());
   }
 
-  private static Step randomStep(Meaning meaning, int unused, RandomGenerator random) {
+  private static ModelStep randomStep(Meaning meaning, int unused, RandomGenerator random) {
     int node = 1 + random.nextInt(StoryParser.MAX_NODES);
     var operations = meaning.operations();
     return switch (random.nextInt(10)) {
-      case 0 -> new Step.Restart(node);
-      case 1 -> new Step.Send(node, unused);
-      case 2 -> new Step.Merge(node % StoryParser.MAX_NODES + 1, node);
+      case 0 -> new ModelStep.Restart(node);
+      case 1 -> new ModelStep.Send(node, unused);
+      case 2 -> new ModelStep.Merge(node % StoryParser.MAX_NODES + 1, node);
       case 3, 4, 5 ->
-          new Step.Apply(
+          new ModelStep.Apply(
               node,
               operations.get(random.nextInt(operations.size())),
               OptionalLong.of(random.nextInt(-9, 9)),
               OptionalInt.of(unused));
-      default -> new Step.Deliver(1 + random.nextInt(unused), node);
+      default -> new ModelStep.Deliver(1 + random.nextInt(unused), node);
     };
   }
 }

@@ -26,9 +26,9 @@ class StoryParserTest {
   void readsAStoryAsPeopleTypeIt(String text) throws StoryException {
     assertThat(StoryParser.parse(text).steps())
         .containsExactly(
-            new Step.Apply(1, new Operation.Add(Item.MILK)),
-            new Step.Merge(1, 2),
-            new Step.Apply(1, new Operation.Remove(Item.MILK)));
+            new ModelStep.Apply(1, new Operation.Add(Item.MILK)),
+            new ModelStep.Merge(1, 2),
+            new ModelStep.Apply(1, new Operation.Remove(Item.MILK)));
   }
 
   @Test

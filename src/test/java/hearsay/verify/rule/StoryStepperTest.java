@@ -16,7 +16,7 @@ import hearsay.engine.rule.TestRules;
 import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.OptionalInt;
@@ -33,22 +33,22 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class StoryStepperTest {
   private static Value shown(ClusterSnapshot snapshot, int node) {
-    return switch (snapshot.node(Step.nodeName(node)).orElseThrow().state()) {
+    return switch (snapshot.node(ModelStep.nodeName(node)).orElseThrow().state()) {
       case CartState cart -> new Value.Items(cart.items());
       case CounterState counter -> new Value.Total(counter.value());
     };
   }
 
-  private static Cluster start(Rule rule, Story story) throws Exception {
+  private static Cluster start(Rule rule, ModelStory story) throws Exception {
     return Cluster.start(StoryStepper.settings(Clusters.settings(1).withRule(rule), story));
   }
 
-  private static Story storyOf(Cluster cluster) throws StoryException {
+  private static ModelStory storyOf(Cluster cluster) throws StoryException {
     return RunStory.of(ManualRun.of(cluster.journal()).orElseThrow());
   }
 
   /// Plays a story on real sockets, and compares every node with the pure model after every step.
-  private static void playAndCompare(Cluster cluster, Story story) throws Exception {
+  private static void playAndCompare(Cluster cluster, ModelStory story) throws Exception {
     var player = new StoryStepper(cluster, story);
     Situation<?> pure = Situation.start(Subject.of(cluster.settings().rule()), story.nodes());
     while (player.hasNext()) {
@@ -128,7 +128,7 @@ class StoryStepperTest {
     }
   }
 
-  private static Story randomStory(Rule rule, long seed) throws StoryException {
+  private static ModelStory randomStory(Rule rule, long seed) throws StoryException {
     var random = new Random(seed);
     Situation<?> now = Situation.start(Subject.of(rule), 4);
     while (now.story().steps().size() < 30) {
@@ -137,17 +137,17 @@ class StoryStepperTest {
       var step =
           switch (random.nextInt(10)) {
             case 0, 1, 2, 3 ->
-                new Step.Apply(
+                new ModelStep.Apply(
                     node,
                     randomOperation(rule, random),
                     random.nextBoolean()
                         ? OptionalLong.of(random.nextInt(-2, 4))
                         : OptionalLong.empty(),
                     random.nextBoolean() ? OptionalInt.of(unused) : OptionalInt.empty());
-            case 4 -> new Step.Send(node, unused);
-            case 5 -> new Step.Merge(1 + (node + random.nextInt(3)) % 4, node);
-            case 6 -> new Step.Restart(node);
-            default -> new Step.Deliver(1 + random.nextInt(unused), node);
+            case 4 -> new ModelStep.Send(node, unused);
+            case 5 -> new ModelStep.Merge(1 + (node + random.nextInt(3)) % 4, node);
+            case 6 -> new ModelStep.Restart(node);
+            default -> new ModelStep.Deliver(1 + random.nextInt(unused), node);
           };
       now = now.allows(step) ? now.then(step) : now;
     }
@@ -197,7 +197,7 @@ class StoryStepperTest {
     try (var cluster = start(Rule.PN, story)) {
       var player = new StoryStepper(cluster, story);
       player.next();
-      cluster.manual().play(new Move.Drop("m1", "n2"));
+      cluster.manual().play(new Step.Drop("m1", "n2"));
 
       assertThatThrownBy(player::next)
           .isInstanceOf(StoryException.class)

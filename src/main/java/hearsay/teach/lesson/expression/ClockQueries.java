@@ -3,7 +3,7 @@ package hearsay.teach.lesson.expression;
 import hearsay.journal.analysis.LogicalClocks;
 import hearsay.journal.analysis.Timestamp;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ final class ClockQueries {
     var messages = new HashMap<String, Timestamp>();
     String pushed = null;
     for (var event : snapshots.history()) {
-      if (event instanceof JournalEvent.Moved(Move.Update update)) {
+      if (event instanceof JournalEvent.Moved(Step.Update update)) {
         pushed = update.message(); // the node may still refuse the update
       } else if (event instanceof JournalEvent.OperationsApplied update) {
         var time = clocks.tick(update.node()).time();
@@ -49,11 +49,11 @@ final class ClockQueries {
           messages.put(pushed, time);
         }
         pushed = null;
-      } else if (event instanceof JournalEvent.Moved(Move.Send(var from, var message, _))) {
+      } else if (event instanceof JournalEvent.Moved(Step.Send(var from, var message, _))) {
         var time = clocks.tick(from).time();
         latest.put(from, time);
         messages.put(message, time);
-      } else if (event instanceof JournalEvent.Moved(Move.Deliver(var message, var to))) {
+      } else if (event instanceof JournalEvent.Moved(Step.Deliver(var message, var to))) {
         var sent = messages.getOrDefault(message, Timestamp.ZERO);
         latest.put(to, clocks.tick(to, List.of(sent)).time());
       }

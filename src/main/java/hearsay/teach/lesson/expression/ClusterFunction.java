@@ -14,6 +14,7 @@ import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
+import hearsay.journal.verdict.Settling;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +52,7 @@ enum ClusterFunction {
   ANSWERED("answered(n1)", TRUTH, RequestQueries.lastReadIs(Status.CONFIRMED, Status.STALE)),
   STALE("stale(n1)", TRUTH, RequestQueries.lastReadIs(Status.STALE)),
   FAILED("failed(n1)", TRUTH, RequestQueries.lastReadIs(Status.FAILED)),
-  SETTLED("settled", TRUTH, (all, _) -> new Value.Bool(ClusterQueries.isSettled(all))),
+  SETTLED("settled", TRUTH, (all, _) -> new Value.Bool(Settling.isSettled(all))),
   STUCK("stuck", TRUTH, (all, _) -> ClusterQueries.stuck(all)),
   CONVERGED("converged", TRUTH, (all, _) -> ClusterQueries.converged(all)),
   AGREED("agreed", TRUTH, (all, _) -> new Value.Bool(all.isAgreed())),

@@ -2,11 +2,7 @@ package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.CustomCounterState;
-import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -247,45 +243,5 @@ final class ClusterQueries {
         Explanation.of(cluster).missing().stream()
             .flatMap(lack -> lack.nodes().stream())
             .collect(Collectors.toSet()));
-  }
-
-  /// Whether no request is waiting and no replica's state will change unless the user acts. During
-  /// manual delivery, nothing changes without the user, so a request may be waiting.
-  static boolean isSettled(ClusterSnapshot cluster) {
-    if (cluster.isManual()) {
-      return true;
-    }
-    return cluster.requests().waiting().isEmpty()
-        && cluster.flights().values().stream()
-            .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))
-        && cluster.links().values().stream()
-            .filter(LinkSnapshot::isPassable)
-            .map(LinkSnapshot::link)
-            .noneMatch(link -> canUpdate(cluster, link));
-  }
-
-  private static boolean canUpdate(ClusterSnapshot cluster, Link link) {
-    var from = cluster.node(link.from()).filter(NodeSnapshot::isRunning);
-    var to = cluster.node(link.to()).filter(NodeSnapshot::isRunning);
-    if (from.isEmpty() || to.isEmpty()) {
-      return false;
-    }
-    return cluster
-        .broadcasts()
-        .filter(_ -> !cluster.rule().hasAntiEntropy())
-        .map(broadcasts -> OperationQueries.isExpecting(broadcasts, to.get(), from.get()))
-        .orElseGet(() -> changes(from.get().state(), to.get().state()));
-  }
-
-  private static boolean changes(ReplicaState sent, ReplicaState known) {
-    return switch (sent) {
-      case PnCounter _, CartState _, CustomCounterState _ ->
-          !known.history().covers(sent.history());
-      case VersionedCounter other ->
-          switch (known) {
-            case VersionedCounter own -> own.adopts(other);
-            case PnCounter _, CartState _, CustomCounterState _ -> false;
-          };
-    };
   }
 }

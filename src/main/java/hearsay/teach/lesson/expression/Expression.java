@@ -12,7 +12,7 @@ public interface Expression {
   /// The condition that every update has been delivered to all reachable nodes.
   Expression SETTLED = parse("settled");
 
-  /// Parses an expression, or throws a [hearsay.teach.lesson.syntax.SyntaxException].
+  /// Parses an expression, or throws a [hearsay.story.syntax.SyntaxException].
   static Expression parse(String text) {
     return new ParsedExpression(text, new ExpressionParser(text).parse());
   }

@@ -1,9 +1,9 @@
 package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.Item;
-import hearsay.teach.lesson.syntax.SyntaxException;
-import hearsay.teach.lesson.syntax.Token;
-import hearsay.teach.lesson.syntax.TokenStream;
+import hearsay.story.syntax.SyntaxException;
+import hearsay.story.syntax.Token;
+import hearsay.story.syntax.TokenStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;

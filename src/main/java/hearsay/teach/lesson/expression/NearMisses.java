@@ -13,8 +13,8 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscardedWrite;
 import hearsay.journal.snapshot.ExpectedCart;
@@ -75,7 +75,7 @@ final class NearMisses {
   }
 
   private static Optional<Reason> ofCauses(ManualStep step, ClusterSnapshot now) {
-    if (step.move() instanceof Move.Drop) {
+    if (step.move() instanceof Step.Drop) {
       return reason("miss.dropped_cause");
     }
     // In arrival order, totals do not tell which operations a node has.
@@ -119,7 +119,7 @@ final class NearMisses {
   }
 
   private static Optional<Reason> ofMerge(ManualStep step, ClusterSnapshot now) {
-    if (step.move() instanceof Move.Drop) {
+    if (step.move() instanceof Step.Drop) {
       return reason("miss.dropped_cart");
     }
     return step.delivery()

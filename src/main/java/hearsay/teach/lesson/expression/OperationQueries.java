@@ -2,10 +2,7 @@ package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.DeliveryBuffer;
 import hearsay.engine.crdt.DeliveryOrder;
-import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.NodeSnapshot;
-import java.util.HashSet;
 import java.util.List;
 
 /// The implementations of the [ClusterFunction]s that examine an operation-based counter. A node
@@ -19,14 +16,6 @@ final class OperationQueries {
 
   static Value delivered(ClusterSnapshot cluster, List<String> node) {
     return CartQueries.byNode(cluster, buffer(cluster, node.getFirst()).vector());
-  }
-
-  /// Whether the receiver lacks one of the author's operations that it has not missed for good.
-  static boolean isExpecting(Broadcasts broadcasts, NodeSnapshot receiver, NodeSnapshot author) {
-    var past = new HashSet<>(broadcasts.delivered(receiver));
-    past.addAll(broadcasts.missed(receiver));
-    return broadcasts.delivered(author).stream()
-        .anyMatch(it -> it.author().equals(author.actor()) && !past.contains(it));
   }
 
   private static DeliveryBuffer buffer(ClusterSnapshot cluster, String name) {

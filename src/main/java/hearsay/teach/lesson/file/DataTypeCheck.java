@@ -2,13 +2,14 @@ package hearsay.teach.lesson.file;
 
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.AlternativeSetup;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
-import hearsay.verify.rule.Step;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -102,8 +103,8 @@ final class DataTypeCheck {
   }
 
   private void checkCommand(Command command) {
-    if (command instanceof Command.Wait(var condition)) {
-      checkExpression(command, condition);
+    if (command instanceof Command.Wait wait) {
+      checkExpression(command, LessonCommands.condition(wait));
     } else if (command instanceof Command.StartOver(var next)) {
       changeRule(command, next);
     }
@@ -125,31 +126,12 @@ final class DataTypeCheck {
   private boolean isSupported(Command command) {
     return switch (command) {
       case Command.StoryStep _ when sendsState(command) -> !rule.isOperationBased();
-      case Command.Operate _, Command.Together _, Command.StoryStep _ ->
+      case Step.Operate _, Step.Together _, Command.StoryStep _ ->
           command.updates().stream().allMatch(update -> type().accepts(update.operation()));
-      case Command.SetClock _ -> type().hasClocks();
+      case Step.SetClock _ -> type().hasClocks();
       case Command.StartExternalNode _ -> rule.supportsExternalNodes();
-      case Command.Read _, Command.SetConsistency _, Command.Amnesia _ ->
-          rule.isStateBasedCounter();
-      case Command.Cut _,
-          Command.Split _,
-          Command.Isolate _,
-          Command.Heal _,
-          Command.Lose _,
-          Command.Crash _,
-          Command.Restart _,
-          Command.Join _,
-          Command.Leave _,
-          Command.Rewire _,
-          Command.StartOver _,
-          Command.SetManual _,
-          Command.Drop _,
-          Command.Duplicate _,
-          Command.Pause _,
-          Command.Play _,
-          Command.Wait _,
-          Command.Remember _ ->
-          true;
+      case Step.Read _, Step.SetConsistency _, Step.Amnesia _ -> rule.isStateBasedCounter();
+      case Command _ -> true;
     };
   }
 

@@ -3,18 +3,19 @@ package hearsay.teach.lesson.file;
 import hearsay.base.text.NearestWord;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.play.LessonPlayer;
-import hearsay.verify.rule.Step;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -125,43 +126,36 @@ final class ReferenceCheck {
   }
 
   private boolean causesUncountedEvents(Command command) {
-    return command instanceof Command.SetConsistency(var consistency)
+    return command instanceof Step.SetConsistency(var consistency)
         ? !consistency.isEventual()
-        : command instanceof Command.SetManual(boolean isOn)
+        : command instanceof Step.SetManual(boolean isOn)
             ? !isOn
-            : !isManual
-                && (command instanceof Command.Operate || command instanceof Command.Together);
+            : !isManual && (command instanceof Step.Operate || command instanceof Step.Together);
   }
 
   private void checkCommand(Command command) {
     hasUncountedEvents |= causesUncountedEvents(command);
     switch (command) {
       case Command.Remember(var moment) -> remember(command, moment);
-      case Command.Join(int count) -> join(command, count);
-      case Command.Wait(var condition) -> checkExpression(command, condition);
-      case Command.SetClock(var node, _) -> checkNode(command, node);
-      case Command.Rewire(var next) -> topology = next;
-      case Command.Operate(var node, _) -> checkNode(command, node);
-      case Command.Read(var node) -> checkNode(command, node);
-      case Command.SetConsistency(var consistency) -> checkConsistency(command, consistency);
+      case Step.Join(int count, _) -> join(command, count);
+      case Command.Wait wait -> checkExpression(command, LessonCommands.condition(wait));
+      case Step.Rewire(var next) -> topology = next;
+      case Step.SetConsistency(var consistency) -> checkConsistency(command, consistency);
       case Command.StartOver(var next) -> rule = next == null ? rule : next;
-      case Command.Isolate(var node) -> checkNode(command, node);
-      case Command.Crash(var node) -> checkNode(command, node);
-      case Command.Restart(var node) -> checkNode(command, node);
-      case Command.Leave(var node) -> {
-        checkNode(command, node);
-        removedNodes.add(node);
+      case Step.Leave(var names) -> {
+        checkNodes(command, names);
+        removedNodes.addAll(names);
       }
-      case Command.Together(var operations) -> checkNodes(command, operations.keySet());
-      case Command.Split(var groups) -> groups.forEach(group -> checkNodes(command, group));
-      case Command.Cut(var links) -> checkLinks(command, links);
-      case Command.Heal(var links) -> checkLinks(command, links);
-      case Command.Lose(_, var links) -> checkLinks(command, links);
-      case Command.SetManual(boolean isOn) -> setManual(command, isOn);
-      case Command.StoryStep step -> checkMove(command, step.nodes());
-      case Command.Drop(_, var to) -> checkMove(command, List.of(to));
-      case Command.Duplicate(_, var to) -> checkMove(command, List.of(to));
-      case Command.Amnesia _, Command.StartExternalNode _, Command.Pause _, Command.Play _ -> {}
+      case Step.Cut(var links) -> checkLinks(command, links);
+      case Step.Heal(var links) -> checkLinks(command, links);
+      case Step.Lose(_, var links) -> checkLinks(command, links);
+      case Step.SetFaults(var groups) -> groups.forEach(it -> checkLinks(command, it.links()));
+      case Step.Intercept it -> checkLinks(command, Set.of(it.link()));
+      case Step.SetManual(boolean isOn) -> setManual(command, isOn);
+      case Command.StoryStep it -> checkMove(command, it.step().nodes());
+      case Step.OnMessage it -> checkMove(command, it.nodes());
+      case Step it -> checkNodes(command, it.nodes());
+      case Command.StartExternalNode _, Command.Pause _, Command.Play _ -> {}
     }
   }
 
@@ -258,26 +252,24 @@ final class ReferenceCheck {
 
   private static Optional<Control> control(Command command) {
     return switch (command) {
-      case Command.Operate _, Command.Together _, Command.Read _ -> Optional.of(Control.PLUS_MINUS);
-      case Command.StoryStep it ->
-          Optional.of(
-              switch (it.step()) {
-                case Step.Apply _ -> Control.PLUS_MINUS;
-                case Step.Send _, Step.Deliver _, Step.Merge _ -> Control.MESSAGES;
-                case Step.Restart _ -> Control.CRASH;
-              });
-      case Command.Drop _, Command.Duplicate _ -> Optional.of(Control.MESSAGES);
-      case Command.Cut _ -> Optional.of(Control.CUT);
-      case Command.Split _, Command.Isolate _ -> Optional.of(Control.PARTITION);
-      case Command.Heal _ -> Optional.of(Control.HEAL);
-      case Command.Crash _, Command.Restart _ -> Optional.of(Control.CRASH);
-      case Command.Join _, Command.Leave _ -> Optional.of(Control.NODES);
-      case Command.Lose _,
-          Command.SetClock _,
-          Command.SetConsistency _,
-          Command.SetManual _,
-          Command.Amnesia _,
-          Command.Rewire _,
+      case Command.StoryStep it -> control(it.step());
+      case Step.Operate _, Step.Together _, Step.Update _, Step.Read _ ->
+          Optional.of(Control.PLUS_MINUS);
+      case Step.Send _, Step.OnMessage _, Step.DeliverCopy _, Step.Merge _, Step.Intercept _ ->
+          Optional.of(Control.MESSAGES);
+      case Step.Cut _ -> Optional.of(Control.CUT);
+      case Step.Split _, Step.Isolate _ -> Optional.of(Control.PARTITION);
+      case Step.Heal _ -> Optional.of(Control.HEAL);
+      case Step.Crash _, Step.Restart _, Step.Reset _ -> Optional.of(Control.CRASH);
+      case Step.Join _, Step.Leave _ -> Optional.of(Control.NODES);
+      case Step.Lose _,
+          Step.SetFaults _,
+          Step.Round _,
+          Step.SetClock _,
+          Step.SetConsistency _,
+          Step.SetManual _,
+          Step.Amnesia _,
+          Step.Rewire _,
           Command.StartOver _ ->
           Optional.of(Control.EVERYTHING);
       case Command.StartExternalNode _,

@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.NearestWord;
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Command;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Remark;
 import hearsay.teach.lesson.expression.Expression;

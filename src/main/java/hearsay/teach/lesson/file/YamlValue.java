@@ -3,12 +3,13 @@ package hearsay.teach.lesson.file;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Command;
+import hearsay.story.syntax.SyntaxException;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.Problem.Place;
-import hearsay.teach.lesson.syntax.SyntaxException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -130,7 +131,7 @@ record YamlValue(Node node, ParseContext context) {
   }
 
   List<Command> commands() {
-    var commands = parsed(Command::parseLine).orElse(List.of());
+    var commands = parsed(LessonCommands::parseLine).orElse(List.of());
     commands.forEach(command -> context.recordPlace(command, place()));
     return commands;
   }

@@ -3,10 +3,11 @@ package hearsay.teach.lesson.grade;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
@@ -169,7 +170,7 @@ final class SessionReplay {
 
     @Override
     public void perform(Command command) {
-      if (command instanceof Command.Heal(var links)) {
+      if (command instanceof Step.Heal(var links)) {
         now.cutLinks().stream()
             .filter(link -> links.isEmpty() || links.contains(link))
             .forEach(awaitingHeal::add);

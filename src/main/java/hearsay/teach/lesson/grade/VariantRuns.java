@@ -2,8 +2,8 @@ package hearsay.teach.lesson.grade;
 
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.play.LessonRun;
@@ -33,7 +33,7 @@ final class VariantRuns implements AutoCloseable {
     return lesson.setup().topology() == Topology.RANDOM
         || lesson.pages().stream()
             .flatMap(Page::commands)
-            .anyMatch(new Command.Rewire(Topology.RANDOM)::equals);
+            .anyMatch(new Step.Rewire(Topology.RANDOM)::equals);
   }
 
   CompletableFuture<RunReport> start(Lesson lesson, long seed) {

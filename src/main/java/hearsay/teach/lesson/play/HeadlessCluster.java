@@ -3,12 +3,13 @@ package hearsay.teach.lesson.play;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Command;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import java.io.IOException;
 import java.util.Objects;
@@ -61,7 +62,7 @@ public final class HeadlessCluster implements LessonCluster, AutoCloseable {
                 if (command instanceof Command.StartOver(var rule)) {
                   startOver(rule);
                 } else {
-                  CommandRunner.perform(cluster, command);
+                  StepRunner.perform(cluster, command);
                 }
               } catch (IOException | RuntimeException e) {
                 recordFailure(command, e);

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.play;
 
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Command;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.expression.Expression;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +33,7 @@ sealed interface Instruction {
     for (var command : commands) {
       instructions.add(
           switch (command) {
-            case Command.Wait(var condition) -> new Await(condition);
+            case Command.Wait wait -> new Await(LessonCommands.condition(wait));
             case Command.Remember(var name) -> new Remember(name);
             case Command _ -> new Perform(command);
           });

@@ -1,8 +1,8 @@
 package hearsay.teach.lesson.play;
 
 import hearsay.journal.Journal;
+import hearsay.journal.event.Command;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import org.jspecify.annotations.Nullable;
 

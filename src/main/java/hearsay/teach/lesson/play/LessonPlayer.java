@@ -3,8 +3,9 @@ package hearsay.teach.lesson.play;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
@@ -175,7 +176,7 @@ public final class LessonPlayer {
   }
 
   private boolean tryPerform(Command command) {
-    if (command instanceof Command.SetManual(boolean isOn)) {
+    if (command instanceof Step.SetManual(boolean isOn)) {
       isManual = isOn;
     } else if (isManual
         && command.moves() > 0
@@ -193,7 +194,7 @@ public final class LessonPlayer {
 
   private void restoreDelivery() {
     if (snapshots.now().isManual() != isManual) {
-      cluster.perform(new Command.SetManual(isManual));
+      cluster.perform(new Step.SetManual(isManual));
     }
   }
 

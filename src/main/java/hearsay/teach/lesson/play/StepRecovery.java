@@ -1,7 +1,8 @@
 package hearsay.teach.lesson.play;
 
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
@@ -32,29 +33,29 @@ record StepRecovery(Lesson lesson, int page) {
       commands.add(new Command.Play());
     }
     if (!now.consistency().equals(begin.consistency())) {
-      commands.add(new Command.SetConsistency(begin.consistency()));
+      commands.add(new Step.SetConsistency(begin.consistency()));
     }
     for (var node : now.down()) {
-      var restart = new Command.Restart(node.name());
-      if (!node.isExternal() && !isInEffect(new Command.Crash(node.name()), restart)) {
+      var restart = new Step.Restart(node.name());
+      if (!node.isExternal() && !isInEffect(new Step.Crash(node.name()), restart)) {
         commands.add(restart);
       }
     }
     for (var node : begin.running()) {
       long offsetMillis = node.clockOffsetMillis();
       if (now.node(node.name()).filter(it -> it.clockOffsetMillis() != offsetMillis).isPresent()) {
-        commands.add(new Command.SetClock(node.name(), offsetMillis));
+        commands.add(new Step.SetClock(node.name(), offsetMillis));
       }
     }
     var healed = new HashSet<>(begin.cutLinks());
     healed.removeAll(now.cutLinks());
     if (!healed.isEmpty()) {
-      commands.add(new Command.Cut(healed));
+      commands.add(new Step.Cut(healed));
     }
     var cut = new HashSet<>(now.cutLinks());
     cut.removeAll(begin.cutLinks());
     if (!cut.isEmpty()) {
-      commands.add(new Command.Heal(cut));
+      commands.add(new Step.Heal(cut));
     }
     return Instruction.of(commands);
   }

@@ -3,8 +3,9 @@ package hearsay.teach.lesson.record;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Link;
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +18,7 @@ final class ActionMerger {
   private ActionMerger() {}
 
   /// Tries to merge a concurrent update into the last action, and returns true on success.
-  static boolean mergeConcurrent(List<RecordedAction> actions, long end, Command.Operate click) {
+  static boolean mergeConcurrent(List<RecordedAction> actions, long end, Step.Operate click) {
     var last = actions.isEmpty() ? null : actions.getLast();
     var all = new HashMap<String, Operation>();
     if (last != null) {
@@ -29,7 +30,7 @@ final class ActionMerger {
     all.put(click.node(), click.operation());
     actions.set(
         actions.size() - 1,
-        new RecordedAction(last.begin(), end, last.wallMillis(), new Command.Together(all)));
+        new RecordedAction(last.begin(), end, last.wallMillis(), new Step.Together(all)));
     return true;
   }
 
@@ -37,7 +38,7 @@ final class ActionMerger {
   static List<RecordedAction> merge(List<RecordedAction> actions, Rule rule) {
     var merged = new ArrayList<RecordedAction>();
     for (var act : actions) {
-      if (rule.isOperationBased() && act.command() instanceof Command.Operate) {
+      if (rule.isOperationBased() && act.command() instanceof Step.Operate) {
         merged.add(act);
         continue;
       }
@@ -57,27 +58,27 @@ final class ActionMerger {
   /// Merges two commands where possible. Returns an empty list if they cancel out.
   private static List<Command> merge(Command first, Command second) {
     return switch (second) {
-      case Command.Operate(var node, Operation.OnCounter more)
-          when first instanceof Command.Operate(var same, Operation.OnCounter earlier)
+      case Step.Operate(var node, Operation.OnCounter more, _)
+          when first instanceof Step.Operate(var same, Operation.OnCounter earlier, _)
               && same.equals(node)
               && Integer.signum(earlier.signedAmount()) == Integer.signum(more.signedAmount())
               && Math.abs((long) earlier.signedAmount() + more.signedAmount())
                   <= Tally.MAX_PER_REQUEST ->
-          List.of(new Command.Operate(node, earlier.signedAmount() + more.signedAmount()));
-      case Command.SetClock(var node, _)
-          when first instanceof Command.SetClock(var same, _) && same.equals(node) ->
+          List.of(new Step.Operate(node, earlier.signedAmount() + more.signedAmount()));
+      case Step.SetClock(var node, _)
+          when first instanceof Step.SetClock(var same, _) && same.equals(node) ->
           List.of(second);
-      case Command.Cut(var more) when first instanceof Command.Cut(var links) ->
-          List.of(new Command.Cut(union(links, more)));
-      case Command.Heal(var more) when first instanceof Command.Heal(var links) ->
-          List.of(new Command.Heal(union(links, more)));
-      case Command.Lose(double loss, var more)
-          when first instanceof Command.Lose(double same, var links) && same == loss ->
-          List.of(new Command.Lose(loss, union(links, more)));
-      case Command.Join(int more) when first instanceof Command.Join(int count) ->
-          List.of(new Command.Join(count + more));
-      case Command.Rewire _ when first instanceof Command.Rewire -> List.of(second);
-      case Command.SetConsistency _ when first instanceof Command.SetConsistency -> List.of(second);
+      case Step.Cut(var more) when first instanceof Step.Cut(var links) ->
+          List.of(new Step.Cut(union(links, more)));
+      case Step.Heal(var more) when first instanceof Step.Heal(var links) ->
+          List.of(new Step.Heal(union(links, more)));
+      case Step.Lose(double loss, var more)
+          when first instanceof Step.Lose(double same, var links) && same == loss ->
+          List.of(new Step.Lose(loss, union(links, more)));
+      case Step.Join(int more, _) when first instanceof Step.Join(int count, _) ->
+          List.of(new Step.Join(count + more));
+      case Step.Rewire _ when first instanceof Step.Rewire -> List.of(second);
+      case Step.SetConsistency _ when first instanceof Step.SetConsistency -> List.of(second);
       case Command.Play _ when first instanceof Command.Pause -> List.of();
       case Command.Pause _ when first instanceof Command.Play -> List.of(); // single-stepping
       case Command _ -> List.of(first, second);

@@ -1,12 +1,13 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.engine.fault.LinkFaults;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Converts journal entries into lesson commands, the reverse of
-/// [hearsay.teach.lesson.play.CommandRunner]. Entries with no equivalent command, such as latency
-/// changes and events of external nodes, are skipped.
+/// Converts journal entries into lesson commands, the reverse of [hearsay.cluster.StepRunner].
+/// Entries with no equivalent command, such as latency changes and events of external nodes, are
+/// skipped.
 final class ActionReader {
   private final List<RecordedAction> actions = new ArrayList<>();
   private final Map<Link, LinkFaults> faults = new HashMap<>();
@@ -54,7 +55,7 @@ final class ActionReader {
       case JournalEvent.LinkEvent event -> accept(entry, event);
       case JournalEvent.OperationClicked _ when isManual -> {} // it is a move
       case JournalEvent.OperationClicked(var node, var operation, long together) -> {
-        var command = new Command.Operate(node, operation);
+        var command = new Step.Operate(node, operation);
         if (together != batch
             || !ActionMerger.mergeConcurrent(actions, entry.position() + 1, command)) {
           add(entry, command);
@@ -62,7 +63,7 @@ final class ActionReader {
         batch = together;
       }
       case JournalEvent.RequestStarted(var request) when request.isRead() ->
-          add(entry, new Command.Read(request.node()));
+          add(entry, new Step.Read(request.node()));
       case JournalEvent.OperationEvent _,
           JournalEvent.FrameEvent _,
           JournalEvent.GossipEvent _,
@@ -74,12 +75,12 @@ final class ActionReader {
     switch (event) {
       case JournalEvent.Paused _ -> add(entry, new Command.Pause());
       case JournalEvent.Resumed _ -> add(entry, new Command.Play());
-      case JournalEvent.AmnesiaChanged(boolean isOn) -> add(entry, new Command.Amnesia(isOn));
+      case JournalEvent.AmnesiaChanged(boolean isOn) -> add(entry, new Step.Amnesia(isOn));
       case JournalEvent.ConsistencyChanged(var levels) ->
-          add(entry, new Command.SetConsistency(levels));
+          add(entry, new Step.SetConsistency(levels));
       case JournalEvent.DeliveryChanged(boolean isOn) -> {
         if (isManual && !isManualDue) {
-          add(entry, new Command.SetManual(false));
+          add(entry, new Step.SetManual(false));
         }
         isManual = isOn;
         isManualDue = isOn;
@@ -87,6 +88,7 @@ final class ActionReader {
       case JournalEvent.Moved(var move) ->
           new MoveCommands(this::reachable).of(move).forEach(command -> add(entry, command));
       case JournalEvent.ClusterStarted _,
+          JournalEvent.Stepped _,
           JournalEvent.Forked _,
           JournalEvent.PaceChanged _,
           JournalEvent.BytesRejected _,
@@ -100,18 +102,18 @@ final class ActionReader {
         if (!started.isExternal()) {
           var node = started.node();
           crashed.remove(node);
-          add(entry, nodes.add(node) ? new Command.Join(1) : new Command.Restart(node));
+          add(entry, nodes.add(node) ? new Step.Join(1) : new Step.Restart(node));
         }
       }
       case JournalEvent.ClockChanged(var node, long millis) ->
-          add(entry, new Command.SetClock(node, millis));
+          add(entry, new Step.SetClock(node, millis));
       case JournalEvent.NodeCrashed(var node) -> {
         crashed.add(node);
-        add(entry, new Command.Crash(node));
+        add(entry, new Step.Crash(node));
       }
       case JournalEvent.NodeRemoved(var node) -> {
         if (nodes.remove(node)) {
-          add(entry, new Command.Leave(node));
+          add(entry, new Step.Leave(node));
         }
       }
       case JournalEvent.NodeFailed _,
@@ -127,7 +129,7 @@ final class ActionReader {
     switch (event) {
       case JournalEvent.TopologyChanged(var name, var links) -> {
         if (!name.equals(topology)) { // otherwise a node joined or left
-          add(entry, new Command.Rewire(Topology.parse(name)));
+          add(entry, new Step.Rewire(Topology.parse(name)));
         }
         topology = name;
         topologyLinks = Set.copyOf(links);
@@ -146,12 +148,12 @@ final class ActionReader {
   private void changed(JournalEntry entry, Link link, LinkFaults before, LinkFaults now) {
     var links = Set.of(link);
     if (now.isSevered() && !before.isSevered()) {
-      add(entry, new Command.Cut(links));
+      add(entry, new Step.Cut(links));
     } else if ((before.isSevered() && !now.isSevered()) || now.equals(LinkFaults.NONE)) {
-      add(entry, new Command.Heal(links));
+      add(entry, new Step.Heal(links));
     }
     if (now.loss() != before.loss() && !now.equals(LinkFaults.NONE)) {
-      add(entry, new Command.Lose(now.loss(), links));
+      add(entry, new Step.Lose(now.loss(), links));
     }
   }
 
@@ -168,7 +170,7 @@ final class ActionReader {
     if (!topology.isEmpty()) {
       if (isManualDue) {
         isManualDue = false;
-        add(entry, new Command.SetManual(true));
+        add(entry, new Step.SetManual(true));
       }
       actions.add(
           new RecordedAction(entry.position(), entry.position() + 1, entry.wallMillis(), command));

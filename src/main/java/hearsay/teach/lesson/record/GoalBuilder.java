@@ -2,12 +2,13 @@ package hearsay.teach.lesson.record;
 
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class GoalBuilder {
     return String.join(" and ", goal.conditions);
   }
 
-  private void addTotal(List<Command.Operate> updates) {
+  private void addTotal(List<Step.Operate> updates) {
     var total = after.operations().value();
     if (!total.equals(before.operations().value())) {
       var signs =
@@ -61,7 +62,7 @@ final class GoalBuilder {
   }
 
   /// Requires each writer's updates, and those of their effects that were still visible at the end.
-  private void addItems(List<Command.Operate> updates) {
+  private void addItems(List<Step.Operate> updates) {
     var end = new Snapshots(after, Map.of());
     var all = new LinkedHashSet<String>();
     for (var update : updates) {

@@ -1,10 +1,11 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.base.text.Printable;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.teach.lesson.Command;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -157,7 +158,7 @@ final class LessonWriter {
 
   /// Asks for the result of the page's last command if that is a read, or else for a node's value.
   private static String counterAnswer(RecordedPage page) {
-    return !page.commands().isEmpty() && page.commands().getLast() instanceof Command.Read(var node)
+    return !page.commands().isEmpty() && page.commands().getLast() instanceof Step.Read(var node)
         ? "read(" + node + ")"
         : "value(" + questionNode(page) + ")";
   }
@@ -194,9 +195,9 @@ final class LessonWriter {
             .flatMap(page -> page.commands().stream())
             .noneMatch(
                 command ->
-                    command instanceof Command.Amnesia
-                        || command instanceof Command.Leave
-                        || (command instanceof Command.Crash && !start.isLogged()));
+                    command instanceof Step.Amnesia
+                        || command instanceof Step.Leave
+                        || (command instanceof Step.Crash && !start.isLogged()));
   }
 
   private String claim() {
@@ -229,8 +230,8 @@ final class LessonWriter {
         .map(NodeSnapshot::name)
         .filter(node -> last.node(node).map(NodeSnapshot::isRunning).orElse(false))
         .findFirst()
-        .<Command>map(Command.Leave::new)
-        .orElseGet(() -> new Command.Join(1));
+        .<Command>map(Step.Leave::new)
+        .orElseGet(() -> new Step.Join(1));
   }
 
   private static String quoted(String words) {

@@ -1,11 +1,12 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.engine.fault.LinkFaults;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.teach.lesson.Command;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,15 +23,15 @@ final class LinkCommandSimplifier {
   /// Returns the shortest equivalent command. `after` is the cluster state just after `command`.
   static Command simplify(Command command, ClusterSnapshot after) {
     return switch (command) {
-      case Command.Cut(var links) when links.size() > MANY -> cut(command, links, after);
-      case Command.Heal(var links)
+      case Step.Cut(var links) when links.size() > MANY -> cut(command, links, after);
+      case Step.Heal(var links)
           when links.size() > MANY && isOnEach(after, LinkFaults.NONE::equals) ->
-          new Command.Heal(Set.of());
-      case Command.Lose(double loss, var links)
+          new Step.Heal(Set.of());
+      case Step.Lose(double loss, var links)
           when links.size() > MANY
               && links.size() == after.links().size()
               && isOnEach(after, faults -> faults.loss() == loss) ->
-          new Command.Lose(loss, Set.of());
+          new Step.Lose(loss, Set.of());
       case Command _ -> command;
     };
   }
@@ -48,8 +49,8 @@ final class LinkCommandSimplifier {
     }
     var alone = sides.stream().filter(side -> side.size() == 1).findFirst();
     return sides.size() == 2 && alone.isPresent()
-        ? new Command.Isolate(alone.get().iterator().next())
-        : new Command.Split(sides);
+        ? new Step.Isolate(alone.get().iterator().next())
+        : new Step.Split(sides);
   }
 
   /// Returns the weakly connected components of the local nodes.

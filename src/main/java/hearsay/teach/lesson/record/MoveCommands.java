@@ -1,13 +1,10 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.engine.crdt.Operation;
-import hearsay.journal.event.Move;
-import hearsay.teach.lesson.Command;
-import hearsay.verify.rule.Step;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,37 +14,28 @@ import org.jspecify.annotations.Nullable;
 record MoveCommands(Function<String, List<String>> reachable) {
   /// Returns the commands for a move. An update's time is always written, because a story may have
   /// chosen it.
-  List<Command> of(Move.Stored move) {
+  List<Command> of(Step.Move move) {
     return switch (move) {
-      case Move.Update(var node, var operation, long timeMillis, var message, var to) -> {
-        var time =
-            operation instanceof Operation.OnCart
-                ? OptionalLong.of(timeMillis)
-                : OptionalLong.empty();
-        var sent = message == null ? OptionalInt.empty() : OptionalInt.of(number(message));
-        yield sending(new Step.Apply(number(node), operation, time, sent), message, to);
+      case Step.Update it -> {
+        var time = it.operation() instanceof Operation.OnCart ? it.timeMillis() : null;
+        var update = new Step.Update(it.node(), it.operation(), time, it.message(), null);
+        yield sending(update, it.message(), it.receivers());
       }
-      case Move.Send(var node, var message, var to) ->
-          sending(new Step.Send(number(node), number(message)), message, to);
-      case Move.Deliver(var message, var to) ->
-          List.of(new Command.StoryStep(new Step.Deliver(number(message), number(to))));
-      case Move.Drop(var message, var to) -> List.of(new Command.Drop(message, to));
-      case Move.Duplicate(var message, var to) -> List.of(new Command.Duplicate(message, to));
+      case Step.Send it ->
+          sending(new Step.Send(it.node(), it.message(), null), it.message(), it.receivers());
+      case Step.Deliver _ -> List.of(new Command.StoryStep(move, move));
+      case Step.Drop _, Step.Duplicate _ -> List.of(move);
     };
   }
 
   /// A single step sends to every neighbour, so the copies that the move did not send are dropped.
   private List<Command> sending(Step step, @Nullable String message, List<String> to) {
-    var commands = new ArrayList<Command>(List.of(new Command.StoryStep(step)));
-    for (var other : reachable.apply(Step.nodeName(step.node()))) {
+    var commands = new ArrayList<Command>(List.of(new Command.StoryStep(step, step)));
+    for (var other : reachable.apply(step.nodes().getFirst())) {
       if (message != null && !to.contains(other)) {
-        commands.add(new Command.Drop(message, other));
+        commands.add(new Step.Drop(message, other));
       }
     }
     return commands;
-  }
-
-  private static int number(String name) {
-    return Integer.parseInt(name.substring(1));
   }
 }

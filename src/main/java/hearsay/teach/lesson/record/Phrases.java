@@ -2,16 +2,15 @@ package hearsay.teach.lesson.record;
 
 import static java.util.stream.Collectors.joining;
 
-import hearsay.journal.event.Link;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.NodeNames;
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Step;
 import java.text.MessageFormat;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
-import java.util.Set;
 
 /// The placeholder texts of a generated lesson.
 final class Phrases {
@@ -49,70 +48,20 @@ final class Phrases {
 
   private static String nudge(Command command) {
     return switch (command) {
-      case Command.Operate _, Command.Together _ -> "hint.clicks";
-      case Command.Cut _,
-          Command.Split _,
-          Command.Isolate _,
-          Command.Heal _,
-          Command.Lose _,
-          Command.Rewire _ ->
+      case Step.Operate _, Step.Together _ -> "hint.clicks";
+      case Step.Cut _, Step.Split _, Step.Isolate _, Step.Heal _, Step.Lose _, Step.Rewire _ ->
           "hint.links";
-      case Command.Crash _,
-          Command.Restart _,
-          Command.Join _,
-          Command.StartExternalNode _,
-          Command.Leave _ ->
+      case Step.Crash _, Step.Restart _, Step.Join _, Command.StartExternalNode _, Step.Leave _ ->
           "hint.nodes";
-      case Command.Amnesia _,
-          Command.SetManual _,
-          Command.StoryStep _,
-          Command.Drop _,
-          Command.Duplicate _,
-          Command.Read _,
-          Command.SetClock _,
-          Command.SetConsistency _,
-          Command.StartOver _,
-          Command.Pause _,
-          Command.Play _,
-          Command.Wait _,
-          Command.Remember _ ->
-          "hint.cluster";
+      case Command _ -> "hint.cluster";
     };
   }
 
   private static Collection<String> nodes(Command command) {
     return switch (command) {
-      case Command.Operate(var node, _) -> List.of(node);
-      case Command.Together(var operations) -> operations.keySet();
-      case Command.SetClock(var node, _) -> List.of(node);
-      case Command.Cut(var links) -> ends(links);
-      case Command.Heal(var links) -> ends(links);
-      case Command.Lose(_, var links) -> ends(links);
-      case Command.Split(var groups) -> groups.stream().flatMap(Set::stream).toList();
-      case Command.Read(var node) -> List.of(node);
-      case Command.Isolate(var node) -> List.of(node);
-      case Command.Crash(var node) -> List.of(node);
-      case Command.Restart(var node) -> List.of(node);
-      case Command.Leave(var node) -> List.of(node);
-      case Command.StoryStep step -> step.nodes();
-      case Command.Drop(_, var to) -> List.of(to);
-      case Command.Duplicate(_, var to) -> List.of(to);
-      case Command.Join _,
-          Command.SetManual _,
-          Command.SetConsistency _,
-          Command.StartExternalNode _,
-          Command.Rewire _,
-          Command.Amnesia _,
-          Command.StartOver _,
-          Command.Pause _,
-          Command.Play _,
-          Command.Wait _,
-          Command.Remember _ ->
-          List.of();
+      case Command.StoryStep it -> it.step().nodes();
+      case Step it -> it.nodes();
+      case Command _ -> List.of();
     };
-  }
-
-  private static List<String> ends(Set<Link> links) {
-    return links.stream().flatMap(link -> List.of(link.from(), link.to()).stream()).toList();
   }
 }

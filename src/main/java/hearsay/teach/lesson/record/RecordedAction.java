@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.record;
 
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Command;
 
 /// A recorded user action and its equivalent command. The action covers the journal positions from
 /// `begin` to `end` (exclusive) and starts at the epoch time `wallMillis`.

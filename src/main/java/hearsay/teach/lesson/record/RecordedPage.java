@@ -2,8 +2,9 @@ package hearsay.teach.lesson.record;
 
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ record RecordedPage(
       for (var act : ActionMerger.merge(own, journal.latest().rule())) {
         var before = journal.snapshotAt(act.begin());
         var isTimingRelevant =
-            act.command() instanceof Command.Read
+            act.command() instanceof Step.Read
                 || !before.consistency().isEventual()
                 || !before.rule().isStateBasedCounter();
         if (isTimingRelevant && !commands.isEmpty() && !before.isManual() && isSettled(before)) {
@@ -78,10 +79,10 @@ record RecordedPage(
         || commands.stream()
             .anyMatch(
                 it ->
-                    it instanceof Command.Read
-                        || it instanceof Command.SetManual
-                        || it instanceof Command.SetConsistency
-                        || it instanceof Command.SetClock);
+                    it instanceof Step.Read
+                        || it instanceof Step.SetManual
+                        || it instanceof Step.SetConsistency
+                        || it instanceof Step.SetClock);
   }
 
   boolean isQuestion() {

@@ -2,10 +2,10 @@ package hearsay.teach.lesson.record;
 
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Command;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.AlternativeSetup;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;

@@ -2,8 +2,8 @@ package hearsay.teach.lesson.vote;
 
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.expression.Value;
@@ -49,7 +49,7 @@ public record VoteOptions(Question question, List<Value> answers) {
                 cluster.cartLedger().entries().stream().map(entry -> entry.update().operation()),
                 question.reveal().commands().stream()
                     .flatMap(command -> command.updates().stream())
-                    .map(Command.Operate::operation))
+                    .map(Step.Operate::operation))
             .toList();
     var carts = new ArrayList<Set<Item>>(List.of(Set.of()));
     for (var item : Item.values()) {

@@ -10,7 +10,7 @@ import hearsay.journal.analysis.StepSize;
 import hearsay.journal.analysis.VisibleSteps;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.format.JournalTimes;
@@ -246,7 +246,7 @@ public final class Timeline {
   private long beforeMove(long update) {
     return ManualRun.of(journal(), shown).stream()
         .flatMap(run -> run.moves().stream())
-        .filter(made -> made.move() instanceof Move.Update && made.position() < update)
+        .filter(made -> made.move() instanceof Step.Update && made.position() < update)
         .mapToLong(ManualRun.Made::position)
         .max()
         .orElse(update);

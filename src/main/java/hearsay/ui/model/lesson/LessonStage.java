@@ -2,15 +2,15 @@ package hearsay.ui.model.lesson;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
+import hearsay.cluster.StepRunner;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Control;
-import hearsay.teach.lesson.play.CommandRunner;
 import hearsay.teach.lesson.play.LessonCluster;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.ui.model.command.RunningCluster;
@@ -83,7 +83,7 @@ final class LessonStage implements LessonCluster {
       running.command(
           command + " …",
           cluster -> {
-            CommandRunner.perform(cluster, command);
+            StepRunner.perform(cluster, command);
             return command;
           },
           done -> markUnwatched(),
@@ -195,7 +195,7 @@ final class LessonStage implements LessonCluster {
       return Set.of(Control.PLUS_MINUS);
     } else if (event instanceof JournalEvent.LinkFaultsChanged) {
       return Set.of(Control.CUT, Control.HEAL, Control.PARTITION);
-    } else if (event instanceof JournalEvent.Moved(var move) && !(move instanceof Move.Update)) {
+    } else if (event instanceof JournalEvent.Moved(var move) && !(move instanceof Step.Update)) {
       return Set.of(Control.MESSAGES);
     } else if (event instanceof JournalEvent.ConsistencyChanged
         || event instanceof JournalEvent.DeliveryChanged

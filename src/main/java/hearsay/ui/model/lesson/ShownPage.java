@@ -1,7 +1,7 @@
 package hearsay.ui.model.lesson;
 
 import hearsay.journal.analysis.EventLabels;
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.lesson.Page.Task.Question;
@@ -71,7 +71,7 @@ public record ShownPage(View view) {
         && progress.phase() == Phase.TURN
         && playing.pages().get(progress.shownPage()).task() instanceof Turn turn) {
       for (var command : turn.solution()) {
-        if (command instanceof Command.Split(var groups)
+        if (command instanceof Step.Split(var groups)
             && groups.size() == 2
             && Math.abs(groups.getFirst().size() - groups.getLast().size()) <= 1) {
           return groups;

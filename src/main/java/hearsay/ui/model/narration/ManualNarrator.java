@@ -6,8 +6,8 @@ import hearsay.engine.protocol.Message;
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.PnOperations;
@@ -44,16 +44,15 @@ final class ManualNarrator {
     return anomaly.map(Claim.class::cast);
   }
 
-  private ManualClaim.Step describe(Move move) {
+  private ManualClaim.Step describe(Step move) {
     return switch (move) {
-      case Move.Update it -> new ManualClaim.Updated(it.node(), it.operation());
-      case Move.Send it -> new ManualClaim.Sent(it.node(), it.message());
-      case Move.Deliver it -> delivered(it.message(), step.delivery().orElseThrow());
-      case Move.Drop(var message, var to) -> new ManualClaim.Dropped(message, to);
-      case Move.Duplicate(var message, var to) -> new ManualClaim.Copied(message, to);
-      case Move.Read(var node) -> new ManualClaim.Asked(node);
-      case Move.Crash _, Move.Restart _, Move.Join _, Move.Leave _, Move.Configure _ ->
-          throw new IllegalArgumentException("a manual step is no fault or setting");
+      case Step.Update it -> new ManualClaim.Updated(it.node(), it.operation());
+      case Step.Send it -> new ManualClaim.Sent(it.node(), it.message());
+      case Step.Deliver it -> delivered(it.message(), step.delivery().orElseThrow());
+      case Step.Drop(var message, var to) -> new ManualClaim.Dropped(message, to);
+      case Step.Duplicate(var message, var to) -> new ManualClaim.Copied(message, to);
+      case Step.Read(var node) -> new ManualClaim.Asked(node);
+      case Step _ -> throw new IllegalArgumentException("a manual step is no fault or setting");
     };
   }
 
@@ -133,10 +132,10 @@ final class ManualNarrator {
     var request = step.request().<Claim>map(ClusterClaim.RequestStatus::new);
     if (request.isPresent()) {
       return List.of(request.get());
-    } else if (step.move() instanceof Move.OnMessage it && step.delivery().isEmpty()) {
+    } else if (step.move() instanceof Step.OnMessage it && step.delivery().isEmpty()) {
       return List.of(
           waits(copy -> it.message().equals(copy.name()) && it.to().equals(copy.link().to()))
-              .filter(_ -> it instanceof Move.Duplicate)
+              .filter(_ -> it instanceof Step.Duplicate)
               .orElseGet(() -> shows(it.to())));
     }
     var result = defect().or(() -> step.delivery().map(this::result)).or(this::ineffective);
@@ -171,9 +170,9 @@ final class ManualNarrator {
   /// A message that has receivers may still be crossing its sockets.
   private Claim withoutMessage() {
     return switch (step.move()) {
-      case Move.Update it when !it.to().isEmpty() -> shows(it.node());
-      case Move.Send it when !it.to().isEmpty() -> shows(it.node());
-      case Move _ -> new ManualClaim.Unsent();
+      case Step.Update it when !it.receivers().isEmpty() -> shows(it.node());
+      case Step.Send it when !it.receivers().isEmpty() -> shows(it.node());
+      case Step _ -> new ManualClaim.Unsent();
     };
   }
 

@@ -3,7 +3,7 @@ package hearsay.ui.model.narration;
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
@@ -55,19 +55,19 @@ final class OperationNarrator extends CounterNarrator {
         && repeated.isEmpty()
         && situation
             .step()
-            .filter(it -> !(it.move() instanceof Move.Drop) && isStory(it))
+            .filter(it -> !(it.move() instanceof Step.Drop) && isStory(it))
             .isPresent();
   }
 
   private boolean isStory(ManualStep step) {
     return Stream.concat(
             Stream.of(step.move()), step.earlier(JournalEvent.Moved.class).map(it -> it.move()))
-        .anyMatch(move -> move instanceof Move.Update it && leavesOutANeighbour(it));
+        .anyMatch(move -> move instanceof Step.Update it && leavesOutANeighbour(it));
   }
 
-  private boolean leavesOutANeighbour(Move.Update update) {
+  private boolean leavesOutANeighbour(Step.Update update) {
     return now.running().stream()
-        .filter(node -> !update.to().contains(node.name()))
+        .filter(node -> !update.receivers().contains(node.name()))
         .flatMap(node -> now.link(new Link(update.node(), node.name())).stream())
         .anyMatch(link -> link.isPassable());
   }

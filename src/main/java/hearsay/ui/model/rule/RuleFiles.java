@@ -11,7 +11,7 @@ import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.ui.model.task.BackgroundWork;
-import hearsay.verify.rule.Story;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.program.RuleSource;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class RuleFiles implements AutoCloseable {
   }
 
   /// Returns the size of the cluster on which a rule file's story is played.
-  public static int nodesFor(Story story) {
+  public static int nodesFor(ModelStory story) {
     return Math.max(MIN_STORY_NODES, story.nodes());
   }
 
@@ -159,7 +159,7 @@ public final class RuleFiles implements AutoCloseable {
     start(loaded, shape, () -> {});
   }
 
-  private void startStory(LoadedRule loaded, FileVersion checked, Story story) {
+  private void startStory(LoadedRule loaded, FileVersion checked, ModelStory story) {
     if (!loaded.version().hasSameContent(checked)) {
       loaded.closeAsync();
       captions.showText(TEXTS.phrase("changed", loaded.source().name()));

@@ -1,7 +1,7 @@
 package hearsay.ui.model.rule;
 
 import hearsay.base.text.Texts;
-import hearsay.verify.rule.Story;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.Hint;
 import java.util.List;
@@ -65,7 +65,7 @@ public sealed interface RuleVerdict {
 
   /// Returns the story to play. A broken law without a witness has none, because the nodes would
   /// show nothing wrong.
-  default Optional<Story> story() {
+  default Optional<ModelStory> story() {
     return this instanceof Checked(var outcome) && !(outcome instanceof CheckOutcome.CheckByHand)
         ? outcome.story()
         : Optional.empty();

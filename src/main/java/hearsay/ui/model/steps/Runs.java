@@ -3,7 +3,7 @@ package hearsay.ui.model.steps;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Replay;
 import hearsay.journal.analysis.ManualRun;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.ui.model.command.RunningCluster;
 import java.util.List;
 
@@ -33,7 +33,7 @@ record Runs(List<ManualRun> sides) {
 
   /// Returns the user's latest move, which must exist. One side may have refused it, and then has
   /// fewer moves.
-  Move latest() {
+  Step latest() {
     return sides.stream()
         .filter(run -> run.moves().size() == longest())
         .findFirst()
@@ -57,16 +57,16 @@ record Runs(List<ManualRun> sides) {
   }
 
   /// Whether two moves come from one command. Receivers and links differ between topologies.
-  private static boolean isSame(Move one, Move other) {
-    if (one instanceof Move.Update a && other instanceof Move.Update b) {
+  private static boolean isSame(Step one, Step other) {
+    if (one instanceof Step.Update a && other instanceof Step.Update b) {
       return a.node().equals(b.node())
           && a.operation().equals(b.operation())
-          && a.timeMillis() == b.timeMillis();
+          && java.util.Objects.equals(a.timeMillis(), b.timeMillis());
     }
-    if (one instanceof Move.Send a && other instanceof Move.Send b) {
+    if (one instanceof Step.Send a && other instanceof Step.Send b) {
       return a.node().equals(b.node());
     }
-    return one.equals(other) || (one instanceof Move.Configure && other instanceof Move.Configure);
+    return one.equals(other) || (one instanceof Step.SetFaults && other instanceof Step.SetFaults);
   }
 
   /// Returns for each side a factory that plays its run again, at the given message delay.

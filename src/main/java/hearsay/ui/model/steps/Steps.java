@@ -2,7 +2,7 @@ package hearsay.ui.model.steps;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.ManualRun;
-import hearsay.journal.analysis.MoveText;
+import hearsay.journal.analysis.StepText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.PaceControl;
@@ -91,7 +91,7 @@ public final class Steps {
     var storyStep = player.beforeLatestStep();
     captions.clear();
     if (storyStep.isEmpty()) {
-      captions.showText(TEXTS.phrase("undo.done", MoveText.of(runs.latest())));
+      captions.showText(TEXTS.phrase("undo.done", StepText.of(runs.latest())));
     }
     launcher.rewind(
         TEXTS.get("undo.doing"),

@@ -6,7 +6,7 @@ import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.verify.rule.Story;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.StoryException;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StoryStepper;
@@ -36,10 +36,10 @@ public final class StoryPlayer {
   /// The number of the main cluster's moves that belong to the story. A step can be two moves.
   private int moves;
 
-  private @Nullable Story story;
+  private @Nullable ModelStory story;
 
   /// The story whose cluster is starting.
-  private @Nullable Story opening;
+  private @Nullable ModelStory opening;
 
   private String latestText = "";
 
@@ -66,7 +66,7 @@ public final class StoryPlayer {
     return latestText;
   }
 
-  void remember(Story latest) {
+  void remember(ModelStory latest) {
     latestText = latest.toString();
   }
 
@@ -88,7 +88,7 @@ public final class StoryPlayer {
     }
   }
 
-  private void open(Story wanted) {
+  private void open(ModelStory wanted) {
     entering.set(false);
     remember(wanted);
     if (!delivery.isSupported()) {
@@ -100,14 +100,14 @@ public final class StoryPlayer {
     }
   }
 
-  private void start(Story wanted) {
+  private void start(ModelStory wanted) {
     if (choice.startOver(base -> StoryStepper.settings(base, wanted), () -> opening = null)) {
       opening = wanted;
     }
   }
 
   /// Opens a story at its start, on a cluster that is a new, full mesh with the story's nodes.
-  public void play(Story wanted) {
+  public void play(ModelStory wanted) {
     remember(wanted);
     if (running.settings().isLogged()) { // a story's nodes restart empty
       start(wanted);
@@ -124,7 +124,7 @@ public final class StoryPlayer {
         captions::showText);
   }
 
-  private void follow(@Nullable Story next) {
+  private void follow(@Nullable ModelStory next) {
     story = next;
     starts.clear();
     moves = 0;
@@ -134,7 +134,7 @@ public final class StoryPlayer {
     return story != null;
   }
 
-  Optional<Story> story() {
+  Optional<ModelStory> story() {
     return Optional.ofNullable(story);
   }
 

@@ -142,7 +142,7 @@ public final class StepStrip {
   }
 
   private static Label chip(String step) {
-    var chip = new Label(step.replace(">", " > "));
+    var chip = new Label(step);
     chip.getStyleClass().add("step");
     return chip;
   }

@@ -5,7 +5,7 @@ import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventOwner;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.TraceNote;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -83,7 +83,7 @@ final class EventGrouping {
     var event = entry.event();
     if (event instanceof JournalEvent.OperationsApplied applied) {
       trigger(applied.node(), entry);
-    } else if (event instanceof JournalEvent.Moved(Move.Send send)) {
+    } else if (event instanceof JournalEvent.Moved(Step.Send send)) {
       trigger(send.node(), entry);
     } else if (event instanceof JournalEvent.RequestEvent request && NodeMark.isMark(event)) {
       trigger(request.node(), entry);

@@ -8,8 +8,8 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step.Send;
 import hearsay.journal.event.TraceNote;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.narration.RequestText;
@@ -134,7 +134,7 @@ public record NodeMark(
                   null,
                   null,
                   null));
-      case JournalEvent.Moved(Move.Send send) ->
+      case JournalEvent.Moved(Send send) ->
           ofUpdates(entry, send.node(), Kind.SEND, Tally.ZERO, null, TraceNote.of(send.message()));
       case JournalEvent.RequestEvent event when isMark(event) ->
           Optional.of(ofRequest(entry, event.request()));
@@ -180,7 +180,7 @@ public record NodeMark(
         || (event instanceof JournalEvent.RequestStarted(var request)
             && request.isRead()
             && request.required() > 1)
-        || event instanceof JournalEvent.Moved(Move.Send _)
+        || event instanceof JournalEvent.Moved(Send _)
         || event instanceof JournalEvent.RequestEnded
         || event instanceof JournalEvent.ClockChanged
         || event instanceof JournalEvent.NodeCrashed

@@ -6,8 +6,8 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.analysis.EventOwner;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ final class NodeStates {
   /// Returns the state of the event's node after the event.
   State accept(JournalEvent event) {
     var node =
-        event instanceof JournalEvent.Moved(Move.Send send)
+        event instanceof JournalEvent.Moved(Step.Send send)
             ? send.node()
             : EventOwner.of(event).orElse("");
     var note = EventGrouping.note(event);

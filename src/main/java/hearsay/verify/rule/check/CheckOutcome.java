@@ -6,8 +6,8 @@ import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Finding;
 import hearsay.verify.rule.Meaning;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.Property;
-import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StorySearch;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public sealed interface CheckOutcome {
   }
 
   /// Returns the story in which the rule went wrong, if it has any steps.
-  default Optional<Story> story() {
+  default Optional<ModelStory> story() {
     return Optional.empty();
   }
 
@@ -120,7 +120,7 @@ public sealed interface CheckOutcome {
 
     /// Returns the witness.
     @Override
-    public Optional<Story> story() {
+    public Optional<ModelStory> story() {
       return Optional.of(witness.story());
     }
   }
@@ -173,7 +173,7 @@ public sealed interface CheckOutcome {
     }
 
     @Override
-    public Optional<Story> story() {
+    public Optional<ModelStory> story() {
       return Optional.of(finding.story()).filter(story -> !story.steps().isEmpty());
     }
   }
@@ -195,7 +195,7 @@ public sealed interface CheckOutcome {
     }
 
     @Override
-    public Optional<Story> story() {
+    public Optional<ModelStory> story() {
       return Optional.of(call.story()).filter(story -> !story.steps().isEmpty());
     }
   }

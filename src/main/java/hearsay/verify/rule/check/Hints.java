@@ -6,10 +6,10 @@ import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.RuleFault;
 import hearsay.verify.rule.Call;
 import hearsay.verify.rule.Counterexample;
+import hearsay.verify.rule.ModelStep;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.Property;
 import hearsay.verify.rule.Situation;
-import hearsay.verify.rule.Step;
-import hearsay.verify.rule.Story;
 import hearsay.verify.rule.StoryException;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.Value;
@@ -23,15 +23,15 @@ final class Hints<S> {
   /// Only this many of the last updates are compared in pairs.
   private static final int MAX_UPDATES = 12;
 
-  private static final ActorId ONE_NODE = Step.replica("n1", 1);
-  private static final ActorId OTHER_NODE = Step.replica("n2", 1);
+  private static final ActorId ONE_NODE = ModelStep.replica("n1", 1);
+  private static final ActorId OTHER_NODE = ModelStep.replica("n2", 1);
 
   private final Subject<S> subject;
-  private final Story story;
+  private final ModelStory story;
   private final List<Update> updates = new ArrayList<>();
   private final Situation<S> end;
 
-  private Hints(Subject<S> subject, Story story) throws StoryException {
+  private Hints(Subject<S> subject, ModelStory story) throws StoryException {
     this.subject = subject;
     this.story = story;
     var now = Situation.start(subject, story.nodes());
@@ -45,7 +45,7 @@ final class Hints<S> {
   }
 
   /// Returns the hint for a witness, given the property that is held against it.
-  static Optional<Hint> forWitness(Subject<?> subject, Story story, Property property) {
+  static Optional<Hint> forWitness(Subject<?> subject, ModelStory story, Property property) {
     try {
       return new Hints<>(subject, story).forProperty(property);
     } catch (StoryException | RuleFault | ModelException _) {
@@ -138,14 +138,15 @@ final class Hints<S> {
     }
     var key =
         one.replica().name().equals(other.replica().name()) ? "hint.restart" : "hint.confused";
-    return hint(key, Step.replicaName(one.replica()), Step.replicaName(other.replica()));
+    return hint(key, ModelStep.replicaName(one.replica()), ModelStep.replicaName(other.replica()));
   }
 
   private Optional<Hint> withoutMerge() {
     if (story.hasMerge()) {
       return Optional.empty();
     }
-    if (story.steps().getLast() instanceof Step.Apply(int node, Operation.Remove(var item), _, _)
+    if (story.steps().getLast()
+            instanceof ModelStep.Apply(int node, Operation.Remove(var item), _, _)
         && end.shown(node) instanceof Value.Items(var shown)
         && end.expected(node) instanceof Value.Items(var expected)) {
       if (shown.contains(item)) {

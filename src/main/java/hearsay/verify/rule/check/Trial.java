@@ -5,8 +5,8 @@ import hearsay.engine.crdt.Operation;
 import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Finding;
-import hearsay.verify.rule.Step;
-import hearsay.verify.rule.Story;
+import hearsay.verify.rule.ModelStep;
+import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StorySearch;
 import hearsay.verify.rule.Subject;
@@ -34,7 +34,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
       return Optional.empty();
     }
     var update = subject.meaning().isCart() ? new Operation.Add(Item.BREAD) : Operation.of(1);
-    return replay(story.then(new Step.Apply(story.nodes() + 1, update)));
+    return replay(story.then(new ModelStep.Apply(story.nodes() + 1, update)));
   }
 
   private CheckOutcome verdict(Finding shown) {
@@ -106,7 +106,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
     return StorySearch.replay(subject, confirmation.check().properties(), found);
   }
 
-  private Optional<Finding> replay(Story story) {
+  private Optional<Finding> replay(ModelStory story) {
     return StorySearch.replay(subject, confirmation.check().properties(), story);
   }
 }

@@ -5,7 +5,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.CustomRule;
 import hearsay.engine.rule.RuleFault;
-import hearsay.verify.rule.Step;
+import hearsay.verify.rule.ModelStep;
 import hearsay.verify.rule.Value;
 import java.util.HashMap;
 import java.util.Map;
@@ -84,6 +84,8 @@ final class LiveRule implements CustomRule {
   private synchronized ActorId alias(ActorId replica) {
     return aliases.computeIfAbsent(
         replica,
-        _ -> Step.replica(replica.name(), writersByName.merge(replica.name(), 1, Integer::sum)));
+        _ ->
+            ModelStep.replica(
+                replica.name(), writersByName.merge(replica.name(), 1, Integer::sum)));
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.engine.crdt.Operation;
 import hearsay.verify.rule.Call;
-import hearsay.verify.rule.Step;
+import hearsay.verify.rule.ModelStep;
 import hearsay.verify.rule.project.Project;
 import java.time.Duration;
 import java.util.Collection;
@@ -78,7 +78,7 @@ final class Requests {
         case Call.Apply<ProgramState>(var state, var update) -> {
           field(lines.append("{\"call\":\"apply\""), "state", state.id());
           lines.append(",\"op\":{\"kind\":").append(kindAndSubject(update.operation()));
-          field(lines, "node", Step.replicaName(update.replica()));
+          field(lines, "node", ModelStep.replicaName(update.replica()));
           lines.append(",\"number\":").append(update.number());
           lines.append(",\"time\":").append(update.timeMillis()).append('}');
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import hearsay.base.text.Approvals;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
-import hearsay.teach.lesson.syntax.SyntaxException;
+import hearsay.story.syntax.SyntaxException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

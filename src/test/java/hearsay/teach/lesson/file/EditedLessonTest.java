@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.file.TextFile;
 import hearsay.base.text.Texts;
-import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.LessonCommands;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -93,8 +93,8 @@ class EditedLessonTest {
 
   @Test
   void aPercentageMayHaveADecimalComma() {
-    assertThat(Command.parse("lose 12,5 % everywhere"))
-        .isEqualTo(Command.parse("lose 12.5% everywhere"));
+    assertThat(LessonCommands.parse("lose 12,5 % everywhere"))
+        .isEqualTo(LessonCommands.parse("lose 12.5% everywhere"));
   }
 
   @Test

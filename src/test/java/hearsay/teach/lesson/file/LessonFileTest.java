@@ -4,7 +4,8 @@ import static hearsay.base.text.Wording.FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Approvals;
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class LessonFileTest {
     for (int seed = -3; seed < 6; seed++) {
       var lesson = LessonFile.read(text, "varied.yaml", seed).lesson().orElseThrow();
       var page = lesson.pages().getFirst();
-      var left = (Command.Operate) page.entryCommands().getFirst();
+      var left = (Step.Operate) page.entryCommands().getFirst();
 
       assertThat(page.text().in("en"))
           .contains("n1 adds " + left.operation().tally().increments() + " ");

@@ -2,8 +2,8 @@ package hearsay.teach.lesson.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import java.nio.file.Files;

@@ -3,10 +3,11 @@ package hearsay.teach.lesson.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import hearsay.teach.lesson.file.LessonCheck;
@@ -40,8 +41,8 @@ class ClockLessonsTest {
     var settings =
         new ClusterSettings(3, rule.equals("PN") ? Rule.PN : Rule.OR_SET, Topology.MESH, 0, 1);
     try (var cluster = Cluster.start(settings.withManual(true))) {
-      for (var command : Command.parseLine(story)) {
-        CommandRunner.perform(cluster, command);
+      for (var command : LessonCommands.parseLine(story)) {
+        StepRunner.perform(cluster, command);
       }
       var snapshots = new Snapshots(cluster.journal().latest(), Map.of(), cluster.journal());
 

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.contract.ContractViolation;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.AlternativeSetup;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
@@ -18,8 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LessonPlayerTest {
-  private static final Command ADD_3 = new Command.Operate("n1", 3);
-  private static final Command ADD_2 = new Command.Operate("n1", 2);
+  private static final Command ADD_3 = new Step.Operate("n1", 3);
+  private static final Command ADD_2 = new Step.Operate("n1", 2);
 
   private final StoryStage stage = new StoryStage();
   private long nanos;
@@ -301,8 +302,7 @@ class LessonPlayerTest {
 
   @Test
   void whatTheClusterCouldNotDoIsSaidFirst() {
-    var player =
-        play(Lessons.read(List.of(new Command.Join(1)), Expression.parse("value(n1) >= 1")));
+    var player = play(Lessons.read(List.of(new Step.Join(1)), Expression.parse("value(n1) >= 1")));
 
     pulse(player);
 

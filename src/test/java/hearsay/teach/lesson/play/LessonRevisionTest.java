@@ -2,7 +2,7 @@ package hearsay.teach.lesson.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LessonRevisionTest {
   private static final Page READ = Lessons.read(List.of(), Expression.ALWAYS);
   private static final Page TURN =
-      Lessons.turn(Expression.parse("total > 0"), new Command.Operate("n1", 1));
+      Lessons.turn(Expression.parse("total > 0"), new Step.Operate("n1", 1));
 
   private final StoryStage stage = new StoryStage();
   private long nanos;

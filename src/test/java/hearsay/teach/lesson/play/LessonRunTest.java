@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.AlternativeSetup;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
@@ -31,7 +33,7 @@ class LessonRunTest {
       new Lesson.Claim("nothing-lost", LocalizedText.NONE, ALL_COUNT);
 
   private static Lesson cutAndHeal(Command... reveal) {
-    var cut = new Command.Cut(Set.of(new Link("n1", "n2"), new Link("n2", "n1")));
+    var cut = new Step.Cut(Set.of(new Link("n1", "n2"), new Link("n2", "n1")));
     var question =
         new Task.Question(
             Page.Form.NUMBER,
@@ -44,14 +46,14 @@ class LessonRunTest {
         List.of(NOTHING_LOST),
         Lessons.turn(Expression.parse("cut(n1, n2)"), cut),
         Lessons.page(
-            List.of(new Command.Together(Map.of("n1", Operation.of(1), "n2", Operation.of(1)))),
+            List.of(new Step.Together(Map.of("n1", Operation.of(1), "n2", Operation.of(1)))),
             Expression.ALWAYS,
             question));
   }
 
   @Test
   void solutionIsPlayedOnARealClusterWhichAnswersTheQuestions() throws IOException {
-    var report = LessonRun.play(cutAndHeal(new Command.Heal(Set.of())), 1);
+    var report = LessonRun.play(cutAndHeal(new Step.Heal(Set.of())), 1);
 
     assertThat(report.unmet()).isEmpty();
     assertThat(report.claims())
@@ -69,7 +71,7 @@ class LessonRunTest {
         LessonRun.play(
             Lessons.of(
                 Lessons.read(List.of(new Command.Pause()), Expression.ALWAYS),
-                Lessons.turn(Expression.parse("value(n2) = 1"), new Command.Operate("n1", 1)),
+                Lessons.turn(Expression.parse("value(n2) = 1"), new Step.Operate("n1", 1)),
                 Lessons.read(List.of(new Command.Play()), AGREED)),
             1);
 
@@ -80,7 +82,7 @@ class LessonRunTest {
   void claimThatFailsUnderAnotherRuleIsNamed() throws IOException {
     var part0 = new AlternativeSetup(Rule.VERSIONED, null, null, List.of());
 
-    var report = LessonRun.play(part0.applyTo(cutAndHeal(new Command.Heal(Set.of()))), 1);
+    var report = LessonRun.play(part0.applyTo(cutAndHeal(new Step.Heal(Set.of()))), 1);
 
     assertThat(report.holds("nothing-lost")).isFalse();
     assertThat(report.claims().getFirst().missing())
@@ -106,7 +108,8 @@ class LessonRunTest {
   @Timeout(30)
   void newsThatHardlyEverArriveAreNotWaitedForOnceAllClaimsHold() throws IOException {
     var heard = new Lesson.Claim("counted", LocalizedText.NONE, Expression.parse("value(n1) = 1"));
-    var deaf = Stream.of("lose 99.99 % on n1->n2", "add 1 at n1").map(Command::parse).toList();
+    var deaf =
+        Stream.of("lose 99.99 % on n1->n2", "add 1 at n1").map(LessonCommands::parse).toList();
 
     var report =
         LessonRun.play(Lessons.claiming(List.of(heard), Lessons.read(deaf, Expression.ALWAYS)), 1);
@@ -124,7 +127,7 @@ class LessonRunTest {
 
   @Test
   void whatTheClusterCannotDoIsNoted() throws IOException {
-    var crash = new Command.Crash("n7");
+    var crash = new Step.Crash("n7");
 
     var report = LessonRun.play(Lessons.of(Lessons.read(List.of(crash), Expression.ALWAYS)), 1);
 
@@ -139,7 +142,7 @@ class LessonRunTest {
   void freshClusterTakesThePlaceOfTheOneThatAllBeganWith() throws IOException {
     var done =
         Stream.of("add 1 at n1", "start over with part0", "join 2", "isolate n1", "add 2 at n3")
-            .map(Command::parse)
+            .map(LessonCommands::parse)
             .toList();
     var begun =
         new Lesson.Claim("begun", LocalizedText.NONE, Expression.parse("total at start = 0"));

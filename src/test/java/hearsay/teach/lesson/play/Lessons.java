@@ -1,8 +1,8 @@
 package hearsay.teach.lesson.play;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Snapshots;
 import hearsay.teach.lesson.file.LessonCheck;
@@ -30,8 +31,8 @@ class ManualLessonTest {
 
   private static void run(Cluster cluster, String lines) throws IOException {
     for (var line : lines.split(";", -1)) {
-      for (var command : Command.parseLine(line.strip())) {
-        CommandRunner.perform(cluster, command);
+      for (var command : LessonCommands.parseLine(line.strip())) {
+        StepRunner.perform(cluster, command);
       }
     }
   }
@@ -86,7 +87,7 @@ class ManualLessonTest {
     var page = lesson.pages().getFirst();
     try (var cluster = start(lesson.setup().rule(), lesson.setup().nodes())) {
       for (var command : page.entryCommands()) {
-        CommandRunner.perform(cluster, command);
+        StepRunner.perform(cluster, command);
       }
       run(cluster, moves);
 

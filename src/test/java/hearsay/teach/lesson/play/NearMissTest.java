@@ -4,9 +4,10 @@ import static hearsay.base.text.Wording.SHORTFALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Snapshots;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -124,9 +125,9 @@ class NearMissTest {
       var commands = new ArrayList<>(page.entryCommands());
       Stream.of(moves.split(";", -1))
           .filter(line -> !line.isBlank())
-          .forEach(line -> commands.addAll(Command.parseLine(line.strip())));
+          .forEach(line -> commands.addAll(LessonCommands.parseLine(line.strip())));
       for (var command : commands) {
-        CommandRunner.perform(cluster, command);
+        StepRunner.perform(cluster, command);
       }
 
       var end = new Snapshots(cluster.journal().latest(), Map.of(), cluster.journal());

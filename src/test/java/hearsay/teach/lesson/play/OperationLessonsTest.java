@@ -3,11 +3,13 @@ package hearsay.teach.lesson.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
@@ -37,7 +39,7 @@ class OperationLessonsTest {
     var settings = new ClusterSettings(3, rule, Topology.MESH, 0, 1).withManual(true);
     try (var cluster = Cluster.start(settings)) {
       for (var command : commands) {
-        CommandRunner.perform(cluster, command);
+        StepRunner.perform(cluster, command);
       }
       return new Snapshots(cluster.journal().latest(), Map.of(), cluster.journal());
     }
@@ -61,9 +63,9 @@ class OperationLessonsTest {
     for (var rule : Rule.OPERATIONS) {
       var command = new Command.StartOver(rule);
 
-      assertThat(Command.parse(command.toString())).isEqualTo(command);
+      assertThat(LessonCommands.parse(command.toString())).isEqualTo(command);
     }
-    assertThat(Command.parse("start over with operations"))
+    assertThat(LessonCommands.parse("start over with operations"))
         .isEqualTo(new Command.StartOver(Rule.OPERATIONS_CAUSAL));
   }
 
@@ -130,7 +132,8 @@ class OperationLessonsTest {
           """)
   void queriesFollowOperationsAndNotTotals(Rule rule, String story, String condition)
       throws IOException {
-    assertThat(Expression.parse(condition).holds(after(rule, Command.parseLine(story)))).isTrue();
+    assertThat(Expression.parse(condition).holds(after(rule, LessonCommands.parseLine(story))))
+        .isTrue();
   }
 
   @ParameterizedTest
@@ -177,7 +180,7 @@ class OperationLessonsTest {
     }
     for (var line : lines) {
       var next = new ArrayList<>(played);
-      next.addAll(Command.parseLine(line));
+      next.addAll(LessonCommands.parseLine(line));
       if (canWin(goal, next, moves - 1)) {
         return true;
       }

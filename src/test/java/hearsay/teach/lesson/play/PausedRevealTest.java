@@ -2,8 +2,9 @@ package hearsay.teach.lesson.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
-import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Expression;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PausedRevealTest {
   @Test
   void revealResumesTheClusterBeforeItWaits() {
-    var commands = List.of(Command.parse("add 1 at n1"), new Command.Wait());
+    var commands = List.of(LessonCommands.parse("add 1 at n1"), new Command.Wait());
     var reveal = new Page.Reveal(commands, Expression.ALWAYS, LocalizedText.NONE);
     var question =
         new Page.Task.Question(

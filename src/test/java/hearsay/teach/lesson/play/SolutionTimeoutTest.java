@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.expression.Expression;
 import java.time.Duration;
@@ -21,7 +22,7 @@ class SolutionTimeoutTest {
   private final IdleCluster cluster = new IdleCluster();
   private final LessonPlayer player =
       new LessonPlayer(
-          Lessons.of(Lessons.turn(Expression.parse("value(n1) = 1"), new Command.Operate("n1", 1))),
+          Lessons.of(Lessons.turn(Expression.parse("value(n1) = 1"), new Step.Operate("n1", 1))),
           cluster,
           0);
   private long nanos;

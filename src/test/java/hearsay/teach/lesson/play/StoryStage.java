@@ -3,9 +3,10 @@ package hearsay.teach.lesson.play;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,7 @@ final class StoryStage implements LessonCluster {
   void work() {
     for (var command : queue) {
       switch (command) {
-        case Command.Operate(var node, Operation.OnCounter update) ->
+        case Step.Operate(var node, Operation.OnCounter update, _) ->
             story.click(node, update.signedAmount());
         case Command.Pause _ -> story.happens(new JournalEvent.Paused());
         case Command other -> trouble = "can't " + other;

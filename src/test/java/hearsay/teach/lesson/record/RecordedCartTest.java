@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import hearsay.teach.lesson.file.LessonFile;
-import hearsay.teach.lesson.play.CommandRunner;
 import hearsay.teach.lesson.play.LessonRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class RecordedCartTest {
 
     var lesson = LessonFile.read(file, 0).lesson().orElseThrow();
     assertThat(lesson.pages().getFirst().entryCommands())
-        .containsExactly(new Command.SetClock("n1", 300_000));
+        .containsExactly(new Step.SetClock("n1", 300_000));
     assertThat(((Task.Turn) lesson.pages().get(1).task()).goal().text())
         .isEqualTo("clicks(n1) >= 1 and has(n1, milk)");
     assertThat(LessonRun.play(lesson, 1).questions().getFirst().key().right().text())
@@ -58,7 +59,7 @@ class RecordedCartTest {
   void rerunKeepsTheOrderOfTimestampsAcrossALongPause() throws Exception {
     try (var cluster = Cluster.start(new ClusterSettings(2, Rule.LWW, Topology.MESH, 0, 1))) {
       for (var command : List.of("isolate n1", "clock n1 1 min fast", "add milk at n1")) {
-        CommandRunner.perform(cluster, Command.parse(command));
+        StepRunner.perform(cluster, LessonCommands.parse(command));
       }
       cluster
           .operate("n2", new Operation.Add(Item.EGGS), cluster.nextClockMillis() + 120_000)

@@ -2,7 +2,8 @@ package hearsay.teach.lesson.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.teach.lesson.Command;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.file.LessonFile;
 import java.io.IOException;
@@ -20,7 +21,7 @@ class RecordedQuorumTest {
       assertThat(pages.getFirst().entryCommands())
           .map(Command::toString)
           .containsExactly("consistency majority", "wait", "add 2 at n1");
-      assertThat(pages.getLast().commands()).containsExactly(new Command.Read("n3"));
+      assertThat(pages.getLast().commands()).containsExactly(new Step.Read("n3"));
       assertThat(((Task.Question) pages.getLast().task()).answer().text()).isEqualTo("read(n3)");
     }
   }

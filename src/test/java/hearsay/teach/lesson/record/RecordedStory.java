@@ -3,6 +3,7 @@ package hearsay.teach.lesson.record;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
@@ -11,10 +12,9 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.Command;
+import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
-import hearsay.teach.lesson.play.CommandRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class RecordedStory implements AutoCloseable {
   RecordedStory tell(String bookmark, String... commands) throws IOException {
     bookmarks.add(new Bookmark(cluster.journal().end(), bookmark));
     for (var command : commands) {
-      CommandRunner.perform(cluster, Command.parse(command));
+      StepRunner.perform(cluster, LessonCommands.parse(command));
     }
     if (!cluster.clock().isPaused()) {
       await().atMost(Duration.ofSeconds(30)).until(this::isSettled);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.file.Session;
 import hearsay.teach.vote.Phone;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class WaitingPageTest {
     var page = directory.resolve("manual.html");
     try (var cluster = Cluster.start(ClusterSettings.of(3).withManual(true))) {
       cluster.operate("n1", 1).join();
-      cluster.manual().play(new Move.Deliver("m1", "n2"));
+      cluster.manual().play(new Step.Deliver("m1", "n2"));
       cluster.operate("n2", -1).join();
       var session = new Session(cluster.journal(), List.of(), Map.of(), 0);
       PageExport.write(session, "run", 0, Long.MAX_VALUE, page, _ -> {});

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.settings.DetailLevel;
@@ -65,10 +65,10 @@ class ClickerTest {
     start(SETTINGS.withManual(true));
     var cluster = lab.model().cluster();
     cluster.operate("n1", 1).join();
-    cluster.manual().play(new Move.Duplicate("m1", "n2"));
-    cluster.manual().play(new Move.Deliver("m1", "n2"));
-    cluster.manual().play(new Move.Deliver("m1", "n2"));
-    cluster.manual().play(new Move.Drop("m1", "n3"));
+    cluster.manual().play(new Step.Duplicate("m1", "n2"));
+    cluster.manual().play(new Step.Deliver("m1", "n2"));
+    cluster.manual().play(new Step.Deliver("m1", "n2"));
+    cluster.manual().play(new Step.Drop("m1", "n3"));
     cluster.operate("n3", 5).join();
     lab.until(() -> lab.now().waiting().size() == 2 && lab.value("n3") == 5);
 

@@ -3,7 +3,7 @@ package hearsay.ui.model.narration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.DeliveryOrder;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.ui.model.narration.OperationClaim.Named;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,10 +38,10 @@ final class DeliveryOracle {
   }
 
   /// @param name the name of the move's message, if the move is an update
-  void accept(Move move, String name) {
-    if (move instanceof Move.Restart(var node)) {
+  void accept(Step move, String name) {
+    if (move instanceof Step.Restart(var node)) {
       replicas.remove(node);
-    } else if (move instanceof Move.Update it) {
+    } else if (move instanceof Step.Update it) {
       var author = at(it.node());
       seen.put(name, List.copyOf(author.applied));
       required.put(
@@ -53,7 +53,7 @@ final class DeliveryOracle {
           });
       author.made.add(name);
       author.applied.add(name);
-    } else if (move instanceof Move.Deliver(var message, var to)) {
+    } else if (move instanceof Step.Deliver(var message, var to)) {
       deliver(message, at(to));
     }
   }
@@ -108,7 +108,7 @@ final class DeliveryOracle {
   }
 
   /// Checks that the claims name the latest delivery's message, and what was special about it.
-  void checkIsTold(Move.Deliver delivery, List<Claim> claims) {
+  void checkIsTold(Step.Deliver delivery, List<Claim> claims) {
     var message = delivery.message();
     assertThat(claims).anyMatch(it -> it.text().contains(message));
     if (isDiscarded) {

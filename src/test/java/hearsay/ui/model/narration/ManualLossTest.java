@@ -3,13 +3,13 @@ package hearsay.ui.model.narration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
-import hearsay.cluster.Replay;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -55,12 +55,12 @@ class ManualLossTest {
     var update = rule.type().isCounter() ? Operation.of(1) : new Operation.Add(Item.MILK);
     var settings = new ClusterSettings(3, rule, Topology.MESH, 0, 1).withManual(true);
     try (var cluster = Cluster.start(settings)) {
-      cluster.manual().play(new Move.Update("n1", update, 1, "m1", List.of("n2")));
-      Replay.play(cluster, new Move.Crash("n2"));
-      Replay.play(cluster, new Move.Crash("n1"));
+      cluster.manual().play(new Step.Update("n1", update, 1L, "m1", List.of("n2")));
+      StepRunner.perform(cluster, new Step.Crash("n2"));
+      StepRunner.perform(cluster, new Step.Crash("n1"));
       assertThat(losers(cluster.journal().latest())).isEmpty();
 
-      cluster.manual().play(new Move.Drop("m1", "n2"));
+      cluster.manual().play(new Step.Drop("m1", "n2"));
       assertThat(losers(cluster.journal().latest())).containsExactly("n1");
     }
   }

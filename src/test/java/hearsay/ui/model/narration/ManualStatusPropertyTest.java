@@ -3,7 +3,7 @@ package hearsay.ui.model.narration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
-import hearsay.cluster.Replay;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.DeliveryOrder;
@@ -20,7 +20,7 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -129,7 +129,7 @@ class ManualStatusPropertyTest {
   private final class Run {
     private final Cluster cluster;
     private final Random random;
-    private final Set<Move> delivered = new HashSet<>();
+    private final Set<Step> delivered = new HashSet<>();
 
     /// What each update's node had seen, by the entry that the update produced.
     private final Map<PnCounter, PnCounter> causes = new HashMap<>();
@@ -138,7 +138,7 @@ class ManualStatusPropertyTest {
 
     private ClusterSnapshot before;
     private ClusterSnapshot now;
-    private Move move;
+    private Step move;
     private Message message;
 
     Run(Cluster cluster, Random random) {
@@ -168,13 +168,13 @@ class ManualStatusPropertyTest {
         throw new AssertionError("after %s: %s".formatted(move, status.text().spoken()), e);
       }
       delivered.add(move);
-      if (move instanceof Move.Update it) {
+      if (move instanceof Step.Update it) {
         var seenBefore = state(before, it.node()).history();
         causes.put(state(now, it.node()).history().deltaSince(seenBefore), seenBefore);
       }
     }
 
-    private Move play(String node, int choice) throws IOException {
+    private Step play(String node, int choice) throws IOException {
       if (choice < 10 && !now.waiting().isEmpty()) {
         return onMessage(pick(now.waiting()), choice);
       } else if (choice < 15 || (choice > 15 && choice < 20 && now.rule().isOperationBased())) {
@@ -185,55 +185,55 @@ class ManualStatusPropertyTest {
                     pick(now.rule().type().hasHistory() ? List.of(1, -1, 10) : List.of(1, 10)));
         var name = now.consistency().waitsForWrites() ? null : "u" + now.position();
         var to = NODES.stream().filter(it -> name != null && !it.equals(node)).toList();
-        cluster.manual().play(new Move.Update(node, operation, random.nextInt(99), name, to));
-        return new Move.Update(node, operation, 0, null, List.of());
+        cluster
+            .manual()
+            .play(new Step.Update(node, operation, (long) random.nextInt(99), name, to));
+        return new Step.Update(node, operation, 0L, null, List.of());
       } else if (choice < 16) {
         cluster.crash(node);
         cluster.restart(node);
-        return new Move.Restart(node);
+        return new Step.Restart(node);
       } else if (choice == 20) {
         var link = new Link(node, pick(NODES.stream().filter(it -> !it.equals(node)).toList()));
         var cut = now.cutLinks().stream().min(Comparator.comparing(Link::toString));
         var faults = cut.isEmpty() ? LinkFaults.SEVERED : LinkFaults.NONE;
         var change =
-            new Move.Configure(
-                Stream.of(cut.orElse(link), cut.orElse(link).reversed())
-                    .<JournalEvent>map(it -> new JournalEvent.LinkFaultsChanged(it, faults))
-                    .toList());
-        Replay.play(cluster, change);
+            Step.SetFaults.of(
+                Map.of(cut.orElse(link), faults, cut.orElse(link).reversed(), faults));
+        StepRunner.perform(cluster, change);
         return change;
       } else if (choice < 19 && now.rule().equals(Rule.PN)) {
         var _ = cluster.read(node);
-        return new Move.Read(node);
+        return new Step.Read(node);
       }
-      return new Move.Send(node, cluster.manual().send(node), List.of());
+      return new Step.Send(node, cluster.manual().send(node), List.of());
     }
 
     private static Operation operation(CartState cart, Item item) {
       return cart.items().contains(item) ? new Operation.Remove(item) : new Operation.Add(item);
     }
 
-    private Move onMessage(InFlightMessage copy, int choice) {
+    private Step onMessage(InFlightMessage copy, int choice) {
       var to = copy.link().to();
-      Move.Stored chosen =
+      Step.Move chosen =
           choice < 7
-              ? new Move.Deliver(copy.name(), to)
-              : choice < 9 ? new Move.Duplicate(copy.name(), to) : new Move.Drop(copy.name(), to);
+              ? new Step.Deliver(copy.name(), to)
+              : choice < 9 ? new Step.Duplicate(copy.name(), to) : new Step.Drop(copy.name(), to);
       message = copy.message();
       cluster.manual().play(chosen);
       return chosen;
     }
 
     private void checkNothingIsOmitted(List<Claim> claims) {
-      if (now.rule().isOperationBased() && move instanceof Move.Deliver delivery) {
+      if (now.rule().isOperationBased() && move instanceof Step.Deliver delivery) {
         oracle.checkIsTold(delivery, claims);
         return;
       }
-      if (!(move instanceof Move.Restart || move instanceof Move.Configure)) {
+      if (!(move instanceof Step.Restart || move instanceof Step.SetFaults)) {
         assertThat(claims)
             .anyMatch(it -> it instanceof ManualClaim.Step || it instanceof ManualClaim.Anomaly);
       }
-      if (move instanceof Move.Deliver(_, var to)
+      if (move instanceof Step.Deliver(_, var to)
           && claims.stream().noneMatch(ManualClaim.NewThenOld.class::isInstance)) {
         assertThat(claims.stream().anyMatch(ManualClaim.EffectBeforeCause.class::isInstance))
             .isEqualTo(hasNewEffectWithoutCause(to));
@@ -313,14 +313,14 @@ class ManualStatusPropertyTest {
       var claimed =
           switch (step) {
             case ManualClaim.Updated it ->
-                new Move.Update(it.node(), it.operation(), 0, null, List.of());
-            case ManualClaim.Sent it -> new Move.Send(it.node(), it.message(), List.of());
-            case ManualClaim.Received it -> new Move.Deliver(it.message(), it.link().to());
-            case ManualClaim.Duplicate it -> new Move.Deliver(it.message(), it.link().to());
-            case ManualClaim.Outdated it -> new Move.Deliver(it.message(), it.link().to());
-            case ManualClaim.Dropped it -> new Move.Drop(it.message(), it.to());
-            case ManualClaim.Copied it -> new Move.Duplicate(it.message(), it.to());
-            case ManualClaim.Asked it -> new Move.Read(it.node());
+                new Step.Update(it.node(), it.operation(), 0L, null, List.of());
+            case ManualClaim.Sent it -> new Step.Send(it.node(), it.message(), List.of());
+            case ManualClaim.Received it -> new Step.Deliver(it.message(), it.link().to());
+            case ManualClaim.Duplicate it -> new Step.Deliver(it.message(), it.link().to());
+            case ManualClaim.Outdated it -> new Step.Deliver(it.message(), it.link().to());
+            case ManualClaim.Dropped it -> new Step.Drop(it.message(), it.to());
+            case ManualClaim.Copied it -> new Step.Duplicate(it.message(), it.to());
+            case ManualClaim.Asked it -> new Step.Read(it.node());
           };
       assertThat(claimed).isEqualTo(move);
       if (step instanceof ManualClaim.Outdated(_, var link)) {

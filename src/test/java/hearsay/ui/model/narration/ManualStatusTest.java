@@ -11,7 +11,7 @@ import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Verdict;
 import hearsay.verify.rule.StoryParser;
@@ -114,7 +114,7 @@ class ManualStatusTest {
       assertThat(((ClusterClaim.Unsatisfied) status(cluster).headline()).request().status())
           .isEqualTo(ClientRequest.Status.STALE);
 
-      cluster.manual().play(new Move.Deliver("m1", "n2"));
+      cluster.manual().play(new Step.Deliver("m1", "n2"));
       assertThat(status(cluster).headline()).isInstanceOf(ManualClaim.Received.class);
     }
   }
@@ -122,7 +122,7 @@ class ManualStatusTest {
   @Test
   void quorumReadsCanReturnNewAndThenOld() throws Exception {
     try (var cluster = Cluster.start(THREE.withConsistency(Consistency.MAJORITY))) {
-      cluster.manual().play(new Move.Update("n1", Operation.of(1), 0, null, List.of()));
+      cluster.manual().play(new Step.Update("n1", Operation.of(1), 0L, null, List.of()));
       for (var reader : List.of(new Link("n1", "n2"), new Link("n3", "n2"))) {
         var _ = cluster.read(reader.from());
         deliverNewest(cluster, reader);
@@ -139,7 +139,7 @@ class ManualStatusTest {
   void aLargerValueIsNotCalledOldWhenItLacksAnIncrement() throws Exception {
     try (var cluster = Cluster.start(THREE.withConsistency(Consistency.MAJORITY))) {
       for (var writer : List.of("n1", "n3", "n3")) {
-        cluster.manual().play(new Move.Update(writer, Operation.of(1), 0, null, List.of()));
+        cluster.manual().play(new Step.Update(writer, Operation.of(1), 0L, null, List.of()));
       }
       for (var reader : List.of(new Link("n1", "n2"), new Link("n3", "n2"))) {
         var _ = cluster.read(reader.from());

@@ -9,7 +9,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Move;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
@@ -216,7 +216,7 @@ class StepsTest {
 
   private void deliver(String message, String to) {
     lab.pulse();
-    model.cluster().manual().play(new Move.Deliver(message, to));
+    model.cluster().manual().play(new Step.Deliver(message, to));
   }
 
   private LabViewModel twin() {

@@ -1,4 +1,4 @@
-package hearsay.teach.lesson;
+package hearsay.story;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
@@ -7,16 +7,14 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.expression.Expression;
-import hearsay.teach.lesson.expression.Value;
-import hearsay.teach.lesson.syntax.SyntaxException;
-import hearsay.teach.lesson.syntax.Token;
-import hearsay.teach.lesson.syntax.TokenStream;
-import hearsay.verify.rule.StoryException;
-import hearsay.verify.rule.StoryParser;
+import hearsay.story.syntax.SyntaxException;
+import hearsay.story.syntax.Token;
+import hearsay.story.syntax.TokenStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,13 +24,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The parser for one lesson [Command].
-final class CommandParser {
-  static final List<String> VERBS =
+/// The parser for one [Command] that starts with a verb.
+public final class CommandParser {
+  public static final List<String> VERBS =
       List.of(
           "add",
           "subtract",
@@ -66,32 +62,21 @@ final class CommandParser {
 
   private static final List<String> ITEMS = Stream.of(Item.values()).map(Item::keyword).toList();
 
-  /// A story step starts with a node or a message, and every other command with a verb.
-  private static final Pattern STORY = Pattern.compile("(?i)\\s*(?:[nm]\\d+|[a-l])\\b");
-
   private final String text;
   private final TokenStream line;
 
-  CommandParser(String text) {
+  private CommandParser(String text) {
     this.text = text;
     line = new TokenStream(text);
   }
 
-  static List<Command> parseLine(String text) {
-    if (!STORY.matcher(text).lookingAt()) {
-      return List.of(Command.parse(text));
-    }
-    try {
-      var story = StoryParser.parseContinuation(text);
-      return IntStream.range(0, story.steps().size())
-          .<Command>mapToObj(index -> new Command.StoryStep(story, index))
-          .toList();
-    } catch (StoryException malformed) {
-      throw new SyntaxException(1, String.valueOf(malformed.getMessage()));
-    }
+  /// Parses a command, or throws a [SyntaxException] that explains the error. It does not check the
+  /// condition of `wait until`.
+  public static Command parse(String text) {
+    return new CommandParser(text).parse();
   }
 
-  Command parse() {
+  private Command parse() {
     var command = command(line.oneOf(VERBS));
     if (line.peek().is(",")) {
       throw new SyntaxException(
@@ -109,23 +94,23 @@ final class CommandParser {
       case "clock" -> clock();
       case "together" -> together();
       case "read" -> read();
-      case "consistency" -> new Command.SetConsistency(consistency());
-      case "cut" -> new Command.Cut(links());
+      case "consistency" -> new Step.SetConsistency(consistency());
+      case "cut" -> new Step.Cut(links());
       case "split" -> split();
-      case "isolate" -> new Command.Isolate(node());
-      case "heal" -> new Command.Heal(line.takeIf("everything") ? Set.of() : links());
+      case "isolate" -> new Step.Isolate(node());
+      case "heal" -> new Step.Heal(line.takeIf("everything") ? Set.of() : links());
       case "lose" -> lose();
-      case "crash" -> new Command.Crash(node());
-      case "restart" -> new Command.Restart(node());
-      case "join" -> new Command.Join(joining());
+      case "crash" -> new Step.Crash(node());
+      case "restart" -> new Step.Restart(node());
+      case "join" -> new Step.Join(joining());
       case "visit" -> new Command.StartExternalNode();
-      case "leave" -> new Command.Leave(node());
-      case "amnesia" -> new Command.Amnesia(line.oneOf(List.of("on", "off")).equals("on"));
-      case "topology" -> new Command.Rewire(topology());
+      case "leave" -> new Step.Leave(node());
+      case "amnesia" -> new Step.Amnesia(line.oneOf(List.of("on", "off")).equals("on"));
+      case "topology" -> new Step.Rewire(topology());
       case "start" -> startOver();
-      case "manual" -> new Command.SetManual(line.oneOf(List.of("on", "off")).equals("on"));
-      case "drop" -> new Command.Drop(message(), receiver());
-      case "duplicate" -> new Command.Duplicate(message(), receiver());
+      case "manual" -> new Step.SetManual(line.oneOf(List.of("on", "off")).equals("on"));
+      case "drop" -> new Step.Drop(message(), receiver());
+      case "duplicate" -> new Step.Duplicate(message(), receiver());
       case "pause" -> new Command.Pause();
       case "play" -> new Command.Play();
       case "wait" -> line.takeIf("until") ? new Command.Wait(condition()) : new Command.Wait();
@@ -135,7 +120,7 @@ final class CommandParser {
 
   private Command operate(Operation operation) {
     line.expect("at");
-    return new Command.Operate(node(), operation);
+    return new Step.Operate(node(), operation);
   }
 
   /// Reads the amount or the item of an update.
@@ -153,7 +138,7 @@ final class CommandParser {
   private Command clock() {
     var node = node();
     if (line.takeIf("correct")) {
-      return new Command.SetClock(node, 0);
+      return new Step.SetClock(node, 0);
     }
     if (line.peek().kind() != Token.Kind.NUMBER) {
       throw line.unexpected("'correct' or an offset, such as 30 s fast");
@@ -169,24 +154,18 @@ final class CommandParser {
               .formatted(ClusterSettings.MAX_CLOCK_OFFSET_MILLIS / 60_000));
     }
     int sign = line.oneOf(List.of("fast", "slow")).equals("fast") ? 1 : -1;
-    return new Command.SetClock(node, sign * millis.longValueExact());
+    return new Step.SetClock(node, sign * millis.longValueExact());
   }
 
-  /// Parses the rest of the line as a condition.
-  private Expression condition() {
+  /// Takes the rest of the line as a condition.
+  private String condition() {
     int start = line.peek().column() - 1;
     while (line.peek().kind() != Token.Kind.END) {
       line.take();
     }
-    Expression condition;
-    try {
-      condition = Expression.parse(text.substring(start).stripTrailing());
-    } catch (SyntaxException malformed) {
-      throw new SyntaxException(start + malformed.column(), String.valueOf(malformed.getMessage()));
-    }
-    if (condition.type() != Value.Type.TRUTH) {
-      throw new SyntaxException(
-          start + 1, "expected a condition, but this is " + condition.type().text());
+    var condition = text.substring(start).stripTrailing();
+    if (condition.isEmpty()) {
+      throw line.unexpected("a condition");
     }
     return condition;
   }
@@ -204,12 +183,12 @@ final class CommandParser {
         throw twice(token);
       }
     } while (line.takeIf(","));
-    return new Command.Together(operations);
+    return new Step.Together(operations);
   }
 
   private Command read() {
     line.expect("at");
-    return new Command.Read(node());
+    return new Step.Read(node());
   }
 
   private Consistency consistency() {
@@ -251,7 +230,7 @@ final class CommandParser {
     if (groups.size() < 2) {
       throw line.unexpected("'|' and the nodes on the other side");
     }
-    return new Command.Split(groups);
+    return new Step.Split(groups);
   }
 
   private Command lose() {
@@ -266,8 +245,7 @@ final class CommandParser {
     if (!isEverywhere && !line.takeIf("on")) {
       throw line.unexpected("'everywhere' or 'on' and a link");
     }
-    return new Command.Lose(
-        percent.movePointLeft(2).doubleValue(), isEverywhere ? Set.of() : links());
+    return new Step.Lose(percent.movePointLeft(2).doubleValue(), isEverywhere ? Set.of() : links());
   }
 
   private int joining() {

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 
 /// One step of a story. Nodes and messages are numbered from 1. `toString` gives the notation of
 /// stories.
-public sealed interface Step {
+public sealed interface ModelStep {
   static String nodeName(int node) {
     return "n" + node;
   }
@@ -41,7 +41,7 @@ public sealed interface Step {
   /// @param timeMillis the time on the node's clock, if the story gives one
   /// @param sent the message for what the node pushes after the update; if empty, nothing is sent
   record Apply(int node, Operation operation, OptionalLong timeMillis, OptionalInt sent)
-      implements Step {
+      implements ModelStep {
     public Apply(int node, Operation operation) {
       this(node, operation, OptionalLong.empty(), OptionalInt.empty());
     }
@@ -61,7 +61,7 @@ public sealed interface Step {
   }
 
   /// `n1>m1`, in which n1 sends its whole state.
-  record Send(int node, int message) implements Step {
+  record Send(int node, int message) implements ModelStep {
     @Override
     public OptionalInt sent() {
       return OptionalInt.of(message);
@@ -74,7 +74,7 @@ public sealed interface Step {
   }
 
   /// `m1>n2`, in which a message arrives. It can arrive again, there or elsewhere.
-  record Deliver(int message, int node) implements Step {
+  record Deliver(int message, int node) implements ModelStep {
     @Override
     public String toString() {
       return messageName(message) + ">" + nodeName(node);
@@ -82,7 +82,7 @@ public sealed interface Step {
   }
 
   /// `n1>n2`, in which n1 sends its whole state and n2 merges it at once.
-  record Merge(int from, int node) implements Step {
+  record Merge(int from, int node) implements ModelStep {
     public Merge {
       require(from != node, "a node cannot send to itself");
     }
@@ -94,7 +94,7 @@ public sealed interface Step {
   }
 
   /// `n1:restart`, in which n1 loses its state and gets a new replica ID. Its messages remain.
-  record Restart(int node) implements Step {
+  record Restart(int node) implements ModelStep {
     @Override
     public String toString() {
       return nodeName(node) + ":restart";

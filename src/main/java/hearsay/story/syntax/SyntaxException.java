@@ -1,4 +1,4 @@
-package hearsay.teach.lesson.syntax;
+package hearsay.story.syntax;
 
 /// A syntax error with a message for the lesson's author. Columns are counted from 1.
 public final class SyntaxException extends RuntimeException {

@@ -1,4 +1,4 @@
-package hearsay.teach.lesson.syntax;
+package hearsay.story.syntax;
 
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;

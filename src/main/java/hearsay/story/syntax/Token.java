@@ -1,4 +1,4 @@
-package hearsay.teach.lesson.syntax;
+package hearsay.story.syntax;
 
 /// A word, number or symbol, with the one-based column of its first character.
 public record Token(Kind kind, String text, int column) {

@@ -1,0 +1,52 @@
+package hearsay.journal.analysis;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The steps of one journal, read as it grows. Not thread-safe.
+public final class StepLog {
+  private final Journal journal;
+  private final List<TakenStep> steps = new ArrayList<>();
+  private List<TakenStep> copy = List.of();
+  private long position;
+
+  public StepLog(Journal journal) {
+    this.journal = journal;
+  }
+
+  public static List<TakenStep> of(Journal journal) {
+    return new StepLog(journal).steps();
+  }
+
+  /// Returns the steps whose beginning the journal still has, in the order in which they began. It
+  /// reads only the entries since the last call.
+  public List<TakenStep> steps() {
+    long end = journal.end();
+    int known = steps.size();
+    JournalPages.forward(journal, position, end)
+        .forEach(
+            entry -> {
+              if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
+                add(new TakenStep(step, begin, entry.position() + 1));
+              }
+            });
+    position = end;
+    long begin = journal.begin();
+    if (steps.size() > known || (!steps.isEmpty() && steps.getFirst().begin() < begin)) {
+      steps.removeIf(it -> it.begin() < begin);
+      copy = List.copyOf(steps);
+    }
+    return copy;
+  }
+
+  /// An update on a slow node can end after a later step.
+  private void add(TakenStep step) {
+    int index = steps.size();
+    while (index > 0 && steps.get(index - 1).begin() > step.begin()) {
+      index--;
+    }
+    steps.add(index, step);
+  }
+}
