@@ -31,6 +31,7 @@ public final class FaultsPane extends VBox {
 
   private final FaultsViewModel model;
 
+  @FXML private VBox faultSections;
   @FXML private VBox faultEditor;
   @FXML private FlowPane faultScopes;
   @FXML private Label faultsHint;
@@ -51,9 +52,10 @@ public final class FaultsPane extends VBox {
   @FXML private Button dropFrame;
   @FXML private Button duplicateFrame;
 
-  public FaultsPane(FaultsViewModel model) {
+  public FaultsPane(FaultsViewModel model, GossipForm gossip) {
     this.model = model;
     FxmlForm.load(this, "faults.fxml", TEXTS);
+    faultSections.getChildren().add(1, gossip);
     addScopes();
     bindEditor();
     bindList();

@@ -47,7 +47,6 @@ public final class CaptionActions {
       case Caption.Arrange _ -> positions.clear();
       case Caption.ShowFile(var file) -> fileOpener.accept(file);
       case Caption.RestoreBookmark(var mark) -> timeline.bookmarkModel().put(mark);
-      case Caption.RepeatOnRealNodes _ -> sessions.repeatOnRealNodes();
       case Caption.Run(_, var command) -> command.run();
     }
   }

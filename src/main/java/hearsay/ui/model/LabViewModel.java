@@ -17,7 +17,6 @@ import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.PartitionOffers;
 import hearsay.ui.model.command.RunningCluster;
-import hearsay.ui.model.experiment.Trials;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
 import hearsay.ui.model.lesson.Lessons;
@@ -38,7 +37,6 @@ import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.model.session.Demonstration;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.session.ShownSession;
 import hearsay.ui.model.settings.Appearance;
@@ -91,9 +89,7 @@ public final class LabViewModel implements AutoCloseable {
   private final DiscoveryControl discovery;
   private final Amnesia amnesia;
   private final Twin twin;
-  private final Demonstration demonstration;
   private final StartChoice start;
-  private final Trials trials;
   private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
   private final Steps steps;
@@ -108,7 +104,7 @@ public final class LabViewModel implements AutoCloseable {
   private final PulseListeners pulses = new PulseListeners();
   private final PulseRate rate = new PulseRate(System.nanoTime());
   private final CaptionActions captionActions;
-  private final boolean areLessonsKnown;
+  private final LabSettings loaded;
 
   /// The view model whose lesson applies: the main one if this is the other half of a comparison.
   private LabViewModel lessonOwner = this;
@@ -162,14 +158,12 @@ public final class LabViewModel implements AutoCloseable {
     engine = new EngineChoice(running, choice, notices);
     discovery = new DiscoveryControl(running, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
-    var shown = new ShownSession(timeline, appearance, positions, selection.lines());
+    var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
     sessions = new Sessions(timeline, choice, twin, shown, captions, notices, activity);
-    demonstration = new Demonstration(timeline, sessions, captions);
     externalReports = new ExternalReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(running.latest());
     partitions = new PartitionOffers(snapshot::get, running.settings().seed());
     captionActions = new CaptionActions(links, nodes, discovery, sessions, positions, timeline);
-    trials = new Trials(gate, captions);
     notes = new TeacherNotes(settings.notes());
     lessons =
         new Lessons(
@@ -193,7 +187,7 @@ public final class LabViewModel implements AutoCloseable {
     var presets = new Presets(current, panes, lessons, captions, notices);
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
-    areLessonsKnown = settings.areLessonsKnown();
+    loaded = settings;
     followLessons();
     announceLessonsAndRules();
     openInspectorOnSelection();
@@ -348,10 +342,6 @@ public final class LabViewModel implements AutoCloseable {
     return engine;
   }
 
-  public Trials trials() {
-    return trials;
-  }
-
   public RuleFiles rules() {
     return rules;
   }
@@ -392,10 +382,6 @@ public final class LabViewModel implements AutoCloseable {
     return twin;
   }
 
-  public Demonstration demonstration() {
-    return demonstration;
-  }
-
   public OpenQuestion question() {
     return question;
   }
@@ -419,10 +405,6 @@ public final class LabViewModel implements AutoCloseable {
 
   public RunCommands run() {
     return new RunCommands(gate, choice, lessons, rules, sessions, this::isBusy);
-  }
-
-  public SideBySide sideBySide() {
-    return new SideBySide(timeline, twin, panes, choice, sessions);
   }
 
   public CaptionActions captionActions() {
@@ -466,7 +448,7 @@ public final class LabViewModel implements AutoCloseable {
   /// 3. Update the view models that follow the running cluster even while history is shown,
   ///    including the lesson, which decides what step 6 hides.
   /// 4. Let the timeline choose the moment to show: live, past or recorded.
-  /// 5. Open or close `CommandGate`, then advance `Trials`, which needs an open gate.
+  /// 5. Open or close `CommandGate`.
   /// 6. Update the view models that describe the displayed moment.
   /// 7. Notify the views, now that their view models are up to date.
   /// 8. Update the comparison view, which follows the moment displayed in the main view.
@@ -480,7 +462,6 @@ public final class LabViewModel implements AutoCloseable {
     var clusterNow = running.find().map(Engine::nowNanos).orElse(0L);
     var showing = timeline.onFrame(reading, clusterNow, WallClock.nanosAt(realNanos), realNanos);
     gate.onFrame(showing.isLive(), timeline.isRecording());
-    trials.onFrame(reading.snapshot(), reading.fresh());
     steps.onFrame(showing);
     updateShownParts(showing);
     pulses.dispatch(isReplayed ? showing.withoutEntries() : showing);
@@ -571,7 +552,6 @@ public final class LabViewModel implements AutoCloseable {
     var isResumed = running.ended().filter(EndedRun::isResumed).isPresent();
 
     operations.clear(isResumed);
-    trials.clear();
     notices.clear();
     story.clusterChanged();
     discovery.clear();
@@ -609,8 +589,8 @@ public final class LabViewModel implements AutoCloseable {
         start.chosenProperty().get(),
         appearance.looks(),
         panes.saved(),
-        panes.knownProperty().get(),
-        areLessonsKnown,
+        loaded.arePanesKnown(),
+        loaded.areLessonsKnown(),
         notes.placeProperty().get(),
         activity.toSettings());
   }

@@ -1,6 +1,5 @@
 package hearsay.ui.model;
 
-import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.link.Partitions;
@@ -46,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 /// differs from the main cluster in one setting, and every command goes to both clusters. The twin
 /// has its own [LabViewModel], so the usual views can display it. Application thread only.
 public final class Twin implements Comparison, AutoCloseable {
-  private static final Texts TEXTS = Texts.of(Twin.class);
   private static final TwinVariant.OtherEngine BUILT_IN =
       new TwinVariant.OtherEngine(Capabilities.BUILT_IN.name(), Cluster::start);
 
@@ -60,12 +58,7 @@ public final class Twin implements Comparison, AutoCloseable {
   private final ReadOnlyObjectWrapper<Set<String>> differing =
       new ReadOnlyObjectWrapper<>(Set.of());
 
-  private final ReadOnlyBooleanWrapper pinned = new ReadOnlyBooleanWrapper();
-
   private final ReadOnlyBooleanWrapper visible = new ReadOnlyBooleanWrapper(true);
-
-  /// Whether the compared recording follows the elapsed time of the main one.
-  private boolean isFollowing;
 
   /// Whether the compared recording was opened while the main view showed history.
   private boolean isBesidePast;
@@ -120,11 +113,6 @@ public final class Twin implements Comparison, AutoCloseable {
   /// The nodes whose values or items differ between the main view and the comparison view.
   public ReadOnlyObjectProperty<Set<String>> differingProperty() {
     return differing.getReadOnlyProperty();
-  }
-
-  /// Whether the compared recording stays visible regardless of what the main view shows.
-  public ReadOnlyBooleanProperty pinnedProperty() {
-    return pinned.getReadOnlyProperty();
   }
 
   /// Whether any link of the comparison cluster has a fault.
@@ -202,20 +190,6 @@ public final class Twin implements Comparison, AutoCloseable {
     isBesidePast = !timeline.isLive();
   }
 
-  /// Pins a recording beside the main view. The pinned recording tracks the main recording's
-  /// elapsed time if `follows` is true, and otherwise shows its final state.
-  void pin(Journal recording, boolean follows, Supplier<String> name) {
-    compare(
-        recording,
-        () ->
-            timeline.isLive()
-                ? TEXTS.get("beside.now")
-                : TEXTS.get("beside.moment", timeline.timeText()),
-        name);
-    isFollowing = follows;
-    pinned.set(true);
-  }
-
   private void show(
       RunningCluster beside,
       LabViewModel model,
@@ -286,8 +260,6 @@ public final class Twin implements Comparison, AutoCloseable {
       var _ = other.closeAsync();
       other = null;
       otherTitle = () -> ""; // the old supplier would retain the twin and its journal
-      pinned.set(false);
-      isFollowing = false;
       isBesidePast = false;
     }
   }
@@ -296,11 +268,9 @@ public final class Twin implements Comparison, AutoCloseable {
     var model = shown.get();
     if (model != null) {
       var areBothRunning = !timeline.isRecording() && !model.timeline().isRecording();
-      visible.set(areBothRunning || timeline.isLive() || isBesidePast || pinned.get());
+      visible.set(areBothRunning || timeline.isLive() || isBesidePast);
       if (areBothRunning) {
         alignRunning(model.timeline(), showing);
-      } else if (isFollowing && timeline.isRecording()) {
-        alignRecordings(model.timeline());
       }
       model.pulse(realNanos);
       differing.set(
@@ -365,22 +335,6 @@ public final class Twin implements Comparison, AutoCloseable {
       beside.play();
     } else {
       beside.stopPlaying();
-    }
-  }
-
-  /// Aligns the compared recording with the main recording by elapsed time. When the main recording
-  /// ends, both recordings show their final states.
-  private void alignRecordings(Timeline beside) {
-    var position = timeline.positionProperty().get();
-    var journal = timeline.journal();
-    var to = beside.journal().end();
-    if (position < journal.end()) {
-      var before = journal.read(Math.max(0, position - 1), 1).getFirst();
-      var elapsed = before.wallMillis() - timeline.originMillis();
-      to = beside.positionAt(beside.journal().originMillis() + elapsed);
-    }
-    if (to != beside.positionProperty().get()) {
-      beside.seek(to);
     }
   }
 }

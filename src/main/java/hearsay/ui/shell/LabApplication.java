@@ -143,7 +143,6 @@ public final class LabApplication extends Application {
     model.captionActions().setFileOpener(shown -> getHostServices().showDocument(folder(shown)));
     SystemAppearance.follow(model.appearance());
     var window = new LabWindow(stage, model);
-    window.enableCoachMarks();
     settingsSaver = new SettingsSaver(lab.file(), lab.initial(), model, stage);
     // The settings may come from a larger screen.
     var screen = Screen.getPrimary().getVisualBounds();

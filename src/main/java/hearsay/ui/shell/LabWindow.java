@@ -12,7 +12,6 @@ import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.ShownSetup;
 import hearsay.ui.shell.action.ActionList;
-import hearsay.ui.shell.help.CoachMarks;
 import hearsay.ui.shell.help.HelpController;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.keys.FocusGuard;
@@ -50,7 +49,6 @@ import javafx.scene.input.InputEvent;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
@@ -85,8 +83,7 @@ public final class LabWindow {
             viewModel.question(),
             viewModel.timeline(),
             viewModel.appearance(),
-            viewModel.momentLinks(),
-            viewModel.sideBySide());
+            viewModel.momentLinks());
     var graph = new GraphView(viewModel);
     var pen = new TeacherPen();
     var scale =
@@ -154,15 +151,6 @@ public final class LabWindow {
     viewModel.pulse(System.nanoTime());
     stage.show();
     clock.start();
-  }
-
-  /// Enables the hints shown when the user first opens the panes.
-  void enableCoachMarks() {
-    CoachMarks.onFirstVisit(
-        viewModel.panes(),
-        viewModel.appearance(),
-        viewModel.timeline(),
-        (Pane) stage.getScene().getRoot());
   }
 
   /// Enters kiosk mode, which lasts until the user types `quit`. The window must already be

@@ -28,7 +28,6 @@ final class TwinFrame extends HBox {
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
-  private static final PseudoClass PINNED = PseudoClass.getPseudoClass("pinned");
 
   private final Twin twin;
   private final ClusterMenus menus;
@@ -54,7 +53,6 @@ final class TwinFrame extends HBox {
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(side, viewModel);
     add(side);
-    twin.pinnedProperty().subscribe(isPinned -> side.pseudoClassStateChanged(PINNED, isPinned));
 
     twin.shownProperty().subscribe(this::show);
   }

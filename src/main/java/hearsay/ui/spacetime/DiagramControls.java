@@ -77,7 +77,10 @@ final class DiagramControls extends HBox {
     compressIdle.setOnAction(time.getOnAction());
     zoomIn.setOnAction(_ -> zoomToMeasured.run());
     hidden.setOnAction(
-        _ -> selectionState.lines().change(selectionState.lines().order().showingAll()));
+        _ ->
+            selectionState
+                .rowOrderProperty()
+                .set(selectionState.rowOrderProperty().get().showingAll()));
     all.setOnAction(_ -> viewModel.show(all.isSelected() ? FrameFilter.ALL : FrameFilter.UPDATES));
     fit.setOnAction(_ -> viewModel.fit());
     follow.setOnAction(_ -> viewModel.follow());
@@ -149,7 +152,7 @@ final class DiagramControls extends HBox {
   }
 
   private void countHidden() {
-    var order = selectionState.lines().order();
+    var order = selectionState.rowOrderProperty().get();
     var nodes = viewModel.nodes();
     var count = nodes.size() - order.shown(nodes).size();
     hiddenCount.set(count);

@@ -31,7 +31,6 @@ final class DiagramGestures {
   private final DiagramViewModel viewModel;
   private final Node surface;
   private final DiagramMenu menu;
-  private final LineMenu lines;
   private final DiagramRuler ruler;
   private final BiConsumer<DiagramHits.@Nullable Hit, MouseEvent> hovered;
   private @Nullable ContextMenu shownMenu;
@@ -67,7 +66,6 @@ final class DiagramGestures {
     this.hovered = hovered;
     this.ruler = ruler;
     this.menu = menu;
-    this.lines = new LineMenu(selectionState.lines(), viewModel);
     surface.addEventHandler(MouseEvent.MOUSE_PRESSED, this::press);
     surface.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::drag);
     surface.addEventHandler(MouseEvent.MOUSE_RELEASED, this::release);
@@ -118,7 +116,6 @@ final class DiagramGestures {
     }
     switch (dragTarget) {
       case PICTURE -> viewModel.pan(event.getX() - lastX, event.getY() - lastY);
-      case LINE -> viewModel.moveLine(line, event.getY());
       case AXIS -> ruler.measureRange(pressedX, event.getX());
       case NONE -> {}
     }
@@ -131,10 +128,6 @@ final class DiagramGestures {
     surface.setCursor(Cursor.DEFAULT);
     var isClick = dragTarget != DragTarget.NONE && !isDragging;
     dragTarget = DragTarget.NONE;
-    var order = viewModel.dropLine();
-    if (order != null) {
-      selectionState.lines().change(order);
-    }
     if (!isClick) {
       return;
     }
@@ -184,14 +177,10 @@ final class DiagramGestures {
   }
 
   private void openMenu(ContextMenuEvent event) {
-    // From the keyboard, open the menu of the selected node.
-    var hit =
-        event.isKeyboardTrigger() && !selectedNode().isEmpty()
-            ? new DiagramHits.Hit(selectionState.selectionProperty().get(), -1)
-            : viewModel.hit(event.getX(), event.getY());
-    if (hit != null) {
+    var hit = viewModel.hit(event.getX(), event.getY());
+    if (hit != null && !(hit.selection() instanceof Selection.Node)) {
       selectionState.selectionProperty().set(hit.selection());
-      shownMenu = selectedNode().isEmpty() ? menu.of(hit) : lines.of(selectedNode());
+      shownMenu = menu.of(hit);
       shownMenu.show(surface, event.getScreenX(), event.getScreenY());
       event.consume();
     }
@@ -202,7 +191,7 @@ final class DiagramGestures {
   }
 
   private void key(KeyEvent event) {
-    if ((!selectedNode().isEmpty() && lines.handleKey(event, selectedNode())) || handleKey(event)) {
+    if (handleKey(event)) {
       event.consume();
     }
   }

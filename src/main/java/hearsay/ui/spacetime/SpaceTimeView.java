@@ -167,7 +167,7 @@ public final class SpaceTimeView extends StackPane {
                 selectionState.selectionProperty().get(),
                 selectionState.highlightProperty().get(),
                 selectionState.measureProperty().get(),
-                selectionState.lines().order()),
+                selectionState.rowOrderProperty().get()),
             timeline.bookmarks());
     var scale = getScene().getWindow().getOutputScaleX();
     var frame =

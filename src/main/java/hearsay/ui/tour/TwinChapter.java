@@ -1,18 +1,16 @@
 package hearsay.ui.tour;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.setup.TwinVariant;
 import javafx.scene.input.KeyCode;
 import org.jspecify.annotations.Nullable;
 
-/// The tour chapter that compares both counter types side by side and then shows an injected bug.
+/// The tour chapter that compares both counter types side by side.
 record TwinChapter(TourDriver driver, LabViewModel viewModel) {
   void play() {
     FxThread.run(
@@ -38,24 +36,6 @@ record TwinChapter(TourDriver driver, LabViewModel viewModel) {
         now -> TourDriver.isConverged(now, 2) && hasTwinLostUpdate());
     driver.captureThemes("twin");
     FxThread.run(viewModel.twin()::end);
-    showCounterexample();
-  }
-
-  private void showCounterexample() {
-    FxThread.run(
-        () -> {
-          viewModel.appearance().levelProperty().set(DetailLevel.EXPERT);
-          viewModel.demonstration().show(InjectedBug.SUMS);
-        });
-    driver.until("the counterexample is shown", now -> now.environment().bug() == InjectedBug.SUMS);
-    var caption = viewModel.captions().currentProperty();
-    FxThread.until(
-        () -> "a rerun on real nodes is offered",
-        () -> caption.get().action() instanceof Caption.RepeatOnRealNodes);
-    driver.capture("counterexample");
-    driver.captureDark("counterexample");
-    FxThread.run(viewModel.sessions()::close);
-    driver.until("the live cluster is shown", now -> now.environment().bug() == InjectedBug.NONE);
   }
 
   private boolean hasTwinLostUpdate() {

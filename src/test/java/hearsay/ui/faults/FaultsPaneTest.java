@@ -48,7 +48,8 @@ class FaultsPaneTest {
                 lab.gate(),
                 lab.selection(),
                 lab.snapshotProperty(),
-                lab.pulses()));
+                lab.pulses()),
+            new GossipForm(lab.choice(), lab.gate()));
     pulsed.pulse();
     stage.setScene(new Scene(pane, 340, 700));
     stage.setX(0);

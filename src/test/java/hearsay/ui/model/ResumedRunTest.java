@@ -6,6 +6,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.Journal;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -13,8 +14,11 @@ import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import hearsay.teach.lesson.record.Rerun;
 import hearsay.ui.model.session.RecentRuns;
+import hearsay.verify.simulation.Counterexample;
+import hearsay.verify.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,7 +100,9 @@ class ResumedRunTest {
   @Test
   void aSimulatedRunThatAForkCameFromCanBeBroughtBack() throws IOException {
     try (var lab = new PulsedLab(ClusterSettings.of(1))) {
-      lab.model().demonstration().showVersioned();
+      var schedule = Counterexample.ofVersioned().orElseThrow().schedule();
+      var run = Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(schedule));
+      lab.model().sessions().showEnd(() -> LAB.text("rule.versioned"), run, List.of());
       lab.until(() -> lab.model().timeline().isRecording());
 
       fork(lab, lab.model().timeline().journal().latest());

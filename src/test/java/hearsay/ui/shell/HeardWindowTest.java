@@ -42,8 +42,7 @@ class HeardWindowTest {
         });
     var nameless = new TreeSet<String>();
 
-    for (var tab :
-        List.of("spaceTime", "values", "traffic", "events", "inspector", "faults", "measure")) {
+    for (var tab : List.of("spaceTime", "values", "traffic", "events", "inspector", "faults")) {
       lab.click("#tab-" + tab);
       lab.run(() -> look(lab.stage().getScene().getRoot(), tab, nameless));
     }

@@ -104,11 +104,6 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     robot.robotContext().getKeyboardRobot().release();
   }
 
-  /// As at a first start.
-  void explainPanes() {
-    run(window::enableCoachMarks);
-  }
-
   void openToAll() {
     run(window::enterKioskMode);
   }

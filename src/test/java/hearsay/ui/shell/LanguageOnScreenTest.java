@@ -54,8 +54,7 @@ class LanguageOnScreenTest {
     lab.run(() -> lab.viewModel().appearance().setLanguage(Language.PSEUDO.toLanguageTag()));
     lab.click("#plus-n1"); // what was said before stays as it was
 
-    for (var tab :
-        List.of("spaceTime", "values", "traffic", "events", "inspector", "faults", "measure")) {
+    for (var tab : List.of("spaceTime", "values", "traffic", "events", "inspector", "faults")) {
       lab.click("#tab-" + tab);
       lab.until(() -> plain().isEmpty());
     }
@@ -91,7 +90,7 @@ class LanguageOnScreenTest {
     lab.run(() -> model.operations().operate("n1", 1));
     lab.until(() -> lab.values().equals(List.of(1L, 0L, 1L, 1L, 1L)));
 
-    for (var tab : List.of("faults", "measure", "inspector")) {
+    for (var tab : List.of("faults", "inspector")) {
       see(tab, () -> press("#tab-" + tab));
     }
     see("a node", () -> model.selection().selectedNodeProperty().set("n1"));

@@ -115,17 +115,4 @@ class MomentOnScreenTest {
     lab.click("#captionAction");
     lab.until(() -> lab.viewModel().timeline().bookmarks().contains(mark));
   }
-
-  @Test
-  void anotherRunGoesBesideThisOneByTheClock() {
-    lab.run(() -> lab.viewModel().sideBySide().open(directory.resolve("lesson.hearsay")));
-    lab.until(() -> lab.isShown("#twin"));
-    assertThat(lab.text("#twinThere")).isEqualTo("lesson.hearsay");
-
-    for (var position : List.of(150L, 20L, 200L)) {
-      lab.run(() -> lab.viewModel().timeline().seek(position));
-
-      lab.until(() -> lab.viewModel().twin().snapshot().orElseThrow().position() == position);
-    }
-  }
 }

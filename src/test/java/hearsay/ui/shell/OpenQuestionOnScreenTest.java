@@ -127,17 +127,6 @@ class OpenQuestionOnScreenTest {
   }
 
   @Test
-  void aPinnedCopyOfTheClusterHidesTheSame() {
-    ask();
-    lab.run(() -> lab.viewModel().sideBySide().pin());
-    var pinned = lab.viewModel().twin().shownProperty();
-    lab.until(() -> pinned.get() != null && pinned.get().question().isStateHidden());
-
-    answer();
-    lab.until(() -> pinned.get() == null || !pinned.get().question().isStateHidden());
-  }
-
-  @Test
   void onlyTheWindowItselfCanBeExported() {
     var before = enabledExports();
     assertThat(before).hasSizeGreaterThan(1);

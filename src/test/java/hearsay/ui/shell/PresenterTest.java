@@ -14,8 +14,6 @@ import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.setup.TwinVariant;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
@@ -143,32 +141,6 @@ class PresenterTest {
 
     lab.until(() -> !lab.isShown("#content"));
     lab.until(() -> lab.values().stream().allMatch(value -> value == 1));
-  }
-
-  @Test
-  void whatLiesBesideTheGraphIsExplainedOnceUntilTheNextKey() {
-    lab.explainPanes();
-    lab.robot().type(KeyCode.E);
-    lab.until(() -> lab.isShown("#coachMarks"));
-    var marks = lab.node("#coachMarks");
-    Callable<Double> lowest =
-        () ->
-            marks.lookupAll(".coach-mark").stream()
-                .mapToDouble(Node::getLayoutY)
-                .max()
-                .orElseThrow();
-    lab.until(() -> lowest.call() > 0);
-    double before = lab.onFx(lowest);
-    lab.run(() -> lab.stage().setHeight(lab.stage().getHeight() - 100));
-    lab.until(() -> lowest.call() < before - 20);
-
-    lab.robot().type(KeyCode.L);
-    lab.until(() -> !lab.isShown("#coachMarks"));
-    lab.robot().type(KeyCode.E);
-
-    lab.until(() -> lab.viewModel().panes().allowed().get());
-    assertThat(lab.isShown("#coachMarks")).isFalse();
-    assertThat(lab.viewModel().panes().knownProperty().get()).isTrue();
   }
 
   @Test

@@ -324,18 +324,6 @@ class TwinOnScreenTest {
   }
 
   @Test
-  void aMomentTakesItsPlaceOnlyIfSomebodySaysSo() {
-    var before = twin();
-
-    lab.run(() -> lab.viewModel().sideBySide().pin());
-
-    lab.until(() -> lab.isShown("#restart"));
-    assertThat(twin()).isSameAs(before);
-    lab.click("#restart");
-    lab.until(() -> lab.viewModel().twin().pinnedProperty().get());
-  }
-
-  @Test
   void whoSavesIsToldThatItIsOneSide(@TempDir Path directory) {
     var said = new CompletableFuture<String>();
     var captions = lab.viewModel().captions().currentProperty();

@@ -222,19 +222,6 @@ class SpaceTimeViewTest {
     until(() -> !view.lookup("#diagramFollow").isVisible());
   }
 
-  @Test
-  void aLineIsDraggedByItsNameAndOneStepTakesItBack() {
-    click();
-    var name = onFx(() -> diagram().localToScreen(15, lineOf("n3")));
-    var top = onFx(() -> diagram().localToScreen(15, lineOf("n1")));
-
-    robot.drag(name).dropTo(top);
-
-    until(() -> diagram().shown().lanes().nodes().equals(List.of("n3", "n1", "n2")));
-    assertThat(onFx(model.selection().lines()::undo)).isTrue();
-    until(() -> diagram().shown().lanes().nodes().equals(List.of("n1", "n2", "n3")));
-  }
-
   private double lineOf(String node) {
     var lanes = diagram().shown().lanes();
     return lanes.y(lanes.row(node));

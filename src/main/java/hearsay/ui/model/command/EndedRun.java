@@ -4,7 +4,6 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.selection.LineChoice;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -26,10 +25,9 @@ public record EndedRun(Journal journal, ClusterSnapshot last, boolean isResumed)
 
   /// Returns a supplier that converts this run to a recording. Any thread may call the supplier.
   public Supplier<Session> sessionSupplier(
-      List<Bookmark> bookmarks, Map<String, Session.Position> places, LineChoice lines) {
-    var order = lines.order(journal);
+      List<Bookmark> bookmarks, Map<String, Session.Position> places) {
     var endedMillis = System.currentTimeMillis();
     var end = bookmarks.stream().mapToLong(Bookmark::position).reduce(last.position(), Math::max);
-    return () -> new Session(journal.recordedUntil(end), bookmarks, places, order, endedMillis);
+    return () -> new Session(journal.recordedUntil(end), bookmarks, places, endedMillis);
   }
 }

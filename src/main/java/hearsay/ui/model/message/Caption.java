@@ -36,8 +36,6 @@ public record Caption(Object content, Action action) {
 
   public record RestoreBookmark(Bookmark mark) implements Action {}
 
-  public record RepeatOnRealNodes() implements Action {}
-
   /// Any other command, with the label of its button.
   public record Run(Phrase label, Runnable command) implements Action {}
 
@@ -72,7 +70,6 @@ public record Caption(Object content, Action action) {
       case Copy _ -> TEXTS.get("copy");
       case Arrange _ -> TEXTS.get("arrange");
       case ShowFile _ -> TEXTS.get("show");
-      case RepeatOnRealNodes _ -> TEXTS.get("do_again");
       case Run(var label, _) -> label.toString();
     };
   }

@@ -1,6 +1,7 @@
 package hearsay.ui.model.selection;
 
 import hearsay.journal.Journal;
+import hearsay.journal.RowOrder;
 import hearsay.journal.analysis.Causality;
 import hearsay.journal.analysis.CausalityQuery;
 import hearsay.journal.analysis.IncrementalQuery;
@@ -57,7 +58,7 @@ public final class SelectionState {
   private final ReadOnlyObjectWrapper<Measure> measure = new ReadOnlyObjectWrapper<>(Measure.NONE);
   private final ObservableBooleanValue questionOpen;
   private final BooleanProperty treeShown = new SimpleBooleanProperty();
-  private final LineChoice lines;
+  private final ObjectProperty<RowOrder> rowOrder = new SimpleObjectProperty<>(RowOrder.DEFAULT);
 
   private @Nullable HighlightQuery<?> activeQuery;
 
@@ -70,7 +71,6 @@ public final class SelectionState {
   public SelectionState(Supplier<Journal> journal, ObservableBooleanValue questionOpen) {
     this.questionOpen = questionOpen;
     this.journal = journal;
-    lines = new LineChoice(journal);
     lastJournal = journal.get();
     questionOpen.subscribe(
         isOpen -> {
@@ -142,8 +142,9 @@ public final class SelectionState {
     }
   }
 
-  public LineChoice lines() {
-    return lines;
+  /// The row order of the space–time diagram. Only a recording or a trace can have its own.
+  public ObjectProperty<RowOrder> rowOrderProperty() {
+    return rowOrder;
   }
 
   private void nodeSelected(String name) {

@@ -3,11 +3,11 @@ package hearsay.ui.model.session;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
+import hearsay.journal.RowOrder;
 import hearsay.journal.file.Session;
 import hearsay.ui.model.command.EndedRun;
 import hearsay.ui.model.format.LocalizedProperty;
 import hearsay.ui.model.history.Timeline;
-import hearsay.ui.model.selection.LineChoice;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import java.time.Instant;
@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.collections.ObservableMap;
 
@@ -29,7 +30,7 @@ public final class ShownSession {
   private final Timeline timeline;
   private final Appearance appearance;
   private final ObservableMap<String, double[]> positions;
-  private final LineChoice lines;
+  private final ObjectProperty<RowOrder> rowOrder;
   private final LocalizedProperty recording = new LocalizedProperty();
   private final RecentRuns recentRuns = new RecentRuns();
   private Supplier<String> title = () -> "";
@@ -41,11 +42,11 @@ public final class ShownSession {
       Timeline timeline,
       Appearance appearance,
       ObservableMap<String, double[]> positions,
-      LineChoice lines) {
+      ObjectProperty<RowOrder> rowOrder) {
     this.timeline = timeline;
     this.appearance = appearance;
     this.positions = positions;
-    this.lines = lines;
+    this.rowOrder = rowOrder;
   }
 
   ReadOnlyStringProperty titleProperty() {
@@ -61,7 +62,7 @@ public final class ShownSession {
         timeline.journal(),
         timeline.bookmarks(),
         places(positions),
-        lines.order(),
+        rowOrder.get(),
         System.currentTimeMillis());
   }
 
@@ -81,7 +82,7 @@ public final class ShownSession {
   /// Adds an ended run and its layout to the recent runs, and closes any open recording.
   void ended(EndedRun run, List<Bookmark> bookmarks) {
     var own = recording.property().get().isEmpty() ? positions : stashedPositions;
-    var session = run.sessionSupplier(bookmarks, places(own), lines);
+    var session = run.sessionSupplier(bookmarks, places(own));
     var isKept = closeRecording();
     recentRuns.onEnded(
         session,
@@ -100,7 +101,7 @@ public final class ShownSession {
     recentRuns.markSaved(session.journal(), session.bookmarks());
     positions.clear();
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
-    lines.load(session.journal(), session.rows());
+    rowOrder.set(session.rows());
     timeline.open(session.journal(), session.bookmarks());
     recording.set(title);
   }
@@ -126,6 +127,7 @@ public final class ShownSession {
     var isNoted = storeRecording();
     if (!recording.property().get().isEmpty()) {
       recording.clear();
+      rowOrder.set(RowOrder.DEFAULT);
       positions.clear();
       positions.putAll(stashedPositions);
       stashedPositions = Map.of();

@@ -398,8 +398,6 @@ public final class LabKeys {
       return;
     } else if (viewModel.lessons().comparison().shownProperty().get() != null) {
       viewModel.lessons().comparison().leave();
-    } else if (viewModel.twin().pinnedProperty().get()) {
-      viewModel.twin().end();
     } else if (!timeline.isLive() && !timeline.isRecording()) {
       timeline.backToLive();
     } else if (!viewModel.selection().selectionProperty().get().equals(Selection.NONE)) {

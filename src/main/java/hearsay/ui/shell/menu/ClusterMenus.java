@@ -244,18 +244,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     var inject =
         ActionGroup.dynamic(
             "rule.inject", () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor));
-    var demonstration = lab.demonstration();
     return switch (type()) {
-      case PN ->
-          order().isPresent()
-              ? List.of()
-              : List.of(
-                  SEPARATOR,
-                  inject,
-                  Action.of("rule.show", () -> demonstration.show(bug))
-                      .enabledIf(() -> bug != InjectedBug.NONE));
-      case VERSIONED ->
-          List.of(SEPARATOR, inject, Action.of("rule.show", demonstration::showVersioned));
+      case PN, VERSIONED -> order().isPresent() ? List.of() : List.of(SEPARATOR, inject);
       case CART, CUSTOM_COUNTER -> List.of();
     };
   }

@@ -14,7 +14,6 @@ import hearsay.ui.export.page.PageExport;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.model.MomentLinks;
-import hearsay.ui.model.SideBySide;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.OpenQuestion;
@@ -61,7 +60,6 @@ public final class FileMenu {
   private final Timeline timeline;
   private final Appearance appearance;
   private final MomentLinks links;
-  private final SideBySide beside;
 
   private final BooleanProperty includeCaption = new SimpleBooleanProperty(true);
 
@@ -73,15 +71,13 @@ public final class FileMenu {
       OpenQuestion question,
       Timeline timeline,
       Appearance appearance,
-      MomentLinks links,
-      SideBySide beside) {
+      MomentLinks links) {
     this.sessions = sessions;
     this.lessons = lessons;
     this.question = question;
     this.timeline = timeline;
     this.appearance = appearance;
     this.links = links;
-    this.beside = beside;
   }
 
   BooleanProperty includeCaption() {
@@ -107,7 +103,6 @@ public final class FileMenu {
         Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
         ActionGroup.dynamic("export", () -> exports(owner)),
         SEPARATOR,
-        Action.of("file.beside", () -> openBeside(owner)),
         Action.of("file.again", sessions::repeatOnRealNodes)
             .enabledIf(hasRecording)
             .enabledIf(() -> !timeline.journal().latest().isTraced()),
@@ -148,28 +143,11 @@ public final class FileMenu {
 
   /// Returns the menu items for actions on the displayed point in time, such as copying a link.
   public List<MenuItem> momentItems(@Nullable Window owner) {
-    return ActionMenus.items(List.of(copyLinkAction(owner), pinAction()));
+    return ActionMenus.items(List.of(copyLinkAction(owner)));
   }
 
   Action copyLinkAction(@Nullable Window owner) {
     return Action.of("file.link", () -> copyLink(owner)).withKeys(Shortcut.control(KeyCode.L));
-  }
-
-  Action pinAction() {
-    return Action.of("compare.keep", this::togglePin)
-        .withText(
-            () ->
-                beside.isComparing()
-                    ? TEXTS.get("compare.end")
-                    : TEXTS.get(beside.isPast() ? "compare.now" : "compare.keep"));
-  }
-
-  private void togglePin() {
-    if (beside.isComparing()) {
-      beside.end();
-    } else {
-      beside.pin();
-    }
   }
 
   private List<MenuEntry> exports(Window owner) {
@@ -254,11 +232,6 @@ public final class FileMenu {
     var patterns = RuleFiles.EXTENSIONS.stream().map("*"::concat).toList();
     var filter = new ExtensionFilter(TEXTS.get("files.rules"), patterns);
     return rememberDirectory(dialog(TEXTS.get("rule.title"), filter).showOpenDialog(owner));
-  }
-
-  private void openBeside(@Nullable Window owner) {
-    var dialog = dialog(TEXTS.get("beside.title"), sessionFiles());
-    rememberDirectory(dialog.showOpenDialog(owner)).ifPresent(beside::open);
   }
 
   public void open(Path file) {

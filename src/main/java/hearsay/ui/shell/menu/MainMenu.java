@@ -49,14 +49,10 @@ public final class MainMenu {
         new ActionList(
             List.of(
                 files.menu(stage, cluster.openRule()),
-                edit(files, graph, panes),
+                edit(files, panes),
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
-                view.menu(
-                        panes,
-                        files.pinAction(),
-                        panes.architecture(),
-                        lab.selection().treeShownProperty())
+                view.menu(panes, panes.architecture(), lab.selection().treeShownProperty())
                     .keeping(cluster::applies),
                 lessons(),
                 help(overlays)));
@@ -74,7 +70,7 @@ public final class MainMenu {
     return actions;
   }
 
-  private ActionGroup edit(FileMenu files, GraphView graph, PaneActions panes) {
+  private ActionGroup edit(FileMenu files, PaneActions panes) {
     var links = lab.links();
     var undoKey = Shortcut.control(KeyCode.Z);
     return ActionGroup.of(
@@ -83,7 +79,7 @@ public final class MainMenu {
             .withText(() -> text("name.undo", lab.steps().ownsUndo() ? "" : links.undoText()))
             .withKeys(undoKey)
             .enabledIf(() -> pen.writingProperty().get() || canUndo()),
-        Action.of("name.redo", this::redo)
+        Action.of("name.redo", links::redo)
             .withText(() -> text("name.redo", links.redoText()))
             .withKeys(Shortcut.control(KeyCode.Y), undoKey.withShift(true))
             .enabledIf(() -> isAvailable(links.redoText())),
@@ -92,7 +88,6 @@ public final class MainMenu {
         Action.of("story.play", () -> lab.storyPlayer().enteringProperty().set(true))
             .enabledIf(() -> !lab.lessons().isPlaying()),
         SEPARATOR,
-        Action.of("edit.find", graph::search).withKeys(Shortcut.control(KeyCode.F)),
         files.copyLinkAction(stage),
         panes.addBookmark(),
         SEPARATOR,
@@ -101,7 +96,7 @@ public final class MainMenu {
   }
 
   private String text(String key, String linkChange) {
-    var isForLinks = !isDiagramFocused() && !pen.writingProperty().get();
+    var isForLinks = !pen.writingProperty().get();
     return isForLinks && !linkChange.isEmpty() ? linkChange : TEXTS.get(key);
   }
 
@@ -111,28 +106,17 @@ public final class MainMenu {
   }
 
   private boolean isAvailable(String linkChange) {
-    return isDiagramFocused() || (lab.timeline().isLive() && !linkChange.isEmpty());
-  }
-
-  private boolean isDiagramFocused() {
-    var owner = stage.getScene() == null ? null : stage.getScene().getFocusOwner();
-    return owner != null && "diagram".equals(owner.getId());
+    return lab.timeline().isLive() && !linkChange.isEmpty();
   }
 
   private void undo(PaneActions panes) {
-    if ((isDiagramFocused() && lab.selection().lines().undo()) || pen.undo()) {
+    if (pen.undo()) {
       return;
     }
     if (lab.steps().ownsUndo()) {
       lab.steps().undo();
     } else {
       lab.links().undoLatest(panes::rewind);
-    }
-  }
-
-  private void redo() {
-    if (!(isDiagramFocused() && lab.selection().lines().redo())) {
-      lab.links().redo();
     }
   }
 

@@ -86,7 +86,7 @@ record NetworkMenu(
             .enabledIf(
                 () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
         panes.expertTab("network.faults", PaneActions.FAULTS_TAB).enabledIf(hasFaults),
-        panes.expertTab("network.gossip", PaneActions.MEASURE_TAB));
+        panes.expertTab("network.gossip", PaneActions.FAULTS_TAB));
   }
 
   private String selectedNode() {

@@ -19,7 +19,6 @@ import javafx.stage.Stage;
 /// The actions for the panes and the history. An action that needs a pane raises the detail level.
 record PaneActions(LabViewModel lab, Stage stage) {
   static final int FAULTS_TAB = 1;
-  static final int MEASURE_TAB = 2;
 
   ActionGroup panes() {
     var panes = lab.panes();
@@ -32,7 +31,6 @@ record PaneActions(LabViewModel lab, Stage stage) {
         bottomTab("tab.values", 1),
         bottomTab("tab.traffic", 2),
         bottomTab("tab.events", 3),
-        expertTab("tab.measure", MEASURE_TAB),
         SEPARATOR,
         Action.of(KeyCommand.WHOLE, this::maximizeBottom).enabledIf(this::hasPanes),
         Action.of("view.maximize_graph", () -> panes.toggleMaximized(Maximized.GRAPH))
@@ -40,7 +38,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
             .enabledIf(this::hasPanes));
   }
 
-  ActionGroup history(Action pin) {
+  ActionGroup history() {
     var timeline = lab.timeline();
     return ActionGroup.of(
         "view.history",
@@ -54,8 +52,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
         Action.of("bookmark.previous", inHistory(() -> timeline.toBookmark(false)))
             .withKeys(Shortcut.control(KeyCode.PAGE_UP)),
         Action.of("bookmark.next", inHistory(() -> timeline.toBookmark(true)))
-            .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)),
-        pin);
+            .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)));
   }
 
   /// Shows the state before the latest update, and the timeline if the level has one.

@@ -34,7 +34,7 @@ record ViewMenu(
     Overlays overlays) {
   private static final Texts TEXTS = Texts.of(ViewMenu.class);
 
-  ActionGroup menu(PaneActions panes, Action pin, Action architecture, BooleanProperty treeShown) {
+  ActionGroup menu(PaneActions panes, Action architecture, BooleanProperty treeShown) {
     return ActionGroup.of(
         "menu.view",
         level(DetailLevel.LECTURE, KeyCommand.LECTURE),
@@ -42,7 +42,7 @@ record ViewMenu(
         level(DetailLevel.EXPERT, KeyCommand.EXPERT),
         SEPARATOR,
         panes.panes(),
-        panes.history(pin),
+        panes.history(),
         architecture,
         Action.toggle("view.tree", treeShown),
         Action.of("view.arrange", positions::clear).enabledIf(() -> !positions.isEmpty()),

@@ -3,7 +3,6 @@ package hearsay.ui.shell.pane;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.journal.analysis.EventLabels;
-import hearsay.ui.chart.MeasurePane;
 import hearsay.ui.chart.TrafficChart;
 import hearsay.ui.chart.ValuesChart;
 import hearsay.ui.control.FormControls;
@@ -14,6 +13,7 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.faults.FaultsPane;
 import hearsay.ui.faults.FaultsViewModel;
+import hearsay.ui.faults.GossipForm;
 import hearsay.ui.inspector.view.InspectorPane;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -175,20 +174,8 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
                 new Tab(
                     () -> TEXTS.get("tab.faults"),
                     "faults",
-                    () -> new SelectedClusterPane(model, "faultySide", PaneFactory::faults),
-                    isExpert.flatMap(is -> is ? hasFaults : isExpert)),
-                new Tab(
-                    () -> TEXTS.get("tab.measure"),
-                    "measure",
-                    () ->
-                        new MeasurePane(
-                            model.choice(),
-                            hasGossip(),
-                            model.gate(),
-                            model.selection(),
-                            model.trials(),
-                            model.appearance()),
-                    isExpert)),
+                    () -> new SelectedClusterPane(model, "faultySide", this::faults),
+                    isExpert.flatMap(is -> is ? hasFaults : isExpert))),
             model.panes().rightTabProperty());
     // Let the tabs wrap in a narrow pane.
     var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
@@ -208,13 +195,13 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     return pane;
   }
 
-  /// Whether gossip settings are available, which is never the case for a recording.
-  private ObservableValue<Boolean> hasGossip() {
-    return BooleanExpression.booleanExpression(model.engine().offers(Capability.GOSSIP))
-        .and(model.sessions().recordingProperty().isEmpty());
-  }
-
-  private static Region faults(LabViewModel side) {
+  private Region faults(LabViewModel side) {
+    // Gossip settings belong to the main cluster, which passes them on to a compared one.
+    var gossip = new GossipForm(model.choice(), model.gate());
+    Visibility.bind(
+        gossip,
+        BooleanExpression.booleanExpression(model.engine().offers(Capability.GOSSIP))
+            .and(model.sessions().recordingProperty().isEmpty()));
     return new FaultsPane(
         new FaultsViewModel(
             side.links(),
@@ -222,6 +209,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
             side.gate(),
             side.selection(),
             side.snapshotProperty(),
-            side.pulses()));
+            side.pulses()),
+        gossip);
   }
 }

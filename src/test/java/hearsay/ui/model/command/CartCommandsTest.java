@@ -124,12 +124,9 @@ class CartCommandsTest {
   }
 
   @Test
-  void trialsAndReadsRequireACounter() throws IOException {
+  void readsRequireACounter() throws IOException {
     try (var lab = start(Rule.LWW)) {
-      lab.model().trials().start("n1");
 
-      assertThat(lab.caption().text()).isEqualTo(LAB.text("trials.counter"));
-      assertThat(lab.model().trials().progressProperty().get()).isEmpty();
       assertThat(lab.model().nodes().canRead()).isFalse();
     }
   }

@@ -89,7 +89,6 @@ class HandoverTest {
   void whatNoPageHasUnlockedDoesNothingWhereverItIsAskedFor() {
     isRefused(() -> model.operations().operate("n2", 1));
     isRefused(() -> model.operations().arm("n2", 1));
-    isRefused(() -> model.trials().start("n2"));
     isRefused(() -> model.links().toggle(LINK));
     isRefused(() -> model.links().toggleDirection(LINK));
     isRefused(() -> model.links().cut(Set.of(LINK)));

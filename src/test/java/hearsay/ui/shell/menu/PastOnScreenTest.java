@@ -162,25 +162,6 @@ class PastOnScreenTest {
   }
 
   @Test
-  void aMomentIsComparedWithNowAndWithOthersUntilEscape() {
-    clickAndSpread();
-    lab.run(() -> lab.viewModel().timeline().seek(30));
-    lab.until(() -> lab.shownValues().contains("0"));
-
-    lab.run(lab.viewModel().sideBySide()::pin);
-
-    lab.until(() -> lab.isShown("#twin") && lab.text("#twinHere").equals(LAB.text("beside.now")));
-    lab.until(() -> !lab.viewModel().twin().differingProperty().get().isEmpty());
-    lab.run(() -> lab.viewModel().timeline().seek(30));
-    lab.until(() -> lab.text("#twinHere").matches(LAB.pattern("beside.moment", "0:0" + ANY)));
-    lab.until(() -> lab.viewModel().twin().differingProperty().get().isEmpty());
-    assertThat(lab.isShown("#twin")).isTrue();
-
-    lab.robot().type(KeyCode.ESCAPE);
-    lab.until(() -> !lab.isShown("#twin"));
-  }
-
-  @Test
   void aNameForAMomentIsTypedAndItsLettersAreNoCommands() {
     clickAndSpread();
     lab.robot().type(KeyCode.B);

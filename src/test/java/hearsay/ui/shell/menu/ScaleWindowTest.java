@@ -85,8 +85,7 @@ class ScaleWindowTest {
             model.question(),
             model.timeline(),
             model.appearance(),
-            model.momentLinks(),
-            model.sideBySide()),
+            model.momentLinks()),
         lab.stage());
   }
 }
