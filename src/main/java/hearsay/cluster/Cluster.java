@@ -6,10 +6,10 @@ import hearsay.cluster.link.LinkControl;
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.member.DemoNodes;
 import hearsay.cluster.member.Discovery;
-import hearsay.cluster.member.ForkPoint;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.member.NodeRecovery;
+import hearsay.cluster.member.ResumePoint;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.settings.Capabilities;
@@ -39,10 +39,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// A cluster of real TCP nodes in this process, named n1, n2 and so on. Cluster commands follow the
@@ -55,6 +57,9 @@ public final class Cluster implements Engine {
   /// Compacts the journal in the background, so that the thread that appends events is not delayed.
   private static final Executor JOURNAL_COMPACTOR =
       CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
+  /// How long ago the past of a resumed run seems, in real time: as long as a card shows an event.
+  private static final long PAST_AGE_MILLIS = 4_000;
 
   private final ClusterSettings settings;
   private final ClusterClock clock;
@@ -77,11 +82,14 @@ public final class Cluster implements Engine {
   private final ManualDelivery manual;
   private final Housekeeping housekeeping;
 
-  private Cluster(ClusterSettings settings, LongSupplier realNanos) throws IOException {
+  /// Creates a cluster without nodes. `journals` makes its journal, given the cluster clock.
+  private Cluster(
+      ClusterSettings settings, LongSupplier realNanos, Function<LongSupplier, Journal> journals)
+      throws IOException {
     var empty = emptyState(settings);
     this.settings = settings;
     this.clock = new ClusterClock(new Pace(settings.hopNanos()), TcpTransport::afterBacklog);
-    this.journal = new Journal(clock::nowNanos, JOURNAL_COMPACTOR);
+    this.journal = journals.apply(clock::nowNanos);
     this.matcher = new FrameMatcher(journal);
     this.members = new Members(settings, empty, clock, journal, matcher);
     var waits = new NodeWaits(settings.rule(), clock, members, realNanos);
@@ -132,57 +140,93 @@ public final class Cluster implements Engine {
   static Cluster start(ClusterSettings settings, LongSupplier realNanos) throws IOException {
     var code = settings.custom();
     var cluster =
-        new Cluster(code == null ? settings : settings.withRule(code.forNewCluster()), realNanos);
-    return cluster.initialize(
-        () -> {
-          cluster.membership.start();
-          cluster.setConsistency(settings.consistency());
-        },
-        false);
+        new Cluster(
+            code == null ? settings : settings.withRule(code.forNewCluster()),
+            realNanos,
+            clock -> new Journal(clock, JOURNAL_COMPACTOR));
+    return cluster.initialize(cluster::begin);
   }
 
-  /// Starts a new cluster from a snapshot of a running or recorded cluster. Each node keeps its
-  /// name, replica ID, state, clock and crash status. The rule, links, faults, message delay,
-  /// paused state, consistency levels and amnesia setting are also copied. The undo history and
-  /// in-flight messages are not copied.
+  private boolean begin() throws IOException {
+    membership.start();
+    setConsistency(settings.consistency());
+    if (settings.isManual()) {
+      journal.append(new JournalEvent.DeliveryChanged(true));
+    }
+    return false;
+  }
+
+  /// Continues a run on new nodes, from the moment before `position`. The new journal has the same
+  /// events at the same positions up to there, and then [JournalEvent.Continued].
   ///
-  /// External nodes must join the new cluster themselves. The new cluster has its own discovery
-  /// server, which is stopped if the snapshot's server was stopped.
+  /// Everything stays as it was, including replica IDs, waiting messages and open requests, except
+  /// that messages in flight are lost. The past seems four seconds old, on all clocks. External
+  /// nodes must join again, and keep the faults of their links.
   ///
-  /// @param base supplies the seed and the storage, gossip, discovery and host settings, and the
-  ///   code of a custom rule
-  /// @throws IllegalArgumentException if the snapshot cannot be forked
+  /// @param past the journal of a running or closed cluster, or a recording. It is not changed.
+  /// @param position clamped to the entries that `past` retains
+  /// @param base supplies only the message delay, gossip settings, seed, discovery, listen address
+  ///   and the code of a custom rule
+  /// @throws IllegalArgumentException if a recorded state is invalid, or if there is an [#obstacle]
+  ///   other than external nodes in a cluster's own journal
   /// @throws IOException if a port or write-ahead log cannot be opened, or a custom rule fails
-  public static Cluster fork(ClusterSnapshot from, ClusterSettings base) throws IOException {
-    var past = ForkPoint.of(from);
-    var cluster = new Cluster(past.settings(base), System::nanoTime);
-    return cluster.initialize(
-        () -> {
-          cluster.membership.startFork(past, cluster.time, cluster.clocks);
-          cluster.requests.inherit(from.requests());
-        },
-        past.isServerStopped());
-  }
-
-  /// Continues a running or recorded cluster from the moment before `position`.
   public static Cluster resume(Journal past, long position, ClusterSettings base)
       throws IOException {
-    return fork(past.withExactClock(past.snapshotAt(position)), base);
+    var moment = past.snapshotAt(position);
+    var cluster =
+        new Cluster(
+            ResumePoint.settings(moment, base, !past.isRecorded()),
+            System::nanoTime,
+            clock ->
+                past.continuedAt(moment.position(), PAST_AGE_MILLIS, clock, JOURNAL_COMPACTOR));
+    return cluster.initialize(() -> cluster.takeOver(moment.position()));
+  }
+
+  /// Returns why the user cannot act at a moment, in the current language, or empty if [#resume]
+  /// can continue from it. It never blocks and calls no custom rule.
+  public static Optional<String> obstacle(ClusterSnapshot moment, ClusterSettings base) {
+    return ResumePoint.obstacle(moment, base.custom(), /* allowsExternal= */ false);
+  }
+
+  private boolean takeOver(long position) throws IOException {
+    if (journal.end() != position) { // the old cluster has evicted the moment meanwhile
+      throw CommandRefusal.because("resume.evicted");
+    }
+    var point = ResumePoint.atEndOf(journal);
+    var moment = point.snapshot();
+    clock.pause();
+    var prepared = membership.prepare(point);
+    long ageNanos = TimeUnit.MILLISECONDS.toNanos(PAST_AGE_MILLIS);
+    clock.advanceTo(moment.atNanos() + (long) (ageNanos * clock.pace().rate()));
+    clocks.continueFrom(moment);
+    operations.continueAfter(point.past().lastBatch());
+    requests.continueAfter(point.past().lastRequest(), settings.consistency());
+    membership.resume(point, prepared);
+    if (moment.trackedRequests() != null && settings.supportsQuorums()) {
+      membership.enableQuorums();
+      client.inherit(journal, moment);
+      manual.settleAll();
+    } else {
+      moment.requests().waiting().forEach(request -> requests.resume(request, null).timeOut());
+    }
+    if (!moment.isPaused()) {
+      clock.resume(() -> {});
+    }
+    return point.isServerStopped();
   }
 
   private interface Start {
-    void begin() throws IOException;
+    /// Starts the nodes, and returns whether the discovery server must be stopped.
+    boolean begin() throws IOException;
   }
 
-  private Cluster initialize(Start start, boolean isServerStopped) throws IOException {
+  private Cluster initialize(Start start) throws IOException {
+    boolean isServerStopped;
     try {
-      start.begin();
+      isServerStopped = start.begin();
     } catch (IOException | RuntimeException failed) {
       close();
       throw failed;
-    }
-    if (settings.isManual()) {
-      journal.append(new JournalEvent.DeliveryChanged(true));
     }
     members.externalNodes().onNewLink(housekeeping::wake);
     housekeeping.start();

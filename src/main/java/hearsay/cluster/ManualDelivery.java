@@ -319,6 +319,11 @@ public final class ManualDelivery {
     return false;
   }
 
+  /// Waits until all nodes have finished their work.
+  void settleAll() {
+    members.all().forEach(this::settle);
+  }
+
   /// Waits until the node has finished its work, and what it has sent is waiting.
   private void settle(Member member) {
     var runner = member.runner();

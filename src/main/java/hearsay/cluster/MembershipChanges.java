@@ -4,23 +4,27 @@ import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.member.Discovery;
-import hearsay.cluster.member.ForkPoint;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
+import hearsay.cluster.member.ResumePoint;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ReplicaSet;
+import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Coordinator that updates nodes, links and discovery registrations in the right order when the
@@ -68,43 +72,27 @@ final class MembershipChanges {
     prepared.values().forEach(node -> startAmong(prepared, node));
   }
 
-  /// Starts the nodes of a forked cluster. A node that is down in the snapshot is started and then
-  /// crashed immediately, so that it has the port and write-ahead log needed for a later restart.
-  void startFork(ForkPoint fork, TimeControl time, NodeClocks clocks) throws IOException {
-    var prepared = members.prepare(fork);
-    journalStart();
-    var snapshot = fork.snapshot();
-    journal.append(
-        new JournalEvent.Forked(
-            snapshot.position(),
-            snapshot.atNanos(),
-            snapshot.operations(),
-            snapshot.trackedRequests()));
-    journalPace();
-    if (snapshot.isPaused()) {
-      time.pause();
-    }
-    members.recovery().setAmnesia(fork.isAmnesiac());
-    prepared.values().forEach(members::journalStart);
-    if (settings.rule().type().isReplicatedWhole()) {
-      clocks.continueFrom(fork);
-    }
-    links.install(fork.links());
+  /// Opens the ports and logs of a run that continues, and journals that it does.
+  Map<String, Members.Prepared> prepare(ResumePoint point) throws IOException {
+    var prepared = members.prepare(point);
+    var addresses = new HashMap<String, PeerAddress>();
+    prepared.forEach((name, node) -> addresses.put(name, node.address()));
+    journal.appendBackdated(point.bridge(addresses, settings));
+    return prepared;
+  }
+
+  /// Starts the nodes of a run that continues. It journals no start, crash or link.
+  void resume(ResumePoint point, Map<String, Members.Prepared> prepared) throws IOException {
+    links.resume(point, prepared);
+    steps.continueAfter(point.past().earlierLinks());
     OpenFiles.checkAvailable(OpenFiles.needed(settings, prepared.size(), links.topology()));
-    journalTopology(links.topology());
-    links.install(fork.faults(), prepared);
-    links.expectExternal(fork.externalFaults(), prepared.values());
-    for (var node : fork.nodes()) {
-      if (!node.isRunning()) {
-        members.start(Objects.requireNonNull(prepared.remove(node.name())), List.of());
-        members.crash(members.get(node.name()));
-      }
-    }
-    prepared.values().forEach(node -> startAmong(prepared, node));
+    var down = point.snapshot().down().stream().map(NodeSnapshot::name).collect(Collectors.toSet());
+    // These come first, so that no other node finds their ports open.
+    down.forEach(name -> members.startCrashed(Objects.requireNonNull(prepared.get(name))));
+    prepared.values().stream()
+        .filter(node -> !down.contains(node.name()))
+        .forEach(node -> startAmong(prepared, node));
     members.sort();
-    if (!snapshot.consistency().isEventual()) {
-      enableQuorums();
-    }
   }
 
   /// Tells the nodes who the replicas are, now and after every later change of membership.

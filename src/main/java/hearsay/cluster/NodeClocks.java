@@ -1,9 +1,8 @@
 package hearsay.cluster;
 
-import hearsay.cluster.member.ForkPoint;
 import hearsay.journal.Journal;
-import hearsay.journal.WallClock;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -14,9 +13,6 @@ final class NodeClocks {
   private final Journal journal;
   private final Map<String, Long> offsetsMillis = new HashMap<>();
 
-  /// The correct time at the start of the timeline.
-  private long epochMillis;
-
   /// The correct time of the latest update.
   private long lastMillis;
 
@@ -24,11 +20,10 @@ final class NodeClocks {
     this.journal = journal;
   }
 
-  /// Continues the clocks of a snapshot. Otherwise, old writes would beat the new ones.
-  synchronized void continueFrom(ForkPoint fork) {
-    epochMillis = fork.snapshot().clockMillis();
-    lastMillis = epochMillis;
-    fork.nodes().forEach(node -> setOffset(node.name(), node.clockOffsetMillis()));
+  /// Continues the clocks of a run. Otherwise, old writes could beat the new ones.
+  synchronized void continueFrom(ClusterSnapshot moment) {
+    moment.nodes().forEach((name, node) -> offsetsMillis.put(name, node.clockOffsetMillis()));
+    reach(moment.clockMillis());
   }
 
   synchronized void setOffset(String node, long offsetMillis) {
@@ -44,20 +39,15 @@ final class NodeClocks {
 
   /// Returns the correct time for the next update, which is later than that of the last update.
   synchronized long nextMillis() {
-    return Math.max(lastMillis + 1, nowMillis());
+    return Math.max(lastMillis + 1, journal.clockMillis());
   }
 
   /// Records an update's correct time, and advances the clocks so that it is not in the future.
   synchronized void reach(long timeMillis) {
     lastMillis = Math.max(lastMillis, timeMillis);
-    long jumpMillis = timeMillis - nowMillis();
+    long jumpMillis = timeMillis - journal.clockMillis();
     if (jumpMillis > 0) {
-      epochMillis += jumpMillis;
       journal.clocksJumped(jumpMillis);
     }
-  }
-
-  private long nowMillis() {
-    return epochMillis + WallClock.millis() - journal.originMillis();
   }
 }

@@ -47,6 +47,11 @@ final class OperationDispatcher {
     this.client = client;
   }
 
+  /// Skips the batch numbers of a run that this cluster continues.
+  void continueAfter(long lastBatch) {
+    batches.set(lastBatch);
+  }
+
   CompletableFuture<Outcome> operate(String node, Operation operation, LongSupplier time) {
     var member = target(node, operation);
     return inBatch(time, batch -> operate(member, operation, batch));

@@ -6,10 +6,17 @@ import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.RequestJournaler;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.runtime.ClientCall;
 import hearsay.engine.runtime.Outcome;
 import hearsay.engine.runtime.QuorumOutcome;
+import hearsay.engine.runtime.QuorumRequests;
+import hearsay.journal.Journal;
 import hearsay.journal.event.ClientRequest;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Submits writes and reads at the cluster's consistency levels and journals their outcomes.
@@ -28,7 +35,7 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
     var call =
         new Call(
             requests.start(member.name(), new ClientRequest.Write(operation), required), required);
-    var _ = runner.call(write, level, timeoutNanos(level), call).thenAccept(call::end);
+    var _ = runner.call(write, level, timeoutNanos(level), call);
     // As with `operate`, the caller's callbacks may block, so they must not run on the node's loop.
     return call.local().isDone()
         ? call.local()
@@ -45,6 +52,43 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
         .runner()
         .call(new ClientCall.Read(), level, timeoutNanos(level), call)
         .thenApply(call::end);
+  }
+
+  /// Hands the requests that are open at a moment of the journal to this cluster's nodes.
+  void inherit(Journal journal, ClusterSnapshot moment) {
+    var history = new QuorumHistory(journal, moment, this::addressEvenIfGone, this::timeoutNanos);
+    var calls = new HashMap<String, List<QuorumRequests.Inherited>>();
+    for (var request : moment.requests().waiting()) {
+      var begun = history.begun(request).orElse(null);
+      if (history.isUnapplied(request)) {
+        requests.resume(request, null).refuse();
+      } else if (begun == null
+          || members.find(request.node()).filter(Member::isRunning).isEmpty()) {
+        requests.resume(request, null).timeOut();
+      } else {
+        var expected =
+            request.isRead() ? journal.snapshotAt(begun.position()).confirmedState() : null;
+        var call = new Call(requests.resume(request, expected), request.required());
+        calls
+            .computeIfAbsent(request.node(), _ -> new ArrayList<>())
+            .add(
+                new QuorumRequests.Inherited(
+                    request.id(), request.isRead() ? null : begun.state(), call));
+      }
+    }
+    for (var member : members.all()) {
+      var name = member.name();
+      member.runner().inherit(history.inputs(name), calls.getOrDefault(name, List.of()));
+    }
+  }
+
+  /// A node that has left gets an address that only tells it from the others, and is never dialled.
+  private PeerAddress addressEvenIfGone(String node) {
+    return members
+        .find(node)
+        .map(Member::address)
+        .orElseGet(
+            () -> new PeerAddress("n" + Integer.toHexString(node.hashCode()) + ".invalid", 1));
   }
 
   /// Journals one call. `local` completes with a write's outcome on its own node.
@@ -65,6 +109,12 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
       pending.progress(answers, required);
     }
 
+    @Override
+    public void ended(QuorumOutcome outcome) {
+      end(outcome);
+    }
+
+    /// Returns the finished request. Only the first call changes it.
     ClientRequest end(QuorumOutcome outcome) {
       return switch (outcome) {
         case QuorumOutcome.Confirmed(var state) -> pending.succeed(state);

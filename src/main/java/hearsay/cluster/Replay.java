@@ -2,9 +2,11 @@ package hearsay.cluster;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.journal.Journal;
 import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
+import java.util.List;
 
 /// Plays the moves of a manual run on another cluster. This is how a move is undone, since a node
 /// cannot forget an update, and how two rules are compared under the same moves.
@@ -29,7 +31,7 @@ public final class Replay {
 
   /// Starts a cluster with manual delivery and plays the run on it. The caller must close it.
   ///
-  /// @param base the settings that [Cluster#fork] takes from it. It also chooses the rule if the
+  /// @param base the settings that [Cluster#resume] takes from it. It also chooses the rule if the
   ///   run [starts new][ManualRun#startsNew].
   /// @throws IllegalArgumentException if the run is not repeatable or a move is not possible
   /// @throws IOException if a node cannot be started
@@ -45,7 +47,7 @@ public final class Replay {
                     .withTopology(Topology.parse(start.topology()))
                     .withConsistency(start.consistency())
                     .withManual(true))
-            : Cluster.fork(start, base);
+            : Cluster.resume(Journal.recorded(start, List.of()), start.position(), base);
     try {
       cluster.setAmnesia(start.environment().isAmnesiac());
       for (var made : run.moves()) {

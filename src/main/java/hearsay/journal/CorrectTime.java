@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 record CorrectTime(long epochMillis, boolean followsClusterTime) {
   static final CorrectTime FROM_ZERO = new CorrectTime(0, false);
 
-  static CorrectTime of(JournalEvent.Forked fork) {
+  private static CorrectTime of(JournalEvent.Forked fork) {
     var cart = fork.operations().cart();
     return cart == null
         ? FROM_ZERO

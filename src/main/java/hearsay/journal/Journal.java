@@ -6,7 +6,10 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -50,7 +53,9 @@ public final class Journal {
 
   private volatile long originMillis;
   private volatile CorrectTime correctTime = CorrectTime.FROM_ZERO;
-  private volatile Jumps jumps = new Jumps(0, 0);
+
+  /// The sum of the node clocks' jumps so far, by the position of the first entry after each jump.
+  private final NavigableMap<Long, Long> jumps = new ConcurrentSkipListMap<>();
 
   private boolean isCompactionPending;
 
@@ -102,6 +107,46 @@ public final class Journal {
     this.store = new EntryStore(base.position(), MAX_RECORDED, Long.MAX_VALUE);
     this.history = new SnapshotHistory(base);
     entries.forEach(store::append);
+  }
+
+  /// Copies `past` up to `last`. The caller holds its [#foldLock], so nothing is evicted meanwhile.
+  private Journal(
+      Journal past, ClusterSnapshot last, long ageMillis, LongSupplier clock, Executor compactor) {
+    this.clusterNanos = clock;
+    this.compactor = compactor;
+    this.isRecorded = false;
+    this.store = new EntryStore(past.begin(), DEFAULT_CAPACITY, MAX_BYTES);
+    this.history = past.history.until(last);
+    var entries = past.read(past.begin(), (int) (last.position() - past.begin()));
+    long lastMillis = entries.isEmpty() ? past.originMillis : entries.getLast().wallMillis();
+    long shiftMillis = WallClock.millis() - ageMillis - lastMillis;
+    for (var it : entries) {
+      store.append(
+          new JournalEntry(it.position(), it.atNanos(), it.wallMillis() + shiftMillis, it.event()));
+    }
+    this.lastNanos = last.atNanos();
+    this.originMillis = past.originMillis + shiftMillis;
+    this.correctTime = new CorrectTime(past.correctTime.epochMillis(), false);
+    jumps.putAll(past.jumps.headMap(last.position(), false));
+  }
+
+  /// Returns a journal that can grow, with this one's entries before `position`, which is clamped
+  /// to the retained range. The two share their events and snapshots, so nothing is folded again.
+  ///
+  /// @param ageMillis how long ago the last entry seems; all wall times are shifted alike
+  public Journal continuedAt(
+      long position, long ageMillis, LongSupplier clusterNanos, Executor compactor) {
+    foldLock.lock();
+    try {
+      return new Journal(this, snapshotAt(position), ageMillis, clusterNanos, compactor);
+    } finally {
+      foldLock.unlock();
+    }
+  }
+
+  /// Whether this journal is a read-only recording.
+  public boolean isRecorded() {
+    return isRecorded;
   }
 
   /// Returns a read-only copy of this journal up to position `end` (exclusive). The copy's
@@ -158,26 +203,25 @@ public final class Journal {
 
   /// Returns what a correct node clock shows at a time since the epoch, given the snapshot of then.
   public long clockMillis(ClusterSnapshot snapshot, long wallMillis) {
-    var latest = jumps;
-    long jumpedMillis = snapshot.position() > latest.position() ? latest.totalMillis() : 0;
-    return correctTime.at(snapshot, wallMillis - originMillis + jumpedMillis);
+    return correctTime.at(snapshot, wallMillis - originMillis + jumpedBefore(snapshot.position()));
+  }
+
+  /// Returns what a correct node clock shows now in a journal that can grow.
+  public long clockMillis() {
+    long elapsedMillis = WallClock.millis() - originMillis;
+    return correctTime.epochMillis() + elapsedMillis + jumpedBefore(Long.MAX_VALUE);
   }
 
   /// Notes that the node clocks jump forward before the next event. No event tells this for a
   /// custom counter, whose timestamps are not recorded. Call it from one thread at a time.
   public void clocksJumped(long millis) {
-    jumps = new Jumps(end(), jumps.totalMillis() + millis);
+    jumps.put(end(), jumpedBefore(Long.MAX_VALUE) + millis);
+    jumps.headMap(Objects.requireNonNullElse(jumps.lowerKey(begin()), 0L)).clear();
   }
 
-  /// The sum of the clocks' jumps, and the position of the last one.
-  private record Jumps(long position, long totalMillis) {}
-
-  /// Returns a snapshot of this journal with the exact time on its clocks, from which a fork
-  /// continues.
-  public ClusterSnapshot withExactClock(ClusterSnapshot snapshot) {
-    return find(snapshot.position() - 1)
-        .map(last -> snapshot.withClockAtLeast(clockMillis(snapshot, last.wallMillis())))
-        .orElse(snapshot);
+  private long jumpedBefore(long position) {
+    var latest = jumps.lowerEntry(position);
+    return latest == null ? 0 : latest.getValue();
   }
 
   /// Returns the snapshot before the oldest retained entry.
@@ -227,8 +271,6 @@ public final class Journal {
       long wallMillis = WallClock.millis();
       if (position == 0) {
         originMillis = wallMillis;
-      } else if (event instanceof JournalEvent.Forked fork) {
-        correctTime = CorrectTime.of(fork);
       }
       store.append(new JournalEntry(position, lastNanos, wallMillis, event));
       fill = store.fillRatio();
@@ -246,11 +288,26 @@ public final class Journal {
   /// Appends events so that a reader sees either all or none of them. The journal must not be
   /// empty. Any compaction is left to the next [#append].
   public void appendTogether(List<JournalEvent> events) {
+    appendTogether(events, WallClock::millis);
+  }
+
+  /// Like [#appendTogether(List)], but the events get the wall time of the last entry, so that no
+  /// view shows them as news.
+  public void appendBackdated(List<JournalEvent> events) {
+    appendTogether(
+        events,
+        () ->
+            store.end() == store.begin()
+                ? originMillis
+                : store.read(store.end() - 1, 1).getFirst().wallMillis());
+  }
+
+  private void appendTogether(List<JournalEvent> events, LongSupplier wallClock) {
     require(!isRecorded, "a recording is read-only");
     long now = clusterNanos.getAsLong();
     synchronized (appendLock) {
       lastNanos = Math.max(lastNanos, now);
-      long wallMillis = WallClock.millis();
+      long wallMillis = wallClock.getAsLong();
       for (var event : events) {
         store.append(new JournalEntry(store.end(), lastNanos, wallMillis, event));
       }

@@ -31,6 +31,14 @@ final class SnapshotHistory {
     this.furthest = base;
   }
 
+  /// Returns a cache that shares this one's snapshots up to `last`, which must be one of them.
+  SnapshotHistory until(ClusterSnapshot last) {
+    var copy = new SnapshotHistory(base);
+    copy.checkpoints.putAll(checkpoints.headMap(last.position(), true));
+    copy.furthest = last;
+    return copy;
+  }
+
   ClusterSnapshot base() {
     return base;
   }

@@ -177,7 +177,7 @@ class CartClusterTest {
       var edited = now.with(List.of(new JournalEntry(now.position(), now.atNanos(), 0, edit)));
 
       assertThatIllegalArgumentException()
-          .isThrownBy(() -> clusters.add(Cluster.fork(edited, cluster.settings())))
+          .isThrownBy(() -> clusters.add(Clusters.resume(edited, cluster.settings())))
           .withMessageContaining("n1");
     }
   }
@@ -252,7 +252,7 @@ class CartClusterTest {
   /// Forks with the settings of a counter, as the window does when it opens a recording of carts.
   private Cluster fork(Cluster source) throws IOException {
     var base = ClusterSettings.of(5).withLog(true).withDiscovery(new DiscoveryChoice.Embedded(0));
-    clusters.add(ClusterFactory.branching(source.journal().latest()).start(base).asCluster());
+    clusters.add(Clusters.resume(source.journal(), base));
     return clusters.getLast();
   }
 

@@ -178,7 +178,7 @@ class ClusterDiscoveryTest {
     var moment = now();
     cluster.close();
 
-    cluster = Cluster.fork(moment, settings);
+    cluster = Clusters.resume(moment, settings);
 
     eventually().until(() -> events(cluster, JournalEvent.DiscoveryStopped.class).count() == 1);
     cluster.startDiscovery();

@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -31,6 +33,16 @@ public final class Clusters {
 
   public static Cluster start(int nodes) throws IOException {
     return Cluster.start(settings(nodes));
+  }
+
+  /// Continues a run from the end of its journal.
+  public static Cluster resume(Journal past, ClusterSettings base) throws IOException {
+    return Cluster.resume(past, past.end(), base);
+  }
+
+  /// Continues a run of which only a snapshot is left.
+  public static Cluster resume(ClusterSnapshot moment, ClusterSettings base) throws IOException {
+    return resume(Journal.recorded(moment, List.of()), base);
   }
 
   public static ConditionFactory eventually() {

@@ -268,8 +268,7 @@ class CustomClusterTest {
   }
 
   private Cluster fork(Cluster source, ClusterSettings base) throws IOException {
-    var moment = source.journal().withExactClock(source.journal().latest());
-    clusters.add(ClusterFactory.branching(moment).start(base).asCluster());
+    clusters.add(Clusters.resume(source.journal(), base));
     return clusters.getLast();
   }
 }

@@ -35,18 +35,18 @@ class NodeClocksTest {
   }
 
   @Test
-  void forkContinuesFromTheTimeShown() throws IOException {
+  void resumedClocksGoOnFromTheirMomentAndNotFromALaterJump() throws IOException {
     try (var cluster = Cluster.start(settings(0))) {
-      cluster.operate("n1", new Add(MILK)).join();
-      var later = cluster.journal().latest().withClockAtLeast(HOUR_MILLIS);
+      cluster.operate("n1", new Add(MILK), HOUR_MILLIS).join();
+      long position = cluster.journal().end();
+      cluster.operate("n1", new Add(MILK), 3 * HOUR_MILLIS).join();
 
-      try (var fork = Cluster.fork(later, settings(0))) {
-        fork.operate("n1", new Add(EGGS)).join();
+      try (var resumed = Cluster.resume(cluster.journal(), position, settings(0))) {
+        resumed.operate("n1", new Add(EGGS)).join();
 
-        assertThat(times(fork).getLast()).isGreaterThanOrEqualTo(HOUR_MILLIS);
-        var journal = fork.journal();
-        assertThat(journal.clockMillis(journal.latest(), journal.originMillis() + HOUR_MILLIS))
-            .isEqualTo(2 * HOUR_MILLIS);
+        assertThat(times(resumed).getLast()).isStrictlyBetween(HOUR_MILLIS, 2 * HOUR_MILLIS);
+        assertThat(resumed.journal().clockMillis())
+            .isGreaterThanOrEqualTo(times(resumed).getLast());
       }
     }
   }

@@ -193,7 +193,7 @@ class QuorumClusterTest {
     var saved = SessionFile.read(file, _ -> {}).journal().latest();
     assertThat(saved.requests().pending()).isOne();
 
-    try (var fork = Cluster.fork(saved, Clusters.settings(3))) {
+    try (var fork = Clusters.resume(saved, Clusters.settings(3))) {
       assertThat(outcome(fork, "n3").status()).isEqualTo(Status.UNKNOWN);
       fork.time().resume();
       assertThat(fork.read("n1").join())

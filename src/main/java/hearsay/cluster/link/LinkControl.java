@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
+import hearsay.cluster.member.ResumePoint;
 import hearsay.cluster.observe.ExternalNodes;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
@@ -17,7 +18,6 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.NodeNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,33 +93,35 @@ public final class LinkControl implements LinkTable {
     neighbours = index(links);
   }
 
-  /// Installs link faults on the transports before the nodes start.
-  public void install(Map<Link, LinkFaults> initialFaults, Map<String, Members.Prepared> nodes) {
-    initialFaults.forEach(
-        (link, faults) -> {
-          var from = Objects.requireNonNull(nodes.get(link.from()));
-          var to = Objects.requireNonNull(nodes.get(link.to()));
-          to.transport().setIncomingFaults(from.address(), faults);
-          from.transport().setOutgoingFaults(to.address(), faults);
-          recordFaults(link, faults);
-        });
-  }
-
-  /// Installs faults on the links of external nodes that have not reconnected yet.
-  public void expectExternal(
-      Map<PeerAddress, Map<Link, LinkFaults>> initialFaults, Collection<Members.Prepared> nodes) {
-    initialFaults.forEach(
-        (external, its) -> {
-          if (externalNodes.expect(external, System.nanoTime())) {
-            for (var link : its.keySet()) {
-              var local = NodeNames.isAddress(link.to()) ? link.from() : link.to();
-              externalNodes.attach(local, external);
-            }
-            its.forEach(this::recordFaults);
-          }
-        });
-    if (!initialFaults.isEmpty()) {
-      nodes.forEach(this::prepare);
+  /// Takes over the links and faults of a run before its nodes start, without journalling them.
+  public void resume(ResumePoint point, Map<String, Members.Prepared> nodes) {
+    var snapshot = point.snapshot();
+    install(snapshot.links().keySet().stream().filter(point::isLocal).collect(toSet()));
+    dormant.putAll(point.past().dormantFaults());
+    var addresses = new HashMap<String, PeerAddress>();
+    nodes.forEach((name, node) -> addresses.put(name, node.address()));
+    for (var node : snapshot.nodes().values()) {
+      var address = node.address();
+      if (node.isExternal() && address != null) {
+        var linked =
+            nodes.keySet().stream()
+                .filter(own -> snapshot.link(new Link(own, node.name())).isPresent())
+                .toList();
+        externalNodes.expect(address, linked, System.nanoTime());
+        addresses.put(node.name(), address);
+      }
+    }
+    for (var each : snapshot.links().values()) {
+      var link = each.link();
+      var from = addresses.get(link.from());
+      var to = addresses.get(link.to());
+      if (from != null && to != null && !each.faults().equals(LinkFaults.NONE)) {
+        faulty.put(link, each.faults());
+        Optional.ofNullable(nodes.get(link.to()))
+            .ifPresent(node -> node.transport().setIncomingFaults(from, each.faults()));
+        Optional.ofNullable(nodes.get(link.from()))
+            .ifPresent(node -> node.transport().setOutgoingFaults(to, each.faults()));
+      }
     }
   }
 

@@ -61,6 +61,11 @@ public final class LinkEditor {
     history = new LinkHistory(journal::latest);
   }
 
+  /// Takes over the links of the earlier topologies of a run that this cluster continues.
+  public void continueAfter(Set<Link> earlierLinks) {
+    earlier.addAll(earlierLinks);
+  }
+
   /// Gives new links no faults, as in a simulation, even if they bridge a partition.
   public void letNewLinksBridge() {
     keepsPartitions = false;

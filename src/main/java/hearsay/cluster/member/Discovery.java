@@ -211,7 +211,7 @@ public final class Discovery {
   /// Deregisters all nodes and stops the embedded server until [#reactivate] is called.
   public void retire() {
     wasServing = server != null;
-    close(); // not journalled, or a fork would start with its server stopped
+    close(); // not journalled, or a resumed run would start with its server stopped
   }
 
   /// Registers the nodes. Also restarts the embedded server if it was running before [#retire].

@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -172,17 +173,28 @@ public final class Members {
     return prepared;
   }
 
-  /// Prepares the nodes of a forked cluster. Each node gets a new port but keeps its replica ID and
-  /// state. If this method fails, call [#closeAll] to release the nodes already prepared.
-  public Map<String, Prepared> prepare(ForkPoint fork) throws IOException {
-    PortPicker.SHARED.keepAscending(fork.nodes().size());
+  /// Prepares the nodes of a run that continues, and restores its waiting messages. Each node gets
+  /// a new port. If this method fails, call [#closeAll] to release the nodes already prepared.
+  public Map<String, Prepared> prepare(ResumePoint point) throws IOException {
+    var past = point.past();
+    TcpTransport.skipConnectionNumbers(past.lowestConnection(), past.highestConnection());
+    PortPicker.SHARED.keepAscending(point.nodes().size());
+    recovery.continueFrom(point);
     var prepared = new LinkedHashMap<String, Prepared>();
-    for (var node : fork.nodes()) {
-      var next = prepare(node.name(), 0, () -> recovery.resume(node, fork));
+    for (var node : point.nodes()) {
+      var next = prepare(node.name(), 0, () -> recovery.resume(node, point));
+      if (!node.logTail().isEmpty()) {
+        next.journaler().continueLogAfter(node.logTail().getLast().number());
+      }
       names.add(next.address(), next.name());
       prepared.put(next.name(), next);
     }
-    lastNumber = fork.lastNumber();
+    lastNumber = past.lastNode();
+    waitingMessages.restore(
+        point.waiting(),
+        name -> Objects.requireNonNull(prepared.get(name)).address(),
+        past::lastCopy,
+        past.messageNames());
     return prepared;
   }
 
@@ -239,15 +251,13 @@ public final class Members {
   /// Journals the start of a node and, on a restart, the result of log recovery.
   public void journalStart(Prepared prepared) {
     var initial = prepared.initial();
-    long writtenNanos = initial.recovered().writtenNanos();
     journal.append(
         new JournalEvent.NodeStarted(
             prepared.name(),
             prepared.address(),
             initial.actor(),
             initial.recovered().state(),
-            false,
-            writtenNanos == 0 ? null : writtenNanos));
+            false));
     if (initial.log() != null && members.containsKey(prepared.name())) {
       var recovery = initial.log().recovery();
       journal.append(
@@ -273,6 +283,13 @@ public final class Members {
             .forEach(it -> it.transport().reconnect(address));
       }
     }
+  }
+
+  /// Adds a node that the journal already shows as down, with the port and log for a restart.
+  public void startCrashed(Prepared prepared) {
+    prepared.journaler().mute();
+    start(prepared, List.of());
+    crash(get(prepared.name()));
   }
 
   private NodeRunner run(Prepared prepared, List<PeerAddress> peers) {

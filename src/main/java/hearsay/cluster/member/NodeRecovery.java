@@ -13,6 +13,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Provides the replica ID and state with which a node starts. A durable node recovers its ID and
@@ -65,21 +66,25 @@ public final class NodeRecovery {
         null);
   }
 
+  void continueFrom(ResumePoint point) {
+    isAmnesiac = point.snapshot().environment().isAmnesiac();
+  }
+
   /// Restores a node's replica ID and state from a snapshot. If a peer later reports higher totals
-  /// for that ID than the node has, the node switches to a new ID.
-  InitialState resume(NodeSnapshot past, ForkPoint point) throws IOException {
+  /// for that ID than the node has, the node switches to a new ID, unless amnesia may be the cause.
+  InitialState resume(NodeSnapshot past, ResumePoint point) throws IOException {
     if (logs != null) {
       return begin(logs.open(past.name()), past.actor(), past.state().asCounter(), false);
     }
-    var kind = point.isAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
+    var kind = point.past().wasAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
+    long writtenNanos = Objects.requireNonNullElse(past.writtenNanos(), 0L);
     var operations =
         point
             .snapshot()
             .broadcasts()
             .map(it -> new RecoveredState.Operations(it.buffer(past), it.delivered(past)));
     var memory =
-        new RecoveredState(
-            past.state(), kind, false, point.writtenNanos(past), operations.orElse(null));
+        new RecoveredState(past.state(), kind, false, writtenNanos, operations.orElse(null));
     return new InitialState(past.actor(), memory, null);
   }
 

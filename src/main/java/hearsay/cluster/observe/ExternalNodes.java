@@ -40,7 +40,7 @@ public final class ExternalNodes {
   /// Real time that an absent external node is given to reconnect before it is removed.
   static final long ABSENCE_NANOS = 5_000_000_000L;
 
-  /// Extra real time that an external node gets to rejoin after the cluster is forked.
+  /// Extra real time that an external node gets to rejoin after the run is resumed.
   static final long EXPECTED_NANOS = 30_000_000_000L;
 
   private final NodeAddresses names;
@@ -65,7 +65,7 @@ public final class ExternalNodes {
     private boolean wasListed;
     private long lastSeenNanos;
 
-    /// Whether the node is known only from the snapshot that this cluster was forked from.
+    /// Whether the node is known only from the run that this cluster continues.
     private boolean isExpected;
   }
 
@@ -123,21 +123,16 @@ public final class ExternalNodes {
     onNewLink.run();
   }
 
-  /// Temporarily registers an external node that is known only from a snapshot. The address may
-  /// come from an untrusted file, so it is not dialled until the node connects or is discovered.
-  ///
-  /// @return false if the address is local or the registry is full
-  public synchronized boolean expect(PeerAddress address, long realNanos) {
-    if (!names.isLocalOrAlias(address)) {
-      addIfAbsent(address);
-    }
-    var presence = present.get(address);
-    if (presence != null) {
-      presence.isExpected = true;
-      presence.wasListed = true;
-      presence.lastSeenNanos = realNanos + EXPECTED_NANOS;
-    }
-    return presence != null;
+  /// Temporarily registers an external node of the run that this cluster continues, whose journal
+  /// already has the node and its links. It is not dialled until it connects or is discovered.
+  public synchronized void expect(PeerAddress address, List<String> neighbours, long realNanos) {
+    var presence = new Presence();
+    presence.isExpected = true;
+    presence.wasListed = true;
+    presence.lastSeenNanos = realNanos + EXPECTED_NANOS;
+    presence.neighbours.addAll(neighbours);
+    present.put(address, presence);
+    neighbours.forEach(local -> newLinks.add(new NewLink(local, address)));
   }
 
   private boolean isExpected(NewLink newLink) {
@@ -208,7 +203,7 @@ public final class ExternalNodes {
   }
 
   /// Returns the links created since the last call. A link to a node that has not yet rejoined
-  /// after a fork is kept for a later call.
+  /// after a resume is kept for a later call.
   public synchronized List<NewLink> takeNewLinks() {
     var taken = newLinks.stream().filter(newLink -> !isExpected(newLink)).toList();
     taken.forEach(newLinks::remove);

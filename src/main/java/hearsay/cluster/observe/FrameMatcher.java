@@ -96,6 +96,11 @@ public final class FrameMatcher {
     return true;
   }
 
+  /// Takes over a frame that the journal already shows as waiting.
+  void stillWaits(FrameKey frame) {
+    waiting.add(frame);
+  }
+
   /// Journals a new duplicate of a waiting frame.
   void copyWaits(FrameId id, Link link, Message message, String name, long nowNanos) {
     var held = new JournalEvent.FrameHeld(key(id), link, message.kind(), nowNanos, name);

@@ -28,6 +28,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
   private final ExternalNodes externalNodes;
   private final WaitingMessages waitingMessages;
   private volatile boolean isLeaving;
+  private volatile boolean isMuted;
 
   private volatile @Nullable Detail failure;
 
@@ -54,12 +55,25 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
     isLeaving = true;
   }
 
+  /// Stops journalling the node's steps and its stop.
+  public void mute() {
+    isMuted = true;
+  }
+
+  /// Sets the number of the last log record. Call it before the node starts.
+  public void continueLogAfter(long record) {
+    logRecords = record;
+  }
+
   public boolean hasFailed() {
     return failure != null;
   }
 
   @Override
   public void stepped(@Nullable FrameId cause, List<NodeObservation> observations, long nowNanos) {
+    if (isMuted) {
+      return;
+    }
     for (var observation : observations) {
       journalObservation(cause, observation);
     }
@@ -128,6 +142,9 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
 
   @Override
   public void stopped() {
+    if (isMuted) {
+      return;
+    }
     var reason = failure;
     if (isLeaving) {
       journal.append(new JournalEvent.NodeRemoved(name));

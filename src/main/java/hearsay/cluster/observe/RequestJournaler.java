@@ -10,11 +10,8 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.PnOperations;
-import java.util.Collection;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Journals a cluster's consistency levels, reads and quorum writes, and detects stale reads.
@@ -40,14 +37,17 @@ public final class RequestJournaler {
     }
   }
 
-  /// Takes over the levels of the cluster that this one was forked from. Its waiting requests end
-  /// as if they had timed out, because a fork inherits no messages.
-  public void inherit(Requests past) {
-    consistency = past.consistency();
-    Stream.of(past.lastReads().values(), past.lastWrites().values(), past.open().values())
-        .flatMap(Collection::stream)
-        .forEach(request -> lastId.accumulateAndGet(request.id(), Math::max));
-    past.waiting().forEach(request -> new Pending(request, null).timeOut());
+  /// Takes over the levels and request IDs of a run that this cluster continues.
+  public void continueAfter(long lastRequestId, Consistency levels) {
+    lastId.set(lastRequestId);
+    consistency = levels;
+  }
+
+  /// Takes over a request that the journal shows as waiting.
+  ///
+  /// @param expected the writes that were confirmed when a read began, or null
+  public Pending resume(ClientRequest request, @Nullable CounterState expected) {
+    return new Pending(request, expected);
   }
 
   /// Counts how often a request has progressed or ended.

@@ -9,13 +9,17 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.InFlightMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -60,6 +64,29 @@ public final class WaitingMessages implements Interceptor {
     this.matcher = matcher;
     this.clusterNanos = clusterNanos;
     this.isRunning = isRunning;
+  }
+
+  /// Takes over the waiting messages and the used names of a run that this cluster continues.
+  ///
+  /// @param lastCopy gives the highest duplicate number that a frame has had
+  public synchronized void restore(
+      List<InFlightMessage> flights,
+      Function<String, PeerAddress> addressOf,
+      Function<FrameKey, Integer> lastCopy,
+      Set<String> usedNames) {
+    var copies = new HashMap<FrameKey, AtomicInteger>();
+    for (var flight : flights) {
+      var key = flight.frame();
+      matcher.stillWaits(key);
+      waiting.add(
+          new Waiting(
+              Objects.requireNonNull(flight.name()),
+              flight.link(),
+              new FrameId(key.connection(), key.ordinal(), key.copy()),
+              new Frame(addressOf.apply(flight.link().from()), flight.message()),
+              copies.computeIfAbsent(key.original(), it -> new AtomicInteger(lastCopy.apply(it)))));
+    }
+    usedNames.forEach(this::reserve);
   }
 
   /// Starts a move. A message that is not part of a quorum request gets `name`.

@@ -125,6 +125,10 @@ public record ClusterSettings(
     return copy(it -> it.nodes = count);
   }
 
+  public ClusterSettings withHopNanos(long nanos) {
+    return copy(it -> it.hopNanos = nanos);
+  }
+
   public ClusterSettings withManual(boolean manual) {
     return copy(it -> it.isManual = manual);
   }
@@ -196,7 +200,7 @@ public record ClusterSettings(
         it.nodes,
         it.rule,
         it.topology,
-        hopNanos,
+        it.hopNanos,
         seed,
         it.isLogged,
         it.discovery,
@@ -213,6 +217,7 @@ public record ClusterSettings(
     int nodes = nodes();
     Rule rule = rule();
     Topology topology = topology();
+    long hopNanos = hopNanos();
     boolean isLogged = isLogged();
     DiscoveryChoice discovery = discovery();
     ListenConfig listenConfig = listenConfig();

@@ -5,6 +5,7 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
@@ -38,6 +39,14 @@ public sealed interface Event {
 
   /// The client of a quorum request has gone, so the request ends as aborted.
   record Cancel(long id) implements Event {}
+
+  /// The node takes over the quorum requests of an earlier node, which had this history. It must
+  /// have had no request of its own. The requests that are still open get a new timeout.
+  record RequestsInherited(List<PastInput> history) implements Event {
+    public RequestsInherited {
+      history = List.copyOf(history);
+    }
+  }
 
   /// The replicas, including this node, were configured. A change aborts pending quorum requests.
   ///

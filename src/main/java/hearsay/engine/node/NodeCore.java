@@ -16,6 +16,7 @@ import hearsay.engine.node.peer.Provenance;
 import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.node.peer.UnconfirmedPeers;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.QuorumRequest;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;
@@ -104,6 +105,7 @@ public final class NodeCore {
       case Event.Read(var id, var level, var timeoutNanos) ->
           quorums.start(new QuorumRequest(id, false, level, timeoutNanos), nowNanos);
       case Event.Cancel(var id) -> quorums.cancel(id);
+      case Event.RequestsInherited(var history) -> inheritRequests(history, nowNanos);
       case Event.ReplicasChanged change -> quorums.onReplicasChanged(change);
       case Event.FrameReceived frame -> receive(frame, nowNanos);
       case Event.PeersLearned(var learned) -> learn(learned, Provenance.CONFIGURED, nowNanos);
@@ -155,6 +157,13 @@ public final class NodeCore {
         receivers.forEach(receiver -> outbox.sendEvenIfQuiet(receiver, message));
       }
       case Event.Tick _ -> tick(nowNanos);
+    }
+  }
+
+  private void inheritRequests(List<PastInput> history, long nowNanos) {
+    quorums.inherit(history, nowNanos);
+    if (!isManual) { // the messages that were in flight must be sent again
+      quorums.replicas().addresses().forEach(quorums::onLinkOpened);
     }
   }
 

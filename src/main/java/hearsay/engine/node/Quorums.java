@@ -11,6 +11,7 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.Coordinator;
 import hearsay.engine.node.quorum.ListMismatch;
 import hearsay.engine.node.quorum.LocalReplica;
+import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.QuorumRequest;
 import hearsay.engine.node.quorum.QuorumStatus;
 import hearsay.engine.node.quorum.QuorumStatus.Phase;
@@ -19,7 +20,11 @@ import hearsay.engine.node.quorum.Responder;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,15 @@ final class Quorums implements LocalReplica {
 
   /// The time of requests, retries and holds, which stands still during manual delivery.
   private final StoppableTime time = new StoppableTime();
+
+  /// Null unless [#inherit] is running.
+  private @Nullable Recall recall;
+
+  /// The node's state at a point in its history, and the last status of each open request.
+  private static final class Recall {
+    PnCounter state = PnCounter.empty();
+    final Map<Long, QuorumStatus> statuses = new LinkedHashMap<>();
+  }
 
   Quorums(
       NodeSettings settings,
@@ -96,6 +110,10 @@ final class Quorums implements LocalReplica {
   }
 
   void start(QuorumRequest request, long nowNanos) {
+    start(request, operations::ownEntries, nowNanos);
+  }
+
+  private void start(QuorumRequest request, Supplier<PnCounter> ownEntries, long nowNanos) {
     boolean isWrite = request.isWrite();
     var refusal = refusal(request.level(), isWrite);
     if (refusal != null) {
@@ -105,11 +123,45 @@ final class Quorums implements LocalReplica {
       var state = isWrite ? null : replication.state().asCounter();
       report(new QuorumStatus(request.id(), isWrite, Phase.CONFIRMED, 1, 1, 1, state, Detail.NONE));
     } else if (isWrite) {
-      coordinator(nowNanos).startWrite(request, operations.ownEntries(), time.at(nowNanos));
+      coordinator(nowNanos).startWrite(request, ownEntries.get(), time.at(nowNanos));
     } else {
       coordinator(nowNanos).startRead(request, time.at(nowNanos));
     }
     hasNewInput = true;
+  }
+
+  /// Runs the protocol through an earlier node's history, without sending anything, and then
+  /// reports the requests that are still open.
+  void inherit(List<PastInput> history, long nowNanos) {
+    var past = new Recall();
+    var present = replicas;
+    var requests = coordinator(nowNanos);
+    recall = past;
+    for (var input : history) {
+      switch (input) {
+        case PastInput.ReplicasChanged(var next) ->
+            onReplicasChanged(new Event.ReplicasChanged(next, isPeersOnly));
+        case PastInput.Started(var request, var state) -> {
+          past.state = state;
+          start(request, () -> state.only(List.of(replication.actor())), nowNanos);
+        }
+        case PastInput.Sent(var to, var message) -> requests.onSentEarlier(to, message);
+        case PastInput.Received(var from, var message, var state) -> {
+          past.state = state;
+          if (replicas.contains(from)) {
+            dispatch(from, message, nowNanos);
+          }
+        }
+        case PastInput.Ended(long id) -> {
+          cancel(id);
+          past.statuses.remove(id);
+        }
+      }
+      finishStep(nowNanos);
+    }
+    onReplicasChanged(new Event.ReplicasChanged(present, isPeersOnly));
+    recall = null;
+    past.statuses.values().forEach(this::report);
   }
 
   void cancel(long id) {
@@ -251,19 +303,19 @@ final class Quorums implements LocalReplica {
 
   @Override
   public PnCounter state() {
-    return replication.state().history();
+    return recall != null ? recall.state : replication.state().history();
   }
 
   @Override
   public PnCounter durableState() {
-    return operations.durableState();
+    return recall != null ? recall.state : operations.durableState();
   }
 
   @Override
   public void send(PeerAddress to, Message.Quorum message) {
     if (!isSelf(to)) {
       var destination = replicas.destination(to);
-      if (!isPeersOnly || peers.find(destination) != null) {
+      if (recall == null && (!isPeersOnly || peers.find(destination) != null)) {
         outbox.send(destination, message);
       }
     } else if (!(message instanceof Message.ReadRepair(var entries)) || entries.isEmpty()) {
@@ -274,6 +326,10 @@ final class Quorums implements LocalReplica {
 
   @Override
   public void report(QuorumStatus status) {
-    outbox.publish(new NodeObservation.QuorumChanged(status));
+    if (recall != null) {
+      recall.statuses.put(status.id(), status);
+    } else {
+      outbox.publish(new NodeObservation.QuorumChanged(status));
+    }
   }
 }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The initial state and persistence mode of a node.
 ///
-/// @param state the state from the log or from a forked cluster, otherwise empty
+/// @param state the state from the log or from a run that is continued, otherwise empty
 /// @param isActorNew whether the replica ID was created for this start, so no peer has its entry
 /// @param writtenNanos time of the last update, used only by [InjectedBug#CLOCK]
-/// @param operations what a forked node of the operation-based counter has besides its state
+/// @param operations what a continued node of the operation-based counter has besides its state
 public record RecoveredState(
     ReplicaState state,
     Kind kind,

@@ -25,6 +25,11 @@ public interface CustomRule extends MergeRule<String, CustomRule.View> {
   /// Returns the one payload that stands for all states equal to this one. It is a valid state too.
   String canonical(String payload);
 
+  /// Whether this run of the program has returned the payload. It never calls the user's code.
+  default boolean knows(String payload) {
+    return true;
+  }
+
   /// Returns this rule for a cluster that starts empty. It forgets the names that it has given to
   /// the replicas of earlier clusters.
   default CustomRule forNewCluster() {

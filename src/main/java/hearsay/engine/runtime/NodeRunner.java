@@ -19,6 +19,7 @@ import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.peer.PeerStatus;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.PeerAddress;
@@ -196,6 +197,11 @@ public final class NodeRunner implements AutoCloseable {
   public void setReplicas(Event.ReplicasChanged change) {
     replicaCount = change.replicas().size();
     quorums.setReplicas(change);
+  }
+
+  /// Takes over the open calls of an earlier node. Call it after [#setReplicas] and before [#call].
+  public void inherit(List<PastInput> history, List<QuorumRequests.Inherited> calls) {
+    quorums.inherit(history, calls);
   }
 
   /// Returns N, or 0 if the node has no list of replicas.

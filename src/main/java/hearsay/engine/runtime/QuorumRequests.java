@@ -5,8 +5,10 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.Coordinator;
+import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.QuorumStatus;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -48,6 +50,11 @@ public final class QuorumRequests {
     void wake();
   }
 
+  /// A call that an earlier node had begun, under the ID that it has in that node's history.
+  ///
+  /// @param written the node's state just after a write, or null for a read
+  public record Inherited(long id, @Nullable CounterState written, ClientCall.Listener listener) {}
+
   private record Request(
       long id,
       ConsistencyLevel level,
@@ -66,6 +73,8 @@ public final class QuorumRequests {
 
   private record Confirm(Request request, CounterState written) implements Task {}
 
+  private record Inherit(List<PastInput> history, List<Inherited> calls) implements Task {}
+
   private final Host host;
   private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
   private final Semaphore permits = new Semaphore(Coordinator.MAX_PENDING);
@@ -78,6 +87,12 @@ public final class QuorumRequests {
 
   void setReplicas(Event.ReplicasChanged change) {
     pass(change);
+  }
+
+  void inherit(List<PastInput> history, List<Inherited> calls) {
+    calls.forEach(call -> lastId.accumulateAndGet(call.id(), Math::max));
+    tasks.add(new Inherit(history, calls));
+    host.wake();
   }
 
   private void pass(Event event) {
@@ -125,6 +140,10 @@ public final class QuorumRequests {
       case Pass(var event) -> host.step(event);
       case Begin(var request, var call) -> begin(request, call);
       case Confirm(var request, var written) -> askReplicas(request, written);
+      case Inherit(var history, var calls) -> {
+        calls.forEach(this::await);
+        host.step(new Event.RequestsInherited(history));
+      }
     }
     tasks.remove();
     return true;
@@ -139,10 +158,22 @@ public final class QuorumRequests {
     var refused = new QuorumOutcome.Failed(new Outcome.Refused(Outcome.Cause.STOP, reason));
     for (var task = tasks.poll(); task != null; task = tasks.poll()) {
       switch (task) {
-        case Pass _ -> {}
+        case Pass _, Inherit _ -> {}
         case Begin(var request, _) -> complete(request, refused);
         case Confirm(var request, _) -> complete(request, unconfirmed);
       }
+    }
+  }
+
+  private void await(Inherited call) {
+    if (permits.tryAcquire()) {
+      // The level and the deadline matter only until the replicas have been asked.
+      var request =
+          new Request(
+              call.id(), ConsistencyLevel.ONE, 0, call.listener(), new CompletableFuture<>());
+      waiting.put(call.id(), new Waiting(request, call.written()));
+    } else {
+      call.listener().ended(OVERLOADED);
     }
   }
 

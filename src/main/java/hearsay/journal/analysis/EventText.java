@@ -57,6 +57,7 @@ public final class EventText {
   public static String line(JournalEvent event) {
     return switch (event) {
       case JournalEvent.ClusterStarted started -> clusterStarted(started);
+      case JournalEvent.Continued _ -> TEXTS.get("cluster.continued");
       case JournalEvent.Forked forked ->
           TEXTS.get("cluster.forked", Long.toString(forked.fromPosition()));
       case JournalEvent.NodeStarted started -> started(started);

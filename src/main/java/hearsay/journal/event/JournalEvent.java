@@ -17,8 +17,11 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// An event in the cluster. Events refer to local nodes by name and to external nodes by address.
@@ -108,8 +111,19 @@ public sealed interface JournalEvent {
   record LogAppended(String node, long record, ActorId actor, CounterState changed)
       implements NodeEvent {}
 
-  /// The cluster was forked from another cluster's state at a journal position. A fork does not
-  /// inherit in-flight messages. This event follows [ClusterStarted].
+  /// New nodes take over the run. They keep everything but their addresses, sockets and broadcast
+  /// trees. A [FrameLost] follows for each message that was in flight and not waiting.
+  ///
+  /// @param addresses the new address of each local node
+  record Continued(Map<String, PeerAddress> addresses, GossipSettings gossip)
+      implements ClusterEvent {
+    public Continued {
+      addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));
+    }
+  }
+
+  /// In recordings before version 11: the cluster began with another cluster's state at a journal
+  /// position, without its messages. This event follows [ClusterStarted].
   record Forked(
       long fromPosition, long fromNanos, OperationLedger operations, @Nullable Requests requests)
       implements ClusterEvent {

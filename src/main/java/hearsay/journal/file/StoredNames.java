@@ -92,6 +92,7 @@ public final class StoredNames {
         "ClusterStarted",
         "rule topology hopNanos seed isLogged mistake tuned ruleName");
     subtype(JournalEvent.Forked.class, "Forked", "fromPosition fromNanos operations requests");
+    subtype(JournalEvent.Continued.class, "Continued", "addresses gossip");
     subtype(JournalEvent.AmnesiaChanged.class, "AmnesiaChanged", "isOn");
     subtype(JournalEvent.Paused.class, "Paused", "");
     subtype(JournalEvent.Resumed.class, "Resumed", "");

@@ -55,7 +55,7 @@ final class StoredRules {
   private static int version(JournalEvent event) {
     return switch (event) {
       case JournalEvent.ClusterStarted started -> version(started.rule());
-      case JournalEvent.Stepped _ -> SessionHeader.VERSION;
+      case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.VERSION;
       case JournalEvent.FrameSent sent -> version(sent.message());
       case JournalEvent.OperationsApplied applied
           when applied.note() != null && applied.note().clock() != null ->

@@ -30,7 +30,10 @@ record BroadcastFold(BroadcastLedger ledger, ClusterSnapshot before) {
               link -> link.from().equals(started.node()) || link.to().equals(started.node()));
       case JournalEvent.LinkFaultsChanged(var link, var faults) when faults.isSevered() ->
           forgetting(link::equals);
-      case JournalEvent.DeliveryChanged _, JournalEvent.TopologyChanged _ -> forgetting(_ -> true);
+      case JournalEvent.DeliveryChanged _,
+          JournalEvent.TopologyChanged _,
+          JournalEvent.Continued _ ->
+          forgetting(_ -> true);
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,

@@ -147,6 +147,7 @@ final class ClusterFold {
               atNanos);
       case JournalEvent.LogRecovered event -> nodes.recovered(event, atNanos);
       case JournalEvent.LogAppended event -> nodes.logged(event, atNanos);
+      case JournalEvent.Continued event -> continued(event);
       case JournalEvent.Forked event -> forked(event);
       case JournalEvent.ConsistencyChanged _, JournalEvent.RequestEvent _ -> trackRequests();
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
@@ -187,6 +188,13 @@ final class ClusterFold {
     requests = null;
   }
 
+  private void continued(JournalEvent.Continued event) {
+    event.addresses().forEach(nodes::moved);
+    event.addresses().keySet().forEach(operations::dropPending);
+    links.disconnected();
+    environment.continued(event.gossip());
+  }
+
   private void forked(JournalEvent.Forked event) {
     operations = new OperationFold(event.operations().forked());
     operations.updateCart(cart -> cart.forked(event.fromNanos() / ClusterSnapshot.NANOS_PER_MILLI));
@@ -194,7 +202,7 @@ final class ClusterFold {
   }
 
   /// Records that a correct node clock has reached `millis`.
-  void advanceClock(long millis) {
+  private void advanceClock(long millis) {
     long epochMillis = millis - atNanos / ClusterSnapshot.NANOS_PER_MILLI;
     operations.updateCart(cart -> cart.withEpochAtLeast(epochMillis));
   }

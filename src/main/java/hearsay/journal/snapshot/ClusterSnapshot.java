@@ -291,7 +291,7 @@ public record ClusterSnapshot(
     return heldOnlyBy(names, List.of());
   }
 
-  /// Counts the operations that exist only in in-flight messages and would be lost by forking.
+  /// Counts the operations that exist only in in-flight messages and so can be lost.
   public Tally heldOnlyByFrames() {
     return switch (rule.type()) {
       case PN, CART, CUSTOM_COUNTER ->
@@ -378,13 +378,6 @@ public record ClusterSnapshot(
     return ledger == null
         ? Optional.empty()
         : rule.deliveryOrder().map(order -> new Broadcasts(this, order, ledger));
-  }
-
-  /// Returns a copy in which a correct node clock has reached `millis`.
-  public ClusterSnapshot withClockAtLeast(long millis) {
-    var fold = new ClusterFold(this);
-    fold.advanceClock(millis);
-    return fold.snapshot();
   }
 
   /// Returns a time that a correct node clock has reached, and that is not before any update of a

@@ -1,5 +1,6 @@
 package hearsay.journal.snapshot;
 
+import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import java.util.Objects;
@@ -26,6 +27,22 @@ final class EnvironmentFold {
 
   void amnesiaChanged(boolean isOn) {
     update(isOn, environment.discovery(), environment.departed());
+  }
+
+  /// The new cluster reports its own discovery server, which it stops if the old one was stopped.
+  void continued(GossipSettings gossip) {
+    var discovery = environment.discovery();
+    environment =
+        new Environment(
+            environment.isLogged(),
+            environment.isAmnesiac(),
+            discovery == null || discovery.isRunning() ? null : discovery,
+            environment.initialBug(),
+            gossip.equals(GossipSettings.DEFAULT) ? null : gossip,
+            environment.departed(),
+            environment.ruleName(),
+            environment.ruleFaults(),
+            environment.manualSince());
   }
 
   void discoveryStarted(JournalEvent.DiscoveryStarted event) {

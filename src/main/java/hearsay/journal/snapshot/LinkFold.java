@@ -87,6 +87,12 @@ final class LinkFold {
     }
   }
 
+  void disconnected() {
+    for (var link : List.copyOf(links().values())) {
+      links.put(link.link(), link.disconnected());
+    }
+  }
+
   void clearTrees(String sender) {
     for (var link : List.copyOf(links().values())) {
       if (link.link().from().equals(sender)) {

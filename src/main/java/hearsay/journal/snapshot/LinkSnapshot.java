@@ -164,6 +164,10 @@ public record LinkSnapshot(
     return changed == pushes ? this : new LinkSnapshot(link, faults, sockets, traffic, changed);
   }
 
+  LinkSnapshot disconnected() {
+    return new LinkSnapshot(link, faults, HashTreePMap.empty(), traffic, EagerPushSet.NONE);
+  }
+
   LinkSnapshot withoutTrees() {
     return pushes.isEmpty()
         ? this

@@ -14,7 +14,7 @@ import org.pcollections.PVector;
 /// A mutable copy of a [NodeSnapshot], used to build the node's next snapshot.
 final class NodeDraft {
   private final String name;
-  private final @Nullable PeerAddress address;
+  @Nullable PeerAddress address;
   ActorId actor;
   NodeSnapshot.Lifecycle lifecycle;
   ReplicaState state;

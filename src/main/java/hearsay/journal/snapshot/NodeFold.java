@@ -10,6 +10,7 @@ import hearsay.engine.node.BuggyState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.Message;
+import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -162,6 +163,10 @@ final class NodeFold {
     update(
         event.node(),
         draft -> draft.clockOffset = event.offsetMillis() == 0 ? null : event.offsetMillis());
+  }
+
+  void moved(String node, PeerAddress address) {
+    update(node, draft -> draft.address = address);
   }
 
   void removed(String node) {

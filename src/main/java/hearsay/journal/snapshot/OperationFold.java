@@ -130,6 +130,11 @@ final class OperationFold {
     }
   }
 
+  /// Forgets the updates that a node was asked for and will never apply.
+  void dropPending(String node) {
+    ledger = ledger().withoutPending(node);
+  }
+
   boolean hasPendingRequest(String node) {
     for (var request : requests()) {
       if (request.applied() == null && request.node().equals(node)) {

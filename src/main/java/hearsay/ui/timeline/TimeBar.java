@@ -193,7 +193,7 @@ final class TimeBar extends FoldingBar {
 
   private void fork() {
     var moment = snapshot.get();
-    choice.askForFork(timeline.journal().withExactClock(moment), timeline.timeText());
+    choice.askForFork(moment, timeline.timeText());
   }
 
   void onFrame(ShownMoment showing) {

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import hearsay.base.text.Wording;
 import hearsay.cluster.Cluster;
-import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Clusters;
 import hearsay.cluster.TinyForeignNode;
 import hearsay.cluster.settings.DiscoveryChoice;
@@ -237,13 +237,13 @@ class ForeignNodeJoinsTest {
 
   @Test
   @Tag("long")
-  void itsCutsOutliveAForkAndCanBeUndoneThere() throws IOException, InterruptedException {
+  void itsCutsOutliveAResumeAndCanBeHealedThere() throws IOException, InterruptedException {
     join();
     var cut = Set.of(from("n1"), to("n1"));
     cluster.steps().sever(cut, "cut");
 
     try (var old = cluster) {
-      cluster = ClusterFactory.resuming(old).start(old.settings()).asCluster();
+      cluster = Clusters.resume(old.journal(), old.settings());
     }
     eventually().until(() -> now().environment().discovery() != null);
     stranger.register(server());
@@ -251,7 +251,9 @@ class ForeignNodeJoinsTest {
     eventually().until(() -> cluster.openSockets(from("n2")) > 0);
     assertThat(now().cutLinks()).isEqualTo(cut);
     assertThat(cluster.openSockets(from("n1"))).isZero();
-    cluster.steps().undo();
+    assertThat(Cluster.obstacle(now(), cluster.settings()))
+        .contains(Wording.CLUSTER.text("resume.external"));
+    cluster.steps().healAll();
     eventually().until(() -> cluster.openSockets(from("n1")) > 0);
   }
 

@@ -204,7 +204,7 @@ class ForeignNodesTest {
 
   @Test
   void whomOnlyAFileNamesNobodyDialsAndItsPlaceIsGivenUp() {
-    foreign.expect(STRANGER, 0);
+    foreign.expect(STRANGER, List.of(), 0);
     foreign.attach("n1", STRANGER);
 
     assertThat(foreign.takeNewLinks()).isEmpty();

@@ -24,6 +24,7 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.EventKinds;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.OperationLedger;
@@ -31,6 +32,7 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -214,6 +216,9 @@ class EventWordsTest {
             new JournalEvent.RuleFailed("n1", Detail.literal("KeyError")),
             ANALYSIS.text("detail", ANALYSIS.text("rule.failed", "n1"), "KeyError")),
         arguments(new JournalEvent.NodeRemoved("n1"), ANALYSIS.text("node.removed", "n1")),
+        arguments(
+            new JournalEvent.Continued(Map.of(), GossipSettings.DEFAULT),
+            ANALYSIS.text("cluster.continued")),
         arguments(new JournalEvent.AmnesiaChanged(true), ANALYSIS.text("amnesia.on")),
         arguments(
             new JournalEvent.PeerChanged(

@@ -23,6 +23,7 @@ import hearsay.journal.RandomStory;
 import hearsay.journal.RowOrder;
 import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.OperationLedger;
@@ -178,6 +179,8 @@ class RoundTripTest {
             new JournalEvent.FrameSent(
                 frame, LINK, new Message.Pull(new VersionedCounter(-2, -2L)), 9),
             new JournalEvent.Forked(7, 8, OperationLedger.EMPTY),
+            new JournalEvent.Continued(
+                Map.of("n1", new PeerAddress("127.0.0.1", 9)), GossipSettings.DEFAULT),
             new JournalEvent.PaceChanged(1, Double.MIN_VALUE),
             new JournalEvent.PaceChanged(1, -0.0),
             new JournalEvent.PaceChanged(1, Double.POSITIVE_INFINITY),

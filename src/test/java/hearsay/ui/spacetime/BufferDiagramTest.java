@@ -3,7 +3,6 @@ package hearsay.ui.spacetime;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.cluster.Cluster;
 import hearsay.cluster.Clusters;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
@@ -149,7 +148,7 @@ class BufferDiagramTest {
   @Test
   void aForkKeepsTheWaitAndHidesAntiEntropyExceptForTheRepair() throws Exception {
     var past = causal("n1+10>m1 m1>n2 n2-1>m2 m2>n1 m2>n3").journal().latest();
-    try (var fork = Cluster.fork(past, Clusters.settings(3))) {
+    try (var fork = Clusters.resume(past, Clusters.settings(3))) {
       fork.manual().setOn(false);
       Clusters.awaitConverged(fork, 9);
 

@@ -3,7 +3,6 @@ package hearsay.verify.rule;
 import static hearsay.cluster.Clusters.awaitConverged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.cluster.Cluster;
 import hearsay.cluster.Clusters;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.StampedOperation;
@@ -123,7 +122,7 @@ class OperationStoriesTest {
     SessionFile.write(file, StoryStepper.record(DeliveryOrder.CAUSAL.rule(), story, 0), _ -> {});
     var end = SessionFile.read(file, _ -> {}).journal().latest();
 
-    try (var fork = Cluster.fork(end, Clusters.settings(3))) {
+    try (var fork = Clusters.resume(end, Clusters.settings(3))) {
       assertThat(atN3(fork.journal().latest())).isEqualTo("0 [m2]");
 
       fork.manual().setOn(false);

@@ -61,6 +61,12 @@ final class ConnectionNumbers {
     }
   }
 
+  /// Makes later numbers lie outside the given range.
+  synchronized void skip(long lowest, long highest) {
+    lastExternal = Math.min(lastExternal, lowest);
+    lastDialled = Math.max(lastDialled, highest);
+  }
+
   synchronized Entry beginDial(int listenerPort) {
     var entry = new Entry(++lastDialled, listenerPort);
     dials.computeIfAbsent(listenerPort, port -> new LinkedHashSet<>()).add(entry);

@@ -85,6 +85,11 @@ public final class TcpTransport implements Transport {
     SelectorLoops.SHARED.afterRound(() -> Thread.startVirtualThread(task));
   }
 
+  /// Keeps this process from giving a connection one of the numbers that a recorded run has used.
+  public static void skipConnectionNumbers(long lowest, long highest) {
+    ConnectionNumbers.SHARED.skip(lowest, highest);
+  }
+
   @Override
   public PeerAddress address() {
     return address;

@@ -8,9 +8,11 @@ import hearsay.engine.node.quorum.RequestStream.Kind;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +32,18 @@ public final class Coordinator {
 
   private final LocalReplica local;
   private final long syncIntervalNanos;
-  private final long idOffset;
   private final Map<PeerAddress, ReplicaProgress> progress = new LinkedHashMap<>();
   private final List<PendingRequest> pending = new ArrayList<>();
   private ReplicaSet replicas = ReplicaSet.NONE;
+  private long idOffset;
   private long lastSequence;
   private long nextWakeNanos = Long.MAX_VALUE;
+
+  /// Answers to lower sequence numbers are ignored, because [#idOffset] has changed since.
+  private long firstValidSequence;
+
+  /// The ID of each kind's latest message that was passed to [#onSentEarlier].
+  private final Map<Kind, Long> earlierIds = new EnumMap<>(Kind.class);
 
   /// This node's own entries as of the newest write.
   private PnCounter written = PnCounter.empty();
@@ -99,17 +107,53 @@ public final class Coordinator {
     }
     replica.onQuorumMessage();
     if (message instanceof Message.WriteAck ack) {
-      var id = RequestId.decode(ack.id());
+      var id = decodeValid(ack.id());
       if (id != null && id.role() == Role.PLAIN && replica.writes.expects(id.sequence(idOffset))) {
         replica.writes.onAnswer(id.sequence(idOffset));
       }
     } else if (message instanceof Message.ReadReply reply) {
-      var id = RequestId.decode(reply.id());
+      var id = decodeValid(reply.id());
       if (id != null && id.role() == Role.PLAIN) {
         onReadReply(replica, id.sequence(idOffset), reply);
       } else if (id != null) {
         onRoundReply(replica, id, reply);
       }
+    }
+  }
+
+  private @Nullable RequestId decodeValid(long wireId) {
+    var id = RequestId.decode(wireId);
+    return id != null && id.sequence(idOffset) >= firstValidSequence ? id : null;
+  }
+
+  /// Takes a message of the coordinator whose history this one is repeating as its own, so that the
+  /// answer counts. A new ID belongs to the latest request of its kind. It shifts the numbering at
+  /// first, and again if timing made the earlier coordinator batch or retry differently.
+  public void onSentEarlier(PeerAddress to, Message.Quorum message) {
+    if (message instanceof Message.Write write) {
+      onSentEarlier(to, Kind.WRITE, write.id());
+    } else if (message instanceof Message.Read read) {
+      var id = RequestId.decode(read.id());
+      boolean isPlain = id == null || id.role() == Role.PLAIN;
+      onSentEarlier(to, isPlain ? Kind.READ : Kind.LINEARIZABLE, read.id());
+    }
+  }
+
+  private void onSentEarlier(PeerAddress to, Kind kind, long wireId) {
+    var id = RequestId.decode(wireId);
+    var replica = progressOf(to);
+    long latest =
+        progress.values().stream().mapToLong(it -> it.stream(kind).sent()).max().orElse(0);
+    if (id == null || replica == null || latest == 0) {
+      return;
+    }
+    boolean isNew = !Objects.equals(earlierIds.put(kind, wireId), wireId);
+    if (isNew && id.sequence(idOffset) != latest) {
+      idOffset = id.number() - latest;
+      firstValidSequence = latest;
+    }
+    if (id.sequence(idOffset) == latest) {
+      replica.stream(kind).expect(latest);
     }
   }
 

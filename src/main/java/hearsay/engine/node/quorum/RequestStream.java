@@ -17,6 +17,10 @@ final class RequestStream {
   private int inFlight;
   private long sentNanos;
 
+  long sent() {
+    return sent;
+  }
+
   long answered() {
     return answered;
   }
@@ -39,8 +43,13 @@ final class RequestStream {
     return isReady ? Long.MIN_VALUE : sentNanos + retryNanos;
   }
 
-  void onSent(long sequence, long nowNanos) {
+  /// Accepts answers up to `sequence` from now on.
+  void expect(long sequence) {
     sent = Math.max(sent, sequence);
+  }
+
+  void onSent(long sequence, long nowNanos) {
+    expect(sequence);
     inFlight = Math.min(inFlight + 1, MAX_IN_FLIGHT);
     sentNanos = nowNanos;
   }

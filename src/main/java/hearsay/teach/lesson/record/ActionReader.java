@@ -90,6 +90,7 @@ final class ActionReader {
       case JournalEvent.ClusterStarted _,
           JournalEvent.Stepped _,
           JournalEvent.Forked _,
+          JournalEvent.Continued _,
           JournalEvent.PaceChanged _,
           JournalEvent.BytesRejected _,
           JournalEvent.Warned _ -> {}

@@ -141,7 +141,7 @@ public final class Rerun {
   private Cluster begin() throws IOException {
     return LessonRecorder.isBlank(beginning) && beginning.trackedRequests() == null
         ? Cluster.start(settings())
-        : Cluster.fork(beginning, settings());
+        : Cluster.resume(journal, beginning.position(), settings());
   }
 
   /// Whether an entry cuts a link that has just been added, which keeps a partition. Simulations

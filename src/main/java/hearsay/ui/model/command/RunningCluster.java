@@ -329,7 +329,9 @@ public final class RunningCluster implements AutoCloseable {
   /// @param wrapper wraps the cluster factory, for example to start a comparison cluster too
   public boolean restart(
       ClusterSettings settings, UnaryOperator<ClusterFactory> wrapper, Consumer<String> failed) {
-    var resuming = ClusterFactory.resuming(cluster());
+    var past = cluster().journal();
+    ClusterFactory resuming =
+        next -> Cluster.resume(past, past.end(), next.withHopNanos(past.latest().hopNanos()));
     var clicked = lastOperation;
     var clickedBeside = twin == null ? clicked : twin.lastOperation;
     var isBegun =

@@ -2,7 +2,7 @@ package hearsay.ui.model.setup;
 
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
-import hearsay.cluster.ClusterFactory;
+import hearsay.cluster.Cluster;
 import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
@@ -325,13 +325,11 @@ public final class ClusterChoice {
         settings(new RuleSetup(moment.rule(), moment.environment().isLogged(), InjectedBug.NONE))
             .withGossip(moment.environment().gossip())
             .withConsistency(moment.consistency());
+    var past = shownJournal.get();
     var isBegun =
         running.replace(
             TEXTS.get("choice.forking", text),
-            () ->
-                run.isPresent()
-                    ? Replay.start(run.get(), base.withBug(moment.environment().bug()))
-                    : ClusterFactory.branching(moment).start(base),
+            () -> Cluster.resume(past, moment.position(), base.withHopNanos(moment.hopNanos())),
             reason ->
                 notices.add(
                     Notice.warning(

@@ -1,6 +1,7 @@
 package hearsay.ui.model.setup;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.OpenFiles;
@@ -104,7 +105,9 @@ public final class TwinLauncher implements AutoCloseable {
       return running.restart(settings, UnaryOperator.identity(), failed);
     }
     var its = variant.change().apply(settings).withDiscovery(new DiscoveryChoice.None());
-    var resuming = ClusterFactory.resuming(comparison.engine().orElseThrow());
+    var past = comparison.engine().orElseThrow().journal();
+    ClusterFactory resuming =
+        next -> Cluster.resume(past, past.end(), next.withHopNanos(past.latest().hopNanos()));
     return running.restart(settings, own -> next -> startBoth(own, next, resuming, its), failed);
   }
 

@@ -68,6 +68,11 @@ final class LiveRule implements CustomRule {
   }
 
   @Override
+  public boolean knows(String payload) {
+    return states.find(payload) != null;
+  }
+
+  @Override
   public CustomRule forNewCluster() {
     return new LiveRule(program, states, faults);
   }

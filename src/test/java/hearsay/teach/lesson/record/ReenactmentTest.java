@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
+import hearsay.cluster.Clusters;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -85,7 +86,7 @@ class ReenactmentTest {
       first.operate("n1", 7).join();
       agreed(first);
       first.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")), "apart");
-      try (var fork = Cluster.fork(first.journal().latest(), first.settings())) {
+      try (var fork = Clusters.resume(first.journal(), first.settings())) {
         fork.operate("n1", 1).join();
 
         var end = sameEnd(fork.journal().recordedUntil(fork.journal().end()));

@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -30,9 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Moments of simulated runs go on over real sockets. `-Dforks=300` tries so many under each rule.
-class ForkOfAnyMomentTest {
-  private static final int FORKS = Integer.getInteger("forks", 8);
+/// Moments of simulated runs go on over real sockets. `-Dresumes=300` tries so many under each
+/// rule.
+class ResumeSimulationTest {
+  private static final int SEEDS = Integer.getInteger("resumes", 8);
   private static final int MAX_ENTRIES = 2_000;
 
   @ParameterizedTest
@@ -46,15 +48,16 @@ class ForkOfAnyMomentTest {
     "PN, AMNESIA"
   })
   @Tag("long")
-  void aForkBeginsAsItsMomentWas(Rule rule, InjectedBug mistake) throws IOException {
-    for (var seed = 0; seed < FORKS; seed++) {
-      var then = paused(seed, new Schedule.Constraints(2, 5, rule, mistake));
-      var base = ClusterSettings.of(1).withLog(then.environment().isLogged());
+  void aSimulatedRunResumesAsItWas(Rule rule, InjectedBug bug) throws IOException {
+    for (var seed = 0; seed < SEEDS; seed++) {
+      var past = paused(seed, new Schedule.Constraints(2, 5, rule, bug));
+      var then = past.latest();
+      var base = ClusterSettings.of(1);
       var isCalm = then.flights().values().stream().noneMatch(then::wouldChangeReceiver);
 
-      try (var fork = Cluster.fork(then, base)) {
-        var now = fork.journal().latest();
-        assertThat(fork.nodes())
+      try (var resumed = Cluster.resume(past, past.end(), base)) {
+        var now = resumed.journal().latest();
+        assertThat(resumed.nodes())
             .as("seed %d", seed)
             .isEqualTo(NodeNames.sorted(then.nodes().keySet()));
         assertThat(facts(now)).as("seed %d", seed).isEqualTo(facts(then));
@@ -71,7 +74,7 @@ class ForkOfAnyMomentTest {
   }
 
   @Test
-  void whatALogLackedAtACrashItLacksInAFork() throws IOException {
+  void aCrashedNodesLogStillLacksItsUnloggedUpdates() throws IOException {
     var entries =
         Simulation.demonstrate(Counterexample.find(InjectedBug.EARLY_ACK).orElseThrow().schedule());
     var then = ClusterSnapshot.EMPTY;
@@ -79,44 +82,45 @@ class ForkOfAnyMomentTest {
       then = then.with(entries.get((int) then.position()));
     }
 
-    try (var fork = Cluster.fork(then, ClusterSettings.of(1).withLog(true))) {
-      fork.restart("n1");
+    try (var resumed = Clusters.resume(then, ClusterSettings.of(1).withLog(true))) {
+      resumed.restart("n1");
 
-      assertThat(fork.state("n1").asCounter().value()).isZero();
+      assertThat(resumed.state("n1").asCounter().value()).isZero();
     }
   }
 
   @Test
-  void whatTheLogsOfAForkBeginWithIsNotCalledLost() throws IOException {
+  void updatesLoggedByAResumeAreNotCalledLost() throws IOException {
     try (var source = Cluster.start(ClusterSettings.of(1).withBug(InjectedBug.EARLY_ACK))) {
       source.operate("n1", 2).join();
-      try (var fork = Cluster.fork(source.journal().latest(), source.settings())) {
-        fork.crash("n1");
+      try (var resumed = Clusters.resume(source.journal(), source.settings())) {
+        resumed.crash("n1");
 
-        assertThat(losses(fork.journal().latest())).containsExactly(Tally.ZERO);
+        assertThat(losses(resumed.journal().latest())).containsExactly(Tally.ZERO);
       }
     }
   }
 
-  private static ClusterSnapshot paused(long seed, Schedule.Constraints wishes) {
-    var entries = Simulation.demonstrate(Schedule.generate(seed, wishes));
+  private static Journal paused(long seed, Schedule.Constraints constraints) {
+    var entries = Simulation.demonstrate(Schedule.generate(seed, constraints));
     var end = Math.min(entries.size(), MAX_ENTRIES);
-    var then =
-        ClusterSnapshot.EMPTY.with(
-            entries.subList(0, new SplittableRandom(seed).nextInt(end / 3, end)));
-    return then.with(
-        new JournalEntry(then.position(), then.atNanos(), 0, new JournalEvent.Paused()));
+    var kept =
+        new ArrayList<>(entries.subList(0, new SplittableRandom(seed).nextInt(end / 3, end)));
+    var last = kept.getLast();
+    kept.add(
+        new JournalEntry(
+            kept.size(), last.atNanos(), last.wallMillis(), new JournalEvent.Paused()));
+    return Journal.recorded(ClusterSnapshot.EMPTY, kept);
   }
 
   /// With what each node would make of the state of each other one.
   private static List<Object> facts(ClusterSnapshot at) {
-    var mistake = at.environment().bug();
-    var facts = new ArrayList<Object>(List.of(mistake, at.operations().value(), faults(at)));
+    var bug = at.environment().bug();
+    var facts = new ArrayList<Object>(List.of(bug, at.operations().value(), faults(at)));
     for (var node : nodes(at)) {
       facts.addAll(List.of(node.actor(), node.state(), node.isDown()));
       nodes(at)
-          .forEach(
-              other -> facts.add(node.buggyState().merge(other.buggyState(), mistake).counter()));
+          .forEach(other -> facts.add(node.buggyState().merge(other.buggyState(), bug).counter()));
     }
     return facts;
   }
