@@ -329,7 +329,7 @@ public final class ManualDelivery {
     var runner = member.runner();
     var deadline = waits.forMove();
     if (!runner.awaitHandled(deadline.remainingNanos())
-        || !deadline.await(() -> !isOn() || !runner.isRunning() || runner.isIdle())) {
+        || !deadline.await(() -> !isOn() || !runner.isRunning() || runner.isSettled())) {
       throw deadline.missed("timeout.move", List.of(member.name()));
     }
     try {

@@ -324,10 +324,14 @@ class ResumeTest {
               .count();
       var next = resumed(past, position, source.settings());
 
-      eventually().until(() -> Verdict.of(next.journal().latest()) instanceof Verdict.Converged);
+      eventually().until(() -> hasConverged(Verdict.of(next.journal().latest())));
       assertThat(next.state("n1").history().version().longValue()).isEqualTo(updates);
       next.close();
     }
+  }
+
+  private static boolean hasConverged(Verdict verdict) {
+    return verdict instanceof Verdict.Converged || verdict instanceof Verdict.CartConverged;
   }
 
   static List<Path> recordings() throws IOException {

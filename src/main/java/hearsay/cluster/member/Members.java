@@ -183,9 +183,7 @@ public final class Members {
     var prepared = new LinkedHashMap<String, Prepared>();
     for (var node : point.nodes()) {
       var next = prepare(node.name(), 0, () -> recovery.resume(node, point));
-      if (!node.logTail().isEmpty()) {
-        next.journaler().continueLogAfter(node.logTail().getLast().number());
-      }
+      next.journaler().continueLogAfter(ResumePoint.lastRecord(node));
       names.add(next.address(), next.name());
       prepared.put(next.name(), next);
     }

@@ -160,6 +160,10 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
     return flight.waits() && isLocal(flight.link());
   }
 
+  static long lastRecord(NodeSnapshot node) {
+    return node.logTail().isEmpty() ? 0 : node.logTail().getLast().number();
+  }
+
   /// Returns the events that lead from the moment to a cluster whose nodes are at `addresses`.
   public List<JournalEvent> bridge(Map<String, PeerAddress> addresses, ClusterSettings settings) {
     var events = new ArrayList<JournalEvent>();
@@ -169,6 +173,15 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
         .sorted(Comparator.comparingLong(InFlightMessage::position))
         .map(it -> new JournalEvent.FrameLost(it.frame(), it.link(), Detail.of("continued")))
         .forEach(events::add);
+    if (settings.bug() == InjectedBug.EARLY_ACK) { // the new logs have what the old ones lacked
+      snapshot.running().stream()
+          .filter(node -> !node.isDurable() && node.state().version().signum() > 0)
+          .map(
+              it ->
+                  new JournalEvent.LogAppended(
+                      it.name(), lastRecord(it), it.actor(), it.state().asCounter()))
+          .forEach(events::add);
+    }
     if (settings.hopNanos() != snapshot.hopNanos()) {
       var pace = new Pace(settings.hopNanos());
       events.add(new JournalEvent.PaceChanged(pace.hopNanos(), pace.rate()));

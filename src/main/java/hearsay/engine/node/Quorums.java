@@ -285,7 +285,7 @@ final class Quorums implements LocalReplica {
     if (responder.isWaitingForDisk(true)) {
       operations.sync();
     } else if (responder.isWaitingForDisk(false)) {
-      if (nowNanos >= operations.nextOperationNanos()) {
+      if (time.isStopped() || nowNanos >= operations.nextOperationNanos()) {
         operations.sync();
       } else {
         syncNanos = operations.nextOperationNanos();

@@ -12,6 +12,10 @@ final class StoppableTime {
     isStopped = stopped;
   }
 
+  boolean isStopped() {
+    return isStopped;
+  }
+
   /// Returns this time at the node's time `nowNanos`.
   long at(long nowNanos) {
     return isStopped ? stoppedAtNanos : nowNanos - skippedNanos;

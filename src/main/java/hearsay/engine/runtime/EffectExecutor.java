@@ -35,7 +35,7 @@ final class EffectExecutor {
   private volatile Published published;
 
   /// An immutable copy of the node's state and replica ID for other threads to read.
-  record Published(ReplicaState state, ActorId actor) {}
+  record Published(ReplicaState state, ActorId actor, boolean isPersisting) {}
 
   EffectExecutor(
       NodeCore core, Transport transport, Clock clock, NodeObserver observer, LogWriter log) {
@@ -45,7 +45,7 @@ final class EffectExecutor {
     this.clock = clock;
     this.observer = observer;
     this.nowNanos = clock.nowNanos();
-    this.published = new Published(core.state(), core.actor());
+    this.published = new Published(core.state(), core.actor(), core.isPersisting());
   }
 
   /// Passes one event to the `NodeCore` and executes the resulting effects.
@@ -67,7 +67,7 @@ final class EffectExecutor {
             Effect.ReportUnknown _ -> {}
       }
     }
-    published = new Published(core.state(), core.actor());
+    published = new Published(core.state(), core.actor(), core.isPersisting());
     observer.stepped(cause, observations, nowNanos);
     return sendAndReply(effects, event instanceof Event.PersistFailed);
   }

@@ -273,6 +273,12 @@ public final class NodeRunner implements AutoCloseable {
     return loop.isIdle() && operations.isIdle();
   }
 
+  /// Whether the node [is idle][#isIdle], and no answer to a quorum request waits for the disk.
+  public boolean isSettled() {
+    // In this order, because the step that ends a log write may still be sending.
+    return !executor.published().isPersisting() && isIdle();
+  }
+
   /// Waits until all currently queued events are handled. Returns false on timeout. If called from
   /// the node's event loop, this method returns false without waiting.
   public boolean awaitHandled(long limitNanos) {
