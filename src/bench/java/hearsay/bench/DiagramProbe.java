@@ -48,7 +48,6 @@ final class DiagramProbe implements Probe {
     var pictures = onScreen(() -> new WindowProbe.Pictures(scene));
     onScreen(
         () -> {
-          lab.panes().knownProperty().set(true);
           lab.appearance().levelProperty().set(DetailLevel.EXPLORE);
           lab.sessions().show(session, "scrolling");
           return lab;

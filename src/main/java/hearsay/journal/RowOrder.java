@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The user's arrangement of node rows in the space-time diagram. Unknown names are ignored, and
+/// A recording's arrangement of node rows in the space-time diagram. Unknown names are ignored, and
 /// unlisted nodes come last.
 ///
 /// @param order node names from top to bottom, or empty for the default order
@@ -40,45 +40,6 @@ public record RowOrder(List<String> order, Set<String> pinned, Set<String> hidde
   /// Returns the visible nodes in top-to-bottom order.
   public List<String> shown(Collection<String> nodes) {
     return all(nodes).stream().filter(node -> !hidden.contains(node)).toList();
-  }
-
-  /// Moves a node to the given zero-based index among the visible rows. Pinned rows stay on top.
-  public RowOrder moved(Collection<String> nodes, String node, int row) {
-    var shown = shown(nodes);
-    var from = shown.indexOf(node);
-    if (from < 0) {
-      return this;
-    }
-    var to = Math.clamp(row, 0, shown.size() - 1);
-    var all = all(nodes);
-    all.remove(node);
-    if (to != from) {
-      all.add(all.indexOf(shown.get(to)) + (to > from ? 1 : 0), node);
-      return new RowOrder(all, pinned, hidden);
-    }
-    return this;
-  }
-
-  public RowOrder pinning(String node, boolean isPinned) {
-    var others = new TreeSet<>(pinned);
-    if (isPinned) {
-      others.add(node);
-    } else {
-      others.remove(node);
-    }
-    return new RowOrder(order, others, hidden);
-  }
-
-  public RowOrder hiding(String node) {
-    var more = new TreeSet<>(hidden);
-    more.add(node);
-    return new RowOrder(order, pinned, more);
-  }
-
-  public RowOrder only(Collection<String> nodes, Set<String> visible) {
-    var others = new TreeSet<>(nodes);
-    others.removeAll(visible);
-    return new RowOrder(order, pinned, others);
   }
 
   public RowOrder showingAll() {

@@ -50,8 +50,4 @@ public final class RumourQuery implements IncrementalQuery<Rumour> {
     return new Rumour(
         position, event.node(), operation, fold.receipts(), event.note(), event.update());
   }
-
-  public boolean hasRead(long end) {
-    return readTo >= end;
-  }
 }

@@ -114,8 +114,7 @@ public final class GraphView extends Region {
             () -> plan.boxes(),
             camera,
             this::relayout);
-    viewportPane =
-        new ViewportPane(snapshots, selectionState, appearance, camera, focus::focusNode);
+    viewportPane = new ViewportPane(camera);
     treeDisplay =
         new BroadcastTreeDisplay(
             model.timeline(), operations, selectionState, model.lessons(), model.question());
@@ -157,7 +156,6 @@ public final class GraphView extends Region {
             appearance.darkProperty(),
             appearance.reducedMotionProperty(),
             appearance.viewportProperty(),
-            viewportPane.searchingProperty(),
             model.selection().treeShownProperty(),
             model.question().openProperty(),
             model.question().statusHiddenProperty(),
@@ -190,10 +188,6 @@ public final class GraphView extends Region {
   /// Sets the items of the background's context menu. They are requested each time it opens.
   public void setBackgroundMenu(Supplier<List<MenuItem>> items) {
     linkGestures.setBackgroundMenu(items);
-  }
-
-  public void search() {
-    viewportPane.search();
   }
 
   /// Cancels a link-cutting drag. If there is no such drag, closes the popover instead. Returns
@@ -299,7 +293,7 @@ public final class GraphView extends Region {
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
     plan = places.at(now, snapshot.isManual() ? textSize().restrained() : textSize());
-    viewportPane.show(snapshot, plan, places.whole(), free, palette(), outputScale());
+    viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
     nodes.cards.setClip(camera.clip(area));
     nodes.cards.fade(places.opacity());

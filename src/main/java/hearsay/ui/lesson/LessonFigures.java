@@ -82,11 +82,7 @@ public final class LessonFigures extends BorderPane {
     var previousTab = panes.bottomTabProperty().get();
     var hadBottom = panes.bottomProperty().get();
     if (previousLevel == DetailLevel.LECTURE) {
-      // The first-visit tips would cover the diagram, so they are kept for a later visit.
-      var wereKnown = panes.knownProperty().get();
-      panes.knownProperty().set(true);
       level.set(DetailLevel.EXPLORE);
-      panes.knownProperty().set(wereKnown);
     }
     // Maximise again on every step, because Esc or a notice brings the graph back.
     var maximising = lessons.viewProperty().subscribe(_ -> maximiseDiagram());

@@ -38,20 +38,8 @@ final class DiagramGestures {
   private double pressedY;
   private double lastX;
   private double lastY;
-  private DragTarget dragTarget = DragTarget.NONE;
+  private boolean isPressed;
   private boolean isDragging;
-
-  /// The name of the node on whose line the mouse was pressed, or an empty string.
-  private String line = "";
-
-  private enum DragTarget {
-    NONE,
-    PICTURE,
-    /// A node's name, which is dragged to reorder the lines.
-    LINE,
-    /// The time axis, which is dragged to select a range.
-    AXIS
-  }
 
   DiagramGestures(
       SelectionState selectionState,
@@ -90,44 +78,29 @@ final class DiagramGestures {
     pressedY = event.getY();
     lastX = pressedX;
     lastY = pressedY;
-    dragTarget = MouseClicks.isPrimary(event) ? dragTarget(pressedX, pressedY) : DragTarget.NONE;
+    isPressed = MouseClicks.isPrimary(event);
     isDragging = false;
     surface.requestFocus();
   }
 
-  private DragTarget dragTarget(double x, double y) {
-    var frame = viewModel.frame();
-    var hit = viewModel.hit(x, y);
-    line = hit != null && hit.selection() instanceof Selection.Node(var name) ? name : "";
-    if (!line.isEmpty()) {
-      return DragTarget.LINE;
-    }
-    var isOnAxis = frame != null && y > frame.plot().bottom();
-    return isOnAxis && selectionState.canAnalyse() ? DragTarget.AXIS : DragTarget.PICTURE;
-  }
-
   private void drag(MouseEvent event) {
-    if (dragTarget == DragTarget.NONE) {
+    if (!isPressed) {
       return;
     }
     isDragging |= Math.hypot(event.getX() - pressedX, event.getY() - pressedY) >= DRAG_THRESHOLD;
     if (!isDragging) {
       return;
     }
-    switch (dragTarget) {
-      case PICTURE -> viewModel.pan(event.getX() - lastX, event.getY() - lastY);
-      case AXIS -> ruler.measureRange(pressedX, event.getX());
-      case NONE -> {}
-    }
-    surface.setCursor(dragTarget == DragTarget.AXIS ? Cursor.H_RESIZE : Cursor.CLOSED_HAND);
+    viewModel.pan(event.getX() - lastX, event.getY() - lastY);
+    surface.setCursor(Cursor.CLOSED_HAND);
     lastX = event.getX();
     lastY = event.getY();
   }
 
   private void release(MouseEvent event) {
     surface.setCursor(Cursor.DEFAULT);
-    var isClick = dragTarget != DragTarget.NONE && !isDragging;
-    dragTarget = DragTarget.NONE;
+    var isClick = isPressed && !isDragging;
+    isPressed = false;
     if (!isClick) {
       return;
     }
@@ -150,15 +123,15 @@ final class DiagramGestures {
   private void move(MouseEvent event) {
     viewModel.setHovered(true);
     var hit = viewModel.hit(event.getX(), event.getY());
-    var isOnAxis = hit == null && dragTarget(event.getX(), event.getY()) == DragTarget.AXIS;
-    surface.setCursor(isOnAxis ? Cursor.H_RESIZE : hit == null ? Cursor.DEFAULT : Cursor.HAND);
+    surface.setCursor(hit == null ? Cursor.DEFAULT : Cursor.HAND);
     hovered.accept(hit, event);
   }
 
   /// Handles the mouse wheel, which zooms by default, pans with Shift and changes the line spacing
   /// with Alt. Over the node names, the wheel scrolls the diagram vertically.
   private void scroll(ScrollEvent event) {
-    if (dragTarget(event.getX(), event.getY()) == DragTarget.LINE && !event.isAltDown()) {
+    var hit = viewModel.hit(event.getX(), event.getY());
+    if (hit != null && hit.selection() instanceof Selection.Node && !event.isAltDown()) {
       viewModel.pan(0, event.getDeltaY());
     } else if (event.isAltDown()) {
       viewModel.scaleSpacing(Math.exp(event.getDeltaY() * WHEEL_ZOOM), event.getY());

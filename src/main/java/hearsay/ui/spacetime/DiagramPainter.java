@@ -145,10 +145,6 @@ public final class DiagramPainter {
     var y = 1.45 * plot.em();
     var x1 = Math.max(plot.left(), bracket.x1());
     var x2 = Math.min(plot.right(), bracket.x2());
-    if (Double.isNaN(bracket.y1())) {
-      var tint = Argb.faded(colors.ink(), 0.1);
-      surface.fill(x1, y, x2 - x1, plot.bottom() - y, tint);
-    }
     surface.fill(x1, y, x2 - x1, 2, colors.ink());
     leg(bracket.x1(), y, bracket.y1());
     leg(bracket.x2(), y, bracket.y2());
@@ -158,13 +154,10 @@ public final class DiagramPainter {
     if (x < plot.left() || x > plot.right()) {
       return;
     }
-    var isEvent = !Double.isNaN(eventY);
     var radius = strokes.markRadius() + 3;
-    var end = isEvent ? eventY - radius : plot.bottom();
+    var end = eventY - radius;
     surface.fill(x - 0.75, y, 1.5, Math.max(1, end - y), colors.ink());
-    if (isEvent) {
-      surface.ring(x, eventY, radius, 2, colors.ink());
-    }
+    surface.ring(x, eventY, radius, 2, colors.ink());
   }
 
   private void scrollThumb() {

@@ -8,7 +8,7 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.layout.DiagramHits;
 
-/// The tool that measures either a selected range of the axis or the interval between two events.
+/// The tool that measures the interval between two events.
 final class DiagramRuler {
   private final Timeline timeline;
   private final SelectionState selectionState;
@@ -108,17 +108,10 @@ final class DiagramRuler {
         && EventOwner.of(event).filter(node -> frame.lanes().row(node) >= 0).isPresent();
   }
 
-  void measureRange(double x1, double x2) {
-    var from = viewModel.positionAt(Math.min(x1, x2));
-    var to = viewModel.positionAt(Math.max(x1, x2));
-    selectionState.measure(new Measure.Range(from, to));
-  }
-
   void zoomToMeasurement() {
     switch (selectionState.measureProperty().get()) {
       case Measure.None _ -> {}
       case Measure.Between(var distance) -> viewModel.fit(distance.from(), distance.to());
-      case Measure.Range(var from, var to) -> viewModel.fit(from, Math.max(from, to - 1));
     }
   }
 }

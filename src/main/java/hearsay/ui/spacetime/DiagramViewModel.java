@@ -1,6 +1,5 @@
 package hearsay.ui.spacetime;
 
-import hearsay.journal.RowOrder;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DefaultSpan;
@@ -16,8 +15,6 @@ import hearsay.ui.spacetime.model.DiagramEvent;
 import hearsay.ui.spacetime.model.DiagramIndex;
 import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The view state of the space–time diagram: viewport, message filter, labels and line spacing.
@@ -40,9 +37,6 @@ final class DiagramViewModel {
   private FrameFilter filter = FrameFilter.UPDATES;
   private EventLabels labels = EventLabels.NONE;
   private double spacing = 1;
-
-  /// The provisional order of the nodes' lines during a drag, or null if no line is being dragged.
-  private @Nullable RowOrder draggedOrder;
 
   private double scroll;
 
@@ -172,8 +166,7 @@ final class DiagramViewModel {
         em,
         visible,
         filter,
-        new LaneOptions(
-            draggedOrder == null ? moment.focus().lines() : draggedOrder, spacing, scroll),
+        new LaneOptions(moment.focus().lines(), spacing, scroll),
         moment.position(),
         moment.nanos(),
         moment.wallMillis(),
@@ -322,46 +315,9 @@ final class DiagramViewModel {
     return index == null ? List.of() : DiagramControls.signs(filter, index);
   }
 
-  void moveLine(String node, double y) {
-    if (index != null && frame != null) {
-      isDirty = true;
-      var lanes = frame.lanes();
-      var row = lanes.rowAt(Math.clamp(y, lanes.top(), lanes.bottom() - 1));
-      var order = draggedOrder == null ? shownMoment.focus().lines() : draggedOrder;
-      draggedOrder = order.moved(nodes(), node, row < 0 ? lanes.nodes().size() : row);
-    }
-  }
-
-  /// Ends a drag and returns the new line order, or null if no line was moved.
-  @Nullable RowOrder dropLine() {
-    var order = draggedOrder;
-    draggedOrder = null;
-    isDirty = true;
-    return order;
-  }
-
   /// Returns all nodes, including those whose lines are hidden.
   List<String> nodes() {
     return index == null ? List.of() : index.lifetimes().nodes();
-  }
-
-  /// Returns `node` and every peer that exchanged messages with it in the visible range.
-  Set<String> nodeAndPeers(String node) {
-    var related = new TreeSet<>(Set.of(node));
-    var visible = visibleRange();
-    if (index != null && visible != null) {
-      index.arrows(
-          visible.from(),
-          visible.to() - 1,
-          arrow -> {
-            var link = arrow.link();
-            if (filter.isShown(arrow) && (link.from().equals(node) || link.to().equals(node))) {
-              related.add(link.from());
-              related.add(link.to());
-            }
-          });
-    }
-    return related;
   }
 
   private void reveal(Selection selection) {
@@ -381,13 +337,6 @@ final class DiagramViewModel {
       viewport =
           viewport.following(false).showing(index.coordinate(viewport.axis(), filter, position));
     }
-  }
-
-  /// Returns the first journal position at or to the right of the pixel coordinate `x`.
-  long positionAt(double x) {
-    return index == null || frame == null
-        ? 0
-        : index.firstAt(viewport.axis(), filter, frame.plot().at(viewport, x));
   }
 
   void setHovered(boolean isPointedAt) {

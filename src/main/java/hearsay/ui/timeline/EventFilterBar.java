@@ -4,17 +4,22 @@ import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.LocalizedBindings;
-import hearsay.ui.control.Tooltips;
+import hearsay.ui.control.MenuItems;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.PaneChoice;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
@@ -31,12 +36,11 @@ final class EventFilterBar extends HBox {
 
   private final MenuButton kindMenu = new MenuButton();
   private final ToggleButton onlyNode = new ToggleButton();
-  private final EventSearch search;
+  private final TextField search = new TextField();
   private final Label count = new Label();
 
   EventFilterBar(SelectionState selection, PaneChoice panes, Supplier<ClusterSnapshot> latest) {
     this.selection = selection;
-    search = new EventSearch(panes, () -> latest.get().rule().type());
     getStyleClass().add("event-filters");
     kindMenu.setId("eventKinds");
     LocalizedBindings.bindAccessibleText(kindMenu);
@@ -58,14 +62,36 @@ final class EventFilterBar extends HBox {
     count.setId("eventCount");
     count.getStyleClass().add("quiet");
     count.setMinWidth(USE_PREF_SIZE);
-    var problem = new Label();
-    problem.setId("eventProblem");
-    problem.getStyleClass().add("problem");
-    problem.textProperty().bind(search.problemProperty());
-    Tooltips.install(problem, search.problemProperty()::get);
-    Visibility.bind(problem, search.problemProperty().isNotEmpty());
-    HBox.setHgrow(search.field(), Priority.SOMETIMES);
-    getChildren().addAll(kindMenu, onlyNode, search.field(), problem, search.menu(), count);
+    search.setId("eventSearch");
+    LocalizedBindings.bind(search.promptTextProperty(), () -> TEXTS.get("search"));
+    LocalizedBindings.bind(search.accessibleTextProperty(), () -> TEXTS.get("search.events"));
+    search.addEventHandler(KeyEvent.KEY_PRESSED, this::clearOnEscape);
+    HBox.setHgrow(search, Priority.SOMETIMES);
+    getChildren().addAll(kindMenu, onlyNode, search, savedFilters(panes.filters()), count);
+  }
+
+  /// Escape clears the search field, or leaves it if it is already empty.
+  private void clearOnEscape(KeyEvent event) {
+    if (event.getCode() == KeyCode.ESCAPE) {
+      if (search.getText().isEmpty()) {
+        kindMenu.requestFocus();
+      }
+      search.clear();
+      event.consume();
+    }
+  }
+
+  /// Creates the menu of the search texts in the settings file, which is hidden if there are none.
+  private MenuButton savedFilters(Map<String, String> filters) {
+    var menu = new MenuButton();
+    menu.setId("eventFilters");
+    LocalizedBindings.bind(menu.textProperty(), () -> TEXTS.get("filters"));
+    LocalizedBindings.bindAccessibleText(menu);
+    new TreeMap<>(filters)
+        .forEach(
+            (name, text) -> menu.getItems().add(MenuItems.item(name, () -> search.setText(text))));
+    Visibility.set(menu, !filters.isEmpty());
+    return menu;
   }
 
   private CheckMenuItem item(EventText.Kind kind) {
@@ -94,7 +120,9 @@ final class EventFilterBar extends HBox {
 
   EventFilter filter() {
     return new EventFilter(
-        kinds, onlyNode.isSelected() ? selection.selectedNodeProperty().get() : "", search.query());
+        kinds,
+        onlyNode.isSelected() ? selection.selectedNodeProperty().get() : "",
+        search.getText());
   }
 
   void showCount(int events) {

@@ -78,7 +78,7 @@ final class EventIndex implements JournalCursor.Reader {
 
   @Override
   public void accept(JournalEntry entry) {
-    if (filter.matches(new ListedEvent(entry, this::names))) {
+    if (filter.matches(entry, this::names)) {
       add(entry.position());
     }
   }

@@ -56,7 +56,6 @@ class CartCommandsOnScreenTest {
             "name.consistency",
             "name.log",
             "rule.inject",
-            "rule.show",
             "view.scale",
             "command.architecture")) {
       assertThat(find(SHELL.text(key))).as(key).noneMatch(result -> isUnder(result, key));

@@ -205,15 +205,4 @@ class CrowdOnScreenTest {
     lab.until(() -> !lab.viewModel().isBusy() && lab.now().groups().size() > 1);
     assertThat(lab.now().groups()).noneMatch(group -> group.members().containsAll(leftmost));
   }
-
-  @Test
-  void enterAfterAWholeNameTakesThatNodeAndNotTheNextThatBeginsSo() {
-    lab.run(() -> ((GraphView) lab.node("#graph")).search());
-    lab.until(() -> lab.isShown("#nodeSearch"));
-
-    lab.robot().write("n5").type(KeyCode.ENTER);
-
-    lab.until(() -> !lab.isShown("#nodeSearch"));
-    assertThat(lab.viewModel().selection().selectedNodeProperty().get()).isEqualTo("n5");
-  }
 }

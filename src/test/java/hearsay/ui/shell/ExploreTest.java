@@ -194,6 +194,7 @@ class ExploreTest {
                   null));
         });
 
-    lab.until(() -> LabOnScreen.item(SHELL.text("compare.now")).isPresent());
+    lab.until(() -> LabOnScreen.item(SHELL.text("file.link")).isPresent());
+    lab.until(() -> !lab.viewModel().timeline().isLive());
   }
 }

@@ -1,7 +1,11 @@
 package hearsay.ui.shell;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.event.GossipSettings;
 import hearsay.ui.model.settings.DetailLevel;
+import javafx.scene.control.Button;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +22,24 @@ class GossipOnScreenTest {
   void open() {
     lab.robot().clickOn("#tab-faults");
     lab.until(() -> lab.isShown("#fanout"));
+  }
+
+  @Test
+  void applyChangesTheAntiEntropyInterval() {
+    var before = lab.now().environment().gossip();
+    assertThat(lab.node("#gossipApply").isDisabled()).isTrue();
+
+    lab.run(
+        () -> {
+          ((Spinner<?>) lab.node("#syncInterval")).increment();
+          ((Button) lab.node("#gossipApply")).fire();
+        });
+
+    var wanted =
+        new GossipSettings(
+            before.fanout(), before.syncIntervalMillis() + 100, before.maxSyncPeers());
+    lab.until(() -> lab.now().environment().gossip().equals(wanted));
+    lab.until(() -> lab.node("#gossipApply").isDisabled());
   }
 
   @Test

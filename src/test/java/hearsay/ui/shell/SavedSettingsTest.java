@@ -122,10 +122,8 @@ class SavedSettingsTest {
     var first = open(LabOptions.NONE);
     var second = open(LabOptions.NONE);
     first.viewModel().appearance().scaleProperty().set(2);
-    first.viewModel().panes().filters().remove("f");
     first.viewModel().activity().completedLessons().add("one-way");
     first.viewModel().activity().addRecentFile(directory.resolve("a"));
-    second.viewModel().panes().filters().put("g", "n2");
     second.viewModel().activity().completedLessons().add("rumour");
     second.viewModel().activity().addRecentFile(directory.resolve("b"));
 
@@ -133,7 +131,7 @@ class SavedSettingsTest {
     save(second);
 
     assertThat(stored().looks().scale()).isEqualTo(2);
-    assertThat(stored().panes().filters()).containsOnlyKeys("g");
+    assertThat(stored().panes().filters()).containsOnlyKeys("f");
     assertThat(stored().activity().completedLessons())
         .containsExactlyInAnyOrder("last-ticket", "one-way", "rumour");
     assertThat(stored().activity().recentFiles())

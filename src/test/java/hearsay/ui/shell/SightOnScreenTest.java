@@ -1,6 +1,5 @@
 package hearsay.ui.shell;
 
-import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
@@ -8,7 +7,6 @@ import hearsay.ui.model.settings.GraphViewport;
 import java.util.Set;
 import javafx.event.Event;
 import javafx.geometry.Point2D;
-import javafx.scene.input.KeyCode;
 import javafx.scene.input.PickResult;
 import javafx.scene.input.ScrollEvent;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +27,7 @@ class SightOnScreenTest {
 
     turnWheel(before, 90);
 
-    lab.until(() -> lab.isShown("#graphMap"));
+    lab.until(() -> lab.isShown("#graphAll"));
     assertThat(lab.middle(LINK).distance(before)).as("it stays under the pointer").isLessThan(3);
     lab.click(lab.middle(LINK));
     lab.until(() -> lab.severed().equals(Set.of(LINK, LINK.reversed())));
@@ -43,58 +41,8 @@ class SightOnScreenTest {
 
     lab.click("#graphAll");
 
-    lab.until(() -> sight().showsAll() && !lab.isShown("#graphMap"));
+    lab.until(() -> sight().showsAll() && !lab.isShown("#graphAll"));
     assertThat(lab.middle(LINK).distance(before)).isLessThan(1);
-  }
-
-  @Test
-  void aNodeIsFoundByItsNameAndEscapeLeadsBack() {
-    turnWheel(lab.center("n1"), 300);
-    lab.until(() -> !lab.isShown("#node-n4"));
-    var before = sight();
-
-    lab.run(() -> lab.viewModel().appearance().reducedMotionProperty().set(true));
-    lab.robot().press(KeyCode.SHORTCUT).press(KeyCode.F).release(KeyCode.F);
-    lab.robot().release(KeyCode.SHORTCUT);
-    lab.until(() -> lab.isShown("#nodeSearch"));
-    lab.robot().write("4");
-
-    lab.until(() -> lab.isInside("#node-n4"));
-    assertThat(lab.text("#nodesFound")).isEqualTo(GRAPH.text("search.found", "n4", 1, 1));
-    assertThat(lab.viewModel().selection().selectedNodeProperty().get()).isEqualTo("n4");
-
-    lab.robot().type(KeyCode.ESCAPE);
-
-    lab.until(() -> sight().equals(before) && !lab.isShown("#nodeSearch"));
-  }
-
-  @Test
-  void enterLeavesTheKeyboardOnTheOnlyNodeFoundAndCountsNothing() {
-    lab.robot().press(KeyCode.SHORTCUT).press(KeyCode.F).release(KeyCode.F);
-    lab.robot().release(KeyCode.SHORTCUT);
-    lab.until(() -> lab.isShown("#nodeSearch"));
-
-    lab.robot().write("4").type(KeyCode.ENTER);
-
-    lab.until(() -> !lab.isShown("#nodeSearch") && lab.node("#node-n4").isFocusWithin());
-    lab.click("#plus-n1");
-    lab.until(() -> lab.text("#value-n4").equals("1"));
-    assertThat(lab.now().operations().value()).isOne();
-  }
-
-  /// Nothing else in the picture changes then.
-  @Test
-  void thatNoNodeIsFoundIsSaidInWholeWords() {
-    lab.robot().press(KeyCode.SHORTCUT).press(KeyCode.F).release(KeyCode.F);
-    lab.robot().release(KeyCode.SHORTCUT);
-    lab.until(() -> lab.isShown("#nodeSearch"));
-
-    lab.robot().write("zz");
-
-    lab.until(() -> !lab.text("#nodesFound").isEmpty());
-    var words = lab.node("#nodesFound");
-    lab.until(() -> words.getLayoutBounds().getWidth() >= words.prefWidth(-1));
-    assertThat(lab.onFx(() -> lab.isInside("#nodeSearch"))).isTrue();
   }
 
   private GraphViewport sight() {

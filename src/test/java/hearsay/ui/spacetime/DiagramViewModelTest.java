@@ -7,6 +7,8 @@ import hearsay.journal.analysis.Rumour;
 import hearsay.ui.model.selection.SelectionState.Highlight;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramMoment;
+import hearsay.ui.spacetime.layout.Plot;
+import hearsay.ui.spacetime.layout.Viewport;
 import hearsay.ui.spacetime.model.Axis;
 import hearsay.ui.spacetime.model.DiagramReader;
 import java.util.List;
@@ -190,25 +192,25 @@ class DiagramViewModelTest {
     live();
     viewModel.pan(1, 0);
     var frame = live();
-    var at = frame.plot().at(viewModel.viewport(), 400);
+    var at = coordinateAt(frame.plot(), viewModel.viewport(), 400);
 
     viewModel.zoom(0.5, 400);
     live();
 
-    assertThat(frame.plot().at(viewModel.viewport(), 400))
+    assertThat(coordinateAt(frame.plot(), viewModel.viewport(), 400))
         .isCloseTo(at, org.assertj.core.api.Assertions.within(1.0));
   }
 
   @Test
   void whoPointsAtTheLivePictureAndComesNearerKeepsWhatIsThere() {
     var plot = live().plot();
-    var at = plot.at(viewModel.viewport(), 200);
+    var at = coordinateAt(plot, viewModel.viewport(), 200);
 
     viewModel.setHovered(true);
     viewModel.zoom(0.2, 200);
     live();
 
-    assertThat(plot.at(viewModel.viewport(), 200)).isBetween(at - 1, at + 1);
+    assertThat(coordinateAt(plot, viewModel.viewport(), 200)).isBetween(at - 1, at + 1);
   }
 
   @Test
@@ -247,5 +249,9 @@ class DiagramViewModelTest {
     viewModel.frame(reader.read(other.journal(), Long.MAX_VALUE, 0), now, 1_000, 200, 12, 1);
 
     assertThat(viewModel.viewport().span()).isEqualTo(usual);
+  }
+
+  private static double coordinateAt(Plot plot, Viewport viewport, double x) {
+    return viewport.from() + (x - plot.left()) / plot.span() * viewport.span();
   }
 }

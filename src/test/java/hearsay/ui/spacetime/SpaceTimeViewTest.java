@@ -11,6 +11,7 @@ import hearsay.base.text.Language;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.RowOrder;
 import hearsay.journal.event.Topology;
 import hearsay.ui.Untranslated;
 import hearsay.ui.model.LabViewModel;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import javafx.event.Event;
@@ -281,6 +283,17 @@ class SpaceTimeViewTest {
         false,
         true,
         null);
+  }
+
+  @Test
+  void aRecordingsRowOrderPinsAndHidesLinesUntilAllAreShown() {
+    var order = new RowOrder(List.of("n2", "n1"), Set.of("n3"), Set.of("n2"));
+    robot.interact(() -> model.selection().rowOrderProperty().set(order));
+    until(() -> diagram().shown().lanes().nodes().equals(List.of("n3", "n1")));
+
+    robot.clickOn(SPACETIME.text("hidden", 1));
+
+    until(() -> diagram().shown().lanes().nodes().equals(List.of("n3", "n2", "n1")));
   }
 
   @Test

@@ -46,19 +46,15 @@ class EventIndexTest {
     journal.append(new JournalEvent.NodeRemoved("n2"));
     index.read(journal);
 
-    assertThat(narrowed(new EventFilter(Set.of(EventText.Kind.NODE), "", EventQuery.ALL)))
-        .isEqualTo(3);
-    assertThat(narrowed(new EventFilter(all(), "n2", EventQuery.ALL))).isEqualTo(2);
+    assertThat(narrowed(new EventFilter(Set.of(EventText.Kind.NODE), "", ""))).isEqualTo(3);
+    assertThat(narrowed(new EventFilter(all(), "n2", ""))).isEqualTo(2);
     assertThat(
             narrowed(
                 new EventFilter(
-                    all(),
-                    "n2",
-                    EventQuery.parse(
-                        ANALYSIS.text("node.crashed", "").toUpperCase(Locale.ROOT) + " "))))
+                    all(), "n2", ANALYSIS.text("node.crashed", "").toUpperCase(Locale.ROOT) + " ")))
         .isEqualTo(1);
     assertThat(index.entry(0).position()).isEqualTo(2);
-    assertThat(narrowed(new EventFilter(Set.of(), "", EventQuery.ALL))).isZero();
+    assertThat(narrowed(new EventFilter(Set.of(), "", ""))).isZero();
     assertThat(narrowed(EventFilter.ALL)).isEqualTo(4);
   }
 
@@ -68,7 +64,7 @@ class EventIndexTest {
     journal.append(new JournalEvent.NodeCrashed("n1"));
     journal.append(new JournalEvent.Resumed());
     journal.append(new JournalEvent.NodeCrashed("n2"));
-    narrowed(new EventFilter(Set.of(EventText.Kind.NODE), "", EventQuery.ALL));
+    narrowed(new EventFilter(Set.of(EventText.Kind.NODE), "", ""));
 
     assertThat(index.indexAt(0)).isEqualTo(-1);
     assertThat(index.indexAt(1)).isZero();

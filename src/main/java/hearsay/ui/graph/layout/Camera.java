@@ -86,7 +86,7 @@ public final class Camera {
     appearance.viewportProperty().set(next.withMaxZoom(maxZoom));
   }
 
-  public void animateTo(GraphViewport next) {
+  private void animateTo(GraphViewport next) {
     goal = next.withMaxZoom(maxZoom);
     if (appearance.reducedMotionProperty().get()) {
       show(goal);
@@ -114,24 +114,6 @@ public final class Camera {
 
   public void showAll() {
     animateTo(GraphViewport.ALL);
-  }
-
-  /// Centres the view without animation. `x` and `y` are fractions of the graph's width and height.
-  public void center(double x, double y) {
-    show(viewport().centeredAt(x, y));
-  }
-
-  /// Smoothly centres the view on a point of the window and zooms in to at least `minZoom`.
-  public void zoomTo(Point at, double minZoom) {
-    var viewport = viewport();
-    var graphBounds = graphBounds();
-    var nearer = Math.max(1, minZoom / viewport.zoom());
-    animateTo(
-        viewport
-            .zoomed(nearer, 0.5, 0.5)
-            .centeredAt(
-                (at.x() - graphBounds.x()) / graphBounds.width(),
-                (at.y() - graphBounds.y()) / graphBounds.height()));
   }
 
   public void pan(double dx, double dy) {

@@ -123,9 +123,4 @@ public final class CardPositions {
     }
     return places;
   }
-
-  /// The layout before zoom and animation, relative to the card area.
-  public CardPlan whole() {
-    return whole;
-  }
 }

@@ -79,15 +79,6 @@ public final class GraphFocus {
     event.consume();
   }
 
-  /// Focuses the node called `name`, or the graph itself if there is no such node.
-  public void focusNode(String name) {
-    if (places.get().containsKey(name)) {
-      focus(name);
-    } else {
-      graph.requestFocus();
-    }
-  }
-
   private void focus(String name) {
     if (name.equals(server.serverName())) {
       server.focus();

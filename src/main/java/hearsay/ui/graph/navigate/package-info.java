@@ -1,2 +1,2 @@
-/// Zoom and pan gestures, minimap, node search and keyboard focus.
+/// Zoom and pan gestures, zoom buttons and keyboard focus.
 package hearsay.ui.graph.navigate;

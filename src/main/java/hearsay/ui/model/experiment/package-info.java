@@ -1,2 +1,2 @@
-/// View models of the propagation time, scaling and mass failure experiments.
+/// The view model of the scaling and mass failure experiments.
 package hearsay.ui.model.experiment;

@@ -9,7 +9,4 @@ public sealed interface Measure {
   record None() implements Measure {}
 
   record Between(EventDistance distance) implements Measure {}
-
-  /// The journal positions from `from` (inclusive) to `to` (exclusive).
-  record Range(long from, long to) implements Measure {}
 }

@@ -52,10 +52,6 @@ public record GraphViewport(double zoom, double x, double y) {
     return clamped(zoom, x - dx / zoom, y - dy / zoom);
   }
 
-  public GraphViewport centeredAt(double middleX, double middleY) {
-    return clamped(zoom, middleX, middleY);
-  }
-
   public GraphViewport withMaxZoom(double maxZoom) {
     return zoom <= maxZoom ? this : clamped(maxZoom, x, y);
   }

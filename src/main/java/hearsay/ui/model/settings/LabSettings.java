@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The settings saved between launches. The [Start] settings change only when the user asks to save
 /// them, so that a temporary experiment does not affect the next launch.
 ///
-/// @param arePanesKnown whether the introduction to the panes has been shown
+/// @param arePanesKnown unused, like `areLessonsKnown`
 /// @param areLessonsKnown unused; it is kept so that an older release finds its setting unchanged
 /// @param notes the bounds of the teacher notes window; null if it was never opened
 public record LabSettings(
@@ -142,7 +142,7 @@ public record LabSettings(
   /// [#MIN_SIDE] to [#MAX_SIDE].
   ///
   /// @param bottomTab zero-based tab index
-  /// @param filters the saved event list filters, by name
+  /// @param filters search texts for the event list, by name; the window only reads them
   public record Panes(
       boolean isRightShown,
       boolean isBottomShown,

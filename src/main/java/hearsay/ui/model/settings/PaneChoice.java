@@ -2,7 +2,6 @@ package hearsay.ui.model.settings;
 
 import hearsay.journal.analysis.EventLabels;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.binding.BooleanExpression;
@@ -16,8 +15,6 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableMap;
 
 /// Visibility and preferred sizes of the right and bottom panes. The Lecture level has no panes.
 /// Application thread only.
@@ -26,7 +23,6 @@ public final class PaneChoice {
   static final int BOTTOM_TABS = 4;
 
   private final ReadOnlyObjectProperty<DetailLevel> level;
-  private final BooleanProperty known = new SimpleBooleanProperty();
   private final BooleanProperty right = new SimpleBooleanProperty();
   private final BooleanProperty bottom = new SimpleBooleanProperty();
   private final BooleanProperty cramped = new SimpleBooleanProperty();
@@ -38,8 +34,7 @@ public final class PaneChoice {
   private final IntegerProperty bottomTab = new SimpleIntegerProperty();
   private final ObjectProperty<EventLabels> diagramLabels =
       new SimpleObjectProperty<>(EventLabels.NONE);
-  private final ObservableMap<String, String> filters =
-      FXCollections.observableMap(new TreeMap<>());
+  private final Map<String, String> filters;
   private final ReadOnlyObjectWrapper<Maximized> maximized =
       new ReadOnlyObjectWrapper<>(Maximized.NONE);
   private final BooleanExpression rightVisible =
@@ -62,9 +57,8 @@ public final class PaneChoice {
 
   public PaneChoice(LabSettings settings, ReadOnlyObjectProperty<DetailLevel> level) {
     this.level = level;
-    known.set(settings.arePanesKnown());
     load(settings.panes());
-    filters.putAll(settings.panes().filters());
+    filters = settings.panes().filters();
     saved = new SimpleObjectProperty<>(toSettings());
     Stream.of(right, bottom, rightWidth, bottomHeight, bottomTab)
         .forEach(property -> property.subscribe((_, _) -> onChange(property)));
@@ -120,7 +114,7 @@ public final class PaneChoice {
   }
 
   public Stream<Observable> savedProperties() {
-    return Stream.of(known, saved, filters);
+    return Stream.of(saved);
   }
 
   /// Restores the default pane layout but keeps the saved event list filters.
@@ -128,11 +122,6 @@ public final class PaneChoice {
     load(LabSettings.Panes.DEFAULT);
     remember(LabSettings.Panes.DEFAULT);
     rightTab.set(0);
-  }
-
-  /// Whether the introduction to the panes has been shown.
-  public BooleanProperty knownProperty() {
-    return known;
   }
 
   /// Whether the inspector pane is enabled; ignored at the Lecture detail level.
@@ -174,8 +163,8 @@ public final class PaneChoice {
     return diagramLabels;
   }
 
-  /// The saved event list filters, by name.
-  public ObservableMap<String, String> filters() {
+  /// The search texts that the settings file holds for the event list, by name.
+  public Map<String, String> filters() {
     return filters;
   }
 
@@ -256,7 +245,7 @@ public final class PaneChoice {
         clampSize(rightWidth.get()),
         clampSize(bottomHeight.get()),
         bottomTab.get(),
-        Map.copyOf(filters));
+        filters);
   }
 
   private static double clampSize(double wanted) {

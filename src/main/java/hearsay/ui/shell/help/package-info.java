@@ -1,2 +1,2 @@
-/// The help sheet, first-use hints and shortcut rebinding.
+/// The help sheet, the command search and shortcut rebinding.
 package hearsay.ui.shell.help;

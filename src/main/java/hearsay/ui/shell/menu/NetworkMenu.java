@@ -86,7 +86,9 @@ record NetworkMenu(
             .enabledIf(
                 () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
         panes.expertTab("network.faults", PaneActions.FAULTS_TAB).enabledIf(hasFaults),
-        panes.expertTab("network.gossip", PaneActions.FAULTS_TAB));
+        panes
+            .expertTab("network.gossip", PaneActions.FAULTS_TAB)
+            .enabledIf(() -> cluster.can(Capability.GOSSIP)));
   }
 
   private String selectedNode() {

@@ -59,8 +59,8 @@ public record DiagramFrame(
 
   public record LooseEnd(double x, double y) {}
 
-  /// The bracket that marks a measurement; its ends may be out of view. `y1` and `y2` are NaN when
-  /// the bracket measures a time range. `labels` holds alternative label texts, longest first.
+  /// The bracket that marks a measurement; its ends may be out of view. `labels` holds alternative
+  /// label texts, longest first.
   public record Bracket(double x1, double y1, double x2, double y2, List<String> labels) {}
 
   /// A segment of a node's line.

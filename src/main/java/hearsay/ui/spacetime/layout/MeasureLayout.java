@@ -6,7 +6,6 @@ import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.spacetime.layout.DiagramFrame.Bracket;
 import hearsay.ui.spacetime.model.DiagramIndex;
-import hearsay.ui.spacetime.model.RangeStatistics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,27 +15,14 @@ record MeasureLayout(DiagramIndex index, LayoutRequest request, Plot plot, Lanes
 
   /// Returns the bracket, or null if no measurement is in view.
   @Nullable Bracket bracket() {
-    return switch (request.measure()) {
-      case Measure.None _ -> null;
-      case Measure.Between(var distance) ->
-          bracket(
-              distance.from(),
-              distance.to(),
-              y(distance.fromNode()),
-              y(distance.toNode()),
-              labels(distance));
-      case Measure.Range(var from, var to) ->
-          bracket(
-              from, Math.max(from, to - 1), Double.NaN, Double.NaN, statistics(from, to).labels());
-    };
-  }
-
-  private @Nullable Bracket bracket(long from, long to, double y1, double y2, List<String> labels) {
-    var x1 = x(from);
-    var x2 = x(to);
-    return x2 < plot.left() || x1 > plot.right() || to < index.begin()
+    if (!(request.measure() instanceof Measure.Between(var distance))) {
+      return null;
+    }
+    var x1 = x(distance.from());
+    var x2 = x(distance.to());
+    return x2 < plot.left() || x1 > plot.right() || distance.to() < index.begin()
         ? null
-        : new Bracket(x1, y1, x2, y2, labels);
+        : new Bracket(x1, y(distance.fromNode()), x2, y(distance.toNode()), labels(distance));
   }
 
   private double x(long position) {
@@ -50,9 +36,19 @@ record MeasureLayout(DiagramIndex index, LayoutRequest request, Plot plot, Lanes
     return lanes.isVisible(row) ? lanes.y(row) : plot.bottom();
   }
 
-  private RangeStatistics statistics(long from, long to) {
-    return RangeStatistics.of(
-        index, request.filter(), node -> lanes.row(node) >= 0, from, Math.min(to, index.end()));
+  /// Counts the displayed messages that were sent between two journal positions, both exclusive.
+  private int messagesBetween(long from, long to) {
+    var count = new int[1];
+    index.arrows(
+        from + 1,
+        Math.min(to, index.end()) - 1,
+        arrow -> {
+          var hasLine = lanes.row(arrow.link().from()) >= 0 || lanes.row(arrow.link().to()) >= 0;
+          if (hasLine && arrow.sentPosition() > from && request.filter().isShown(arrow)) {
+            count[0]++;
+          }
+        });
+    return count[0];
   }
 
   private List<String> labels(EventDistance distance) {
@@ -60,7 +56,7 @@ record MeasureLayout(DiagramIndex index, LayoutRequest request, Plot plot, Lanes
     if (request.hasClocks()) {
       return List.of(time); // the clocks tell the order, from the messages that are shown
     }
-    var between = statistics(distance.from() + 1, distance.to()).frames();
+    var between = messagesBetween(distance.from(), distance.to());
     if (distance.hops().isEmpty()) {
       return List.of(
           TEXTS.get("between.apart", time, between), TEXTS.get("between.apart.short", time));

@@ -28,9 +28,4 @@ public record Plot(
   double x(Viewport viewport, double at) {
     return left + (at - viewport.from()) / viewport.span() * span();
   }
-
-  /// Converts a pixel coordinate to an axis coordinate.
-  public double at(Viewport viewport, double x) {
-    return viewport.from() + (x - left) / span() * viewport.span();
-  }
 }

@@ -29,6 +29,7 @@ import hearsay.ui.spacetime.model.FrameFilter;
 import hearsay.ui.spacetime.model.NodeMark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -124,7 +125,7 @@ class DiagramLayoutTest {
   @ValueSource(doubles = {0, 90, 1_000})
   void anArrowToOrFromAHiddenLineHasALooseEndAndOneBetweenHiddenLinesIsNotThere(double scroll) {
     var index = index(8, 3_000, 3);
-    var order = RowOrder.DEFAULT.hiding("n2").hiding("n5").pinning("n7", true);
+    var order = new RowOrder(List.of(), Set.of("n7"), Set.of("n2", "n5"));
     var viewport = new Viewport(Axis.TIME, 1e9, 0.3e9, false);
     var lanes = new LaneOptions(order, 4, scroll);
 
