@@ -151,6 +151,11 @@ public final class Journal {
     return journal;
   }
 
+  /// Whether this journal is read-only.
+  public boolean isRecorded() {
+    return isRecorded;
+  }
+
   /// Returns the run's start time in epoch milliseconds, or 0 if the journal is empty.
   public long originMillis() {
     return originMillis;

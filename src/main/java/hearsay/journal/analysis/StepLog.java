@@ -1,16 +1,21 @@
 package hearsay.journal.analysis;
 
 import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The steps of one journal, read as it grows. Not thread-safe.
+///
+/// A live cluster journals each step. Steps are inferred only in a finished run that has journalled
+/// none, so a step that is in progress is never guessed.
 public final class StepLog {
   private final Journal journal;
   private final List<TakenStep> steps = new ArrayList<>();
   private List<TakenStep> copy = List.of();
   private long position;
+  private boolean mayInfer = true;
 
   public StepLog(Journal journal) {
     this.journal = journal;
@@ -25,13 +30,10 @@ public final class StepLog {
   public List<TakenStep> steps() {
     long end = journal.end();
     int known = steps.size();
-    JournalPages.forward(journal, position, end)
-        .forEach(
-            entry -> {
-              if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
-                add(new TakenStep(step, begin, entry.position() + 1));
-              }
-            });
+    JournalPages.forward(journal, position, end).forEach(this::read);
+    if (journal.isRecorded()) {
+      inferBefore(end);
+    }
     position = end;
     long begin = journal.begin();
     if (steps.size() > known || (!steps.isEmpty() && steps.getFirst().begin() < begin)) {
@@ -39,6 +41,20 @@ public final class StepLog {
       copy = List.copyOf(steps);
     }
     return copy;
+  }
+
+  private void read(JournalEntry entry) {
+    if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
+      mayInfer = false;
+      add(new TakenStep(step, begin, entry.position() + 1));
+    }
+  }
+
+  private void inferBefore(long end) {
+    if (mayInfer) {
+      mayInfer = false;
+      steps.addAll(InferredSteps.before(journal, end));
+    }
   }
 
   /// An update on a slow node can end after a later step.

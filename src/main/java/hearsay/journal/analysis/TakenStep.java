@@ -6,4 +6,20 @@ import hearsay.journal.event.Step;
 ///
 /// @param begin the position of the moment before the step
 /// @param end the position after its immediate effects. Gossip may follow.
-public record TakenStep(Step step, long begin, long end) {}
+/// @param note for a local event of an imported trace, its description. `step` is then an update
+///   that only names the node. Otherwise empty.
+public record TakenStep(Step step, long begin, long end, String note) {
+  public TakenStep(Step step, long begin, long end) {
+    this(step, begin, end, "");
+  }
+
+  /// Returns a few words for the list of steps.
+  public String label() {
+    return note.isEmpty() ? StepText.label(step) : note;
+  }
+
+  /// Returns one line.
+  public String text() {
+    return note.isEmpty() ? StepText.of(step) : note;
+  }
+}

@@ -1,0 +1,55 @@
+package hearsay.journal.analysis;
+
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import org.jspecify.annotations.Nullable;
+
+/// Tells [InferredSteps] which events set a cluster up. A real cluster journals its nodes, its
+/// links, a fork's faults and crashes, and then its settings. A simulation journals its links and
+/// then its nodes, all at one time.
+final class StartUp {
+  /// The time that real nodes may take to start.
+  private static final long MAX_MILLIS = 1_000;
+
+  private final boolean isSimulated;
+  private boolean isOn;
+  private boolean isFork;
+  private @Nullable JournalEntry linked;
+
+  StartUp(boolean isOn, boolean isSimulated) {
+    this.isOn = isOn;
+    this.isSimulated = isSimulated;
+  }
+
+  void end() {
+    isOn = false;
+  }
+
+  /// Call it for every entry, in order.
+  boolean includes(JournalEntry entry) {
+    var event = entry.event();
+    if (event instanceof JournalEvent.ClusterStarted) {
+      isOn = true;
+      isFork = false;
+      linked = null;
+    }
+    if (!isOn || linked == null) {
+      isFork |= event instanceof JournalEvent.Forked;
+      linked = event instanceof JournalEvent.TopologyChanged ? entry : linked;
+      return isOn;
+    }
+    isOn =
+        isSimulated
+            ? entry.atNanos() == linked.atNanos()
+            : entry.wallMillis() - linked.wallMillis() < MAX_MILLIS
+                && !(event instanceof JournalEvent.DiscoveryStarted);
+    return isOn
+        && switch (event) {
+          case JournalEvent.NodeStarted _ -> isSimulated;
+          case JournalEvent.LinkFaultsChanged _, JournalEvent.NodeCrashed _ -> isFork;
+          case JournalEvent.ConsistencyChanged _ -> true;
+          case JournalEvent.DeliveryChanged(boolean isManual) -> isManual;
+          case JournalEvent _ -> false;
+        };
+  }
+}
