@@ -95,9 +95,15 @@ public final class StepRunner {
         return play(it, it);
       }
       case Step.DeliverCopy(var message, var to) -> {
+        requireRunning(to);
         return play(step, new Step.Duplicate(message, to), new Step.Deliver(message, to));
       }
       case Step.Merge(var from, var to, long lowest) -> {
+        requireRunning(to);
+        if (engine.links().contains(new Link(from, to))
+            && engine.faults(new Link(from, to)).isSevered()) {
+          throw CommandRefusal.noLink(new Link(from, to));
+        }
         long number = Math.max(lowest, manual().nextMessageNumber());
         var send = new Step.Send(from, "m" + number, List.of(to));
         return play(new Step.Merge(from, to, number), send, new Step.Deliver(send.message(), to));
@@ -185,6 +191,13 @@ public final class StepRunner {
       throw CommandRefusal.because("refused.manual.taken", message);
     }
     return named == null ? manual().neighbours(node) : named;
+  }
+
+  /// Refuses a step of two moves before the first, so that no half of it happens.
+  private void requireRunning(String receiver) {
+    if (!engine.asCluster().isRunning(receiver)) {
+      throw CommandRefusal.because("refused.manual.down", receiver);
+    }
   }
 
   private CompletableFuture<Optional<Detail>> play(Step taken, Step.Move... moves) {

@@ -6,11 +6,13 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
+import hearsay.journal.event.Step.Intercept.Action;
 import hearsay.journal.event.Topology;
 import hearsay.story.syntax.SyntaxException;
 import hearsay.story.syntax.Token;
@@ -18,13 +20,16 @@ import hearsay.story.syntax.TokenStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The parser for one [Command] that starts with a verb.
 public final class CommandParser {
@@ -42,6 +47,7 @@ public final class CommandParser {
           "isolate",
           "heal",
           "lose",
+          "faults",
           "crash",
           "restart",
           "join",
@@ -51,6 +57,9 @@ public final class CommandParser {
           "topology",
           "start",
           "manual",
+          "round",
+          "hold",
+          "receive",
           "drop",
           "duplicate",
           "pause",
@@ -60,24 +69,32 @@ public final class CommandParser {
 
   private static final BigDecimal MAX_PERCENT = BigDecimal.valueOf(100);
 
+  /// The limit of a link's latency and of its jitter: one hour.
+  private static final long MAX_DELAY_MILLIS = 3_600_000;
+
+  private static final List<String> FAULTS =
+      List.of("none", "cut", "latency", "jitter", "loss", "duplication", "reordering");
+
   private static final List<String> ITEMS = Stream.of(Item.values()).map(Item::keyword).toList();
 
   private final String text;
   private final TokenStream line;
+  private final Function<Token, String> nodeNames;
 
-  private CommandParser(String text) {
+  /// Creates a parser that reads `line`, which has the tokens of `text`.
+  ///
+  /// @param nodeNames gives the standard name of a node, or throws a [SyntaxException]
+  CommandParser(String text, TokenStream line, Function<Token, String> nodeNames) {
     this.text = text;
-    line = new TokenStream(text);
+    this.line = line;
+    this.nodeNames = nodeNames;
   }
 
   /// Parses a command, or throws a [SyntaxException] that explains the error. It does not check the
   /// condition of `wait until`.
   public static Command parse(String text) {
-    return new CommandParser(text).parse();
-  }
-
-  private Command parse() {
-    var command = command(line.oneOf(VERBS));
+    var line = new TokenStream(text);
+    var command = new CommandParser(text, line, Token::text).command(line.oneOf(VERBS));
     if (line.peek().is(",")) {
       throw new SyntaxException(
           line.peek().column(), "put multiple commands in a list, such as [join, pause]");
@@ -86,7 +103,18 @@ public final class CommandParser {
     return command;
   }
 
-  private Command command(String verb) {
+  /// Parses a line of short steps that continues a run, such as `n1+1>m1 m1>n2`. It may let
+  /// messages arrive that it does not send. A message that arrives nowhere waits for every
+  /// neighbour, and if no update has a time, the nodes' clocks apply.
+  public static List<Command> parseSteps(String text) {
+    try {
+      return StoryParser.parseContinuation(text);
+    } catch (StoryException malformed) {
+      throw new SyntaxException(1, String.valueOf(malformed.getMessage()));
+    }
+  }
+
+  Command command(String verb) {
     return switch (verb) {
       case "add" -> operate(operation(false));
       case "subtract" -> operate(new Operation.Decrement(amount()));
@@ -100,17 +128,22 @@ public final class CommandParser {
       case "isolate" -> new Step.Isolate(node());
       case "heal" -> new Step.Heal(line.takeIf("everything") ? Set.of() : links());
       case "lose" -> lose();
+      case "faults" -> faults();
       case "crash" -> new Step.Crash(node());
       case "restart" -> new Step.Restart(node());
       case "join" -> new Step.Join(joining());
       case "visit" -> new Command.StartExternalNode();
-      case "leave" -> new Step.Leave(node());
-      case "amnesia" -> new Step.Amnesia(line.oneOf(List.of("on", "off")).equals("on"));
+      case "leave" -> new Step.Leave(nodes(new HashSet<>()));
+      case "amnesia" -> new Step.Amnesia(isOn());
       case "topology" -> new Step.Rewire(topology());
       case "start" -> startOver();
-      case "manual" -> new Step.SetManual(line.oneOf(List.of("on", "off")).equals("on"));
-      case "drop" -> new Step.Drop(message(), receiver());
-      case "duplicate" -> new Step.Duplicate(message(), receiver());
+      case "manual" -> new Step.SetManual(isOn());
+      case "round" -> round();
+      case "hold" -> intercept(Action.HOLD);
+      case "receive" -> intercept(Action.RECEIVE);
+      case "drop" -> isAtLink() ? intercept(Action.DROP) : new Step.Drop(message(), receiver());
+      case "duplicate" ->
+          isAtLink() ? intercept(Action.DUPLICATE) : new Step.Duplicate(message(), receiver());
       case "pause" -> new Command.Pause();
       case "play" -> new Command.Play();
       case "wait" -> line.takeIf("until") ? new Command.Wait(condition()) : new Command.Wait();
@@ -120,7 +153,33 @@ public final class CommandParser {
 
   private Command operate(Operation operation) {
     line.expect("at");
-    return new Step.Operate(node(), operation);
+    return new Step.Operate(node(), operation, time());
+  }
+
+  private @Nullable Long time() {
+    if (!line.takeIf("@")) {
+      return null;
+    }
+    int sign = line.takeIf("-") ? -1 : 1;
+    return sign * number(0, Story.MAX_TIME_MILLIS);
+  }
+
+  boolean isOn() {
+    return line.oneOf(List.of("on", "off")).equals("on");
+  }
+
+  private Command round() {
+    return new Step.Round(line.oneOf(List.of("at", "everywhere")).equals("at") ? node() : null);
+  }
+
+  private boolean isAtLink() {
+    return line.peekSecond().is("->") || line.peekSecond().is("-");
+  }
+
+  private Command intercept(Action action) {
+    var from = node();
+    line.expect("->");
+    return new Step.Intercept(action, linkFrom(from), null);
   }
 
   /// Reads the amount or the item of an update.
@@ -183,7 +242,7 @@ public final class CommandParser {
         throw twice(token);
       }
     } while (line.takeIf(","));
-    return new Step.Together(operations);
+    return new Step.Together(operations, time());
   }
 
   private Command read() {
@@ -191,7 +250,7 @@ public final class CommandParser {
     return new Step.Read(node());
   }
 
-  private Consistency consistency() {
+  Consistency consistency() {
     return switch (line.oneOf(List.of("eventual", "majority", "write"))) {
       case "eventual" -> Consistency.EVENTUAL;
       case "majority" -> Consistency.MAJORITY;
@@ -217,15 +276,7 @@ public final class CommandParser {
     var groups = new ArrayList<Set<String>>();
     var all = new HashSet<String>();
     do {
-      var group = new LinkedHashSet<String>();
-      do {
-        var token = line.peek();
-        if (!all.add(node())) {
-          throw twice(token);
-        }
-        group.add(token.text());
-      } while (line.peek().kind() == Token.Kind.WORD);
-      groups.add(group);
+      groups.add(Set.copyOf(nodes(all)));
     } while (line.takeIf("|"));
     if (groups.size() < 2) {
       throw line.unexpected("'|' and the nodes on the other side");
@@ -233,7 +284,20 @@ public final class CommandParser {
     return new Step.Split(groups);
   }
 
-  private Command lose() {
+  /// Reads one or more nodes that are not in `seen`, and adds them to it.
+  List<String> nodes(Set<String> seen) {
+    var nodes = new ArrayList<String>();
+    do {
+      var token = line.peek();
+      nodes.add(node());
+      if (!seen.add(nodes.getLast())) {
+        throw twice(token);
+      }
+    } while (line.peek().kind() == Token.Kind.WORD);
+    return nodes;
+  }
+
+  private double probability() {
     var token = line.peek();
     var percent = token.kind() == Token.Kind.NUMBER ? new BigDecimal(token.text()) : null;
     if (percent == null || percent.compareTo(MAX_PERCENT) > 0) {
@@ -241,11 +305,64 @@ public final class CommandParser {
     }
     line.take();
     line.expect("%");
+    return percent.movePointLeft(2).doubleValue();
+  }
+
+  private Command lose() {
+    double loss = probability();
     var isEverywhere = line.takeIf("everywhere");
     if (!isEverywhere && !line.takeIf("on")) {
       throw line.unexpected("'everywhere' or 'on' and a link");
     }
-    return new Step.Lose(percent.movePointLeft(2).doubleValue(), isEverywhere ? Set.of() : links());
+    return new Step.Lose(loss, isEverywhere ? Set.of() : links());
+  }
+
+  private Command faults() {
+    var groups = new ArrayList<Step.SetFaults.Group>();
+    do {
+      var links = line.takeIf("everywhere") ? Set.<Link>of() : links();
+      groups.add(new Step.SetFaults.Group(links, linkFaults()));
+    } while (line.takeIf("|"));
+    return new Step.SetFaults(groups);
+  }
+
+  private LinkFaults linkFaults() {
+    var given = new HashSet<String>();
+    var delays = new HashMap<String, Long>();
+    var probabilities = new HashMap<String, Double>();
+    do {
+      var token = line.peek();
+      var fault = line.oneOf(FAULTS);
+      if (!given.add(fault)) {
+        throw twice(token);
+      }
+      switch (fault) {
+        case "none", "cut" -> {}
+        case "latency", "jitter" -> delays.put(fault, delayNanos());
+        default -> probabilities.put(fault, probability());
+      }
+    } while (line.peek().kind() == Token.Kind.WORD && !given.contains("none"));
+    return new LinkFaults(
+        given.contains("cut"),
+        delays.getOrDefault("latency", 0L),
+        delays.getOrDefault("jitter", 0L),
+        probabilities.getOrDefault("loss", 0.0),
+        probabilities.getOrDefault("duplication", 0.0),
+        probabilities.getOrDefault("reordering", 0.0));
+  }
+
+  private long delayNanos() {
+    if (line.peek().kind() != Token.Kind.NUMBER) {
+      throw line.unexpected("a delay, such as 200 ms");
+    }
+    var span = line.take();
+    int digits = line.oneOf(List.of("ms", "s")).equals("s") ? 3 : 0;
+    var millis = new BigDecimal(span.text()).movePointRight(digits);
+    if (millis.compareTo(BigDecimal.valueOf(MAX_DELAY_MILLIS)) > 0) {
+      throw new SyntaxException(
+          span.column(), "expected at most " + MAX_DELAY_MILLIS / 1_000 + " s");
+    }
+    return millis.movePointRight(6).longValue();
   }
 
   private int joining() {
@@ -257,7 +374,7 @@ public final class CommandParser {
     return new Command.StartOver(line.takeIf("with") ? rule() : null);
   }
 
-  private Rule rule() {
+  Rule rule() {
     if (line.takeIf("or")) { // a hyphen is a token of its own
       line.expect("-");
       line.expect("set");
@@ -271,7 +388,7 @@ public final class CommandParser {
     return DeliveryOrder.valueOf(line.oneOf(orders).toUpperCase(Locale.ROOT)).rule();
   }
 
-  private Topology topology() {
+  Topology topology() {
     var words = Arrays.stream(Topology.values()).map(Topology::text).toList();
     return Topology.parse(line.oneOf(words));
   }
@@ -284,11 +401,7 @@ public final class CommandParser {
       if (!isOneWay && !line.takeIf("-")) {
         throw line.unexpected("'-' or '->' and the other node of the link");
       }
-      var token = line.peek();
-      var link = new Link(from, node());
-      if (link.from().equals(link.to())) {
-        throw new SyntaxException(token.column(), "a link must connect two different nodes");
-      }
+      var link = linkFrom(from);
       links.add(link);
       if (!isOneWay) {
         links.add(link.reversed());
@@ -297,7 +410,16 @@ public final class CommandParser {
     return links;
   }
 
-  private String message() {
+  private Link linkFrom(String from) {
+    var token = line.peek();
+    var to = node();
+    if (from.equals(to)) {
+      throw new SyntaxException(token.column(), "a link must connect two different nodes");
+    }
+    return new Link(from, to);
+  }
+
+  String message() {
     if (!line.peek().text().matches("m[1-9]\\d*")) {
       throw line.unexpected("a message, such as m1");
     }
@@ -310,22 +432,28 @@ public final class CommandParser {
   }
 
   private String node() {
-    return line.word("a node, such as n1").text();
+    return nodeNames.apply(line.word("a node, such as n1"));
   }
 
   private int amount() {
-    return number(Tally.MAX_PER_REQUEST);
+    return (int) number(1, Tally.MAX_PER_REQUEST);
   }
 
-  private int number(long most) {
+  int number(int most) {
+    return (int) number(1, most);
+  }
+
+  long number(long least, long most) {
     var token = line.peek();
     var isWhole = token.kind() == Token.Kind.NUMBER && !token.text().contains(".");
-    var number = isWhole ? new BigDecimal(token.text()) : BigDecimal.ZERO;
-    if (number.signum() == 0 || number.compareTo(BigDecimal.valueOf(most)) > 0) {
-      throw line.unexpected("a whole number from 1 to " + most);
+    var number = isWhole ? new BigDecimal(token.text()) : null;
+    if (number == null
+        || number.compareTo(BigDecimal.valueOf(least)) < 0
+        || number.compareTo(BigDecimal.valueOf(most)) > 0) {
+      throw line.unexpected("a whole number from " + least + " to " + most);
     }
     line.take();
-    return number.intValueExact();
+    return number.longValueExact();
   }
 
   private static SyntaxException twice(Token node) {

@@ -10,22 +10,49 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A run as text: a setup and a list of steps.
-public record Story(Setup setup, List<Entry> entries) {
+///
+/// @param sources how each entry was written
+public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
+  /// The most nodes, including those that join.
+  public static final int MAX_NODES = 12;
+
+  public static final int MAX_STEPS = 200;
+  public static final int MAX_AMOUNT = 10_000;
+  public static final int MAX_MESSAGE = 9_999;
+
+  /// The limit of a time in both directions. It is exact as a `double`, as some rules will read it.
+  public static final long MAX_TIME_MILLIS = 999_999_999_999_999L;
+
+  /// The longest text, not counting comments.
+  static final int MAX_CHARS = 10_000;
+
   public Story {
     entries = List.copyOf(entries);
+    sources = List.copyOf(sources);
   }
 
   /// The cluster on which a story starts.
   ///
   /// @param rule a built-in rule, or null for the rule in use
+  /// @param seed the seed of a random topology, or null for any
   public record Setup(
-      @Nullable Rule rule, int nodes, Topology topology, boolean isLogged, boolean isManual) {
-    /// Returns `base` with this setup, but with the rule of `base`.
+      @Nullable Rule rule,
+      int nodes,
+      Topology topology,
+      @Nullable Long seed,
+      boolean isLogged,
+      InjectedBug bug,
+      Consistency consistency,
+      boolean isManual) {
+    /// Returns `base` with this setup, but with the rule of `base`, which must have passed
+    /// [Story#check].
     public ClusterSettings applyTo(ClusterSettings base) {
       return base.withBug(InjectedBug.NONE)
           .withLog(isLogged)
-          .withConsistency(Consistency.EVENTUAL)
+          .withBug(bug)
+          .withConsistency(consistency)
           .withTopology(topology)
+          .withSeed(seed == null ? base.seed() : seed)
           .withNodes(nodes)
           .withManual(isManual);
     }
@@ -37,4 +64,42 @@ public record Story(Setup setup, List<Entry> entries) {
   /// @param isConcurrent whether, in automatic mode, it follows the previous step at once instead
   ///   of after the gossip has settled
   public record Entry(Command command, boolean isConcurrent) {}
+
+  /// A command without what the rest of the story implies.
+  ///
+  /// @param line its line, counted from 1, or 0 if the text has no line end
+  public record Source(Command written, int line) {}
+
+  /// Reads a story as people type, paste or save it.
+  ///
+  /// @throws StoryException naming the first command that is wrong, and its line
+  public static Story parse(String text) throws StoryException {
+    return StoryParser.parse(text);
+  }
+
+  /// Refuses a story whose setup or steps do not suit the rule on which it starts. It calls no
+  /// user's rule.
+  public void check(Rule rule) throws StoryException {
+    RuleFit.check(this, rule);
+  }
+
+  /// Returns the entry at `index` and the concurrent ones that follow it.
+  public List<Entry> group(int index) {
+    int end = index + 1;
+    while (end < entries.size() && entries.get(end).isConcurrent()) {
+      end++;
+    }
+    return entries.subList(index, end);
+  }
+
+  /// Adds the line to an error that names one of this story's steps.
+  public StoryException locate(StoryException error) {
+    return error.position() == 0 ? error : error.inLine(sources.get(error.position() - 1).line());
+  }
+
+  /// Creates the error for the entry at `index`.
+  StoryException error(int index, String key, Object... details) {
+    var written = sources.get(index).written().toString();
+    return locate(StoryException.atStep(key, index + 1, written, details));
+  }
 }

@@ -35,7 +35,7 @@ record OutcomeReport(CommandSpec spec, OutputOptions output, NamedRule rule) {
       }
     }
     if (story.isPresent()) {
-      output.show(rule, story.get());
+      output.show(rule, story.get().toStory());
     } else {
       output.showNothing();
     }

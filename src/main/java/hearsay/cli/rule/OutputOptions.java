@@ -3,11 +3,14 @@ package hearsay.cli.rule;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
-import hearsay.verify.rule.ModelStory;
-import hearsay.verify.rule.StoryException;
-import hearsay.verify.rule.StoryStepper;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import hearsay.story.StoryRecorder;
 import hearsay.verify.rule.program.RuleProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +63,7 @@ final class OutputOptions {
 
   /// Records the story, then opens the window and blocks until it is closed. The recording has a
   /// cluster of its own, so it is complete whatever the user does in the window.
-  void show(NamedRule rule, ModelStory story) throws IOException, InterruptedException {
+  void show(NamedRule rule, Story story) throws IOException, InterruptedException {
     var command = spec.commandLine();
     command.getOut().flush();
     if (save != null) {
@@ -82,13 +85,14 @@ final class OutputOptions {
     }
   }
 
-  private static Session record(NamedRule rule, ModelStory story)
+  private static Session record(NamedRule rule, Story story)
       throws IOException, StoryException, InterruptedException {
+    var base = new ClusterSettings(1, Rule.PN, Topology.MESH, RECORDED_HOP_NANOS, 1);
     return switch (rule) {
-      case NamedRule.BuiltIn it -> StoryStepper.record(it.rule(), story, RECORDED_HOP_NANOS);
+      case NamedRule.BuiltIn it -> StoryRecorder.record(story, base.withRule(it.rule()));
       case NamedRule.Custom it -> {
         try (var program = RuleProgram.start(it.source())) {
-          yield StoryStepper.record(program.live(), story, RECORDED_HOP_NANOS);
+          yield StoryRecorder.record(story, base.withRule(program.live()));
         }
       }
     };

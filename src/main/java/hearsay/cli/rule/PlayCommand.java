@@ -7,14 +7,13 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.rule.RuleFault;
+import hearsay.story.StoryException;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.ModelStep;
 import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.StoryClocks;
-import hearsay.verify.rule.StoryException;
-import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.Value;
 import hearsay.verify.rule.check.CheckOutcome;
@@ -76,9 +75,9 @@ final class PlayCommand implements Callable<Integer> {
       throw RuleTexts.usage(spec, "story.missing");
     }
     try {
-      var story = StoryParser.parse(String.join(" ", words));
+      var story = hearsay.story.Story.parse(String.join(" ", words));
       output.check();
-      var failure = play(rule, story);
+      var failure = play(rule, ModelStory.of(story).orElseThrow());
       if (failure.isPresent()) {
         return new OutcomeReport(spec, output, rule)
             .present(new NamedRule.Checked(failure.get(), Optional.empty()));
@@ -136,8 +135,8 @@ final class PlayCommand implements Callable<Integer> {
       return Optional.empty();
     } catch (RuleFault fault) {
       call = FailedCall.ofEmpty(fault);
-    } catch (StoryException e) {
-      call = e.failedCall().orElseThrow(() -> e);
+    } catch (hearsay.verify.rule.RuleFailure e) {
+      call = e.call();
     }
     return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), call));
   }

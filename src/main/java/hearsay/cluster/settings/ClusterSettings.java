@@ -159,6 +159,10 @@ public record ClusterSettings(
     return copy(it -> it.topology = other);
   }
 
+  public ClusterSettings withSeed(long other) {
+    return copy(it -> it.seed = other);
+  }
+
   public ClusterSettings withLog(boolean logged) {
     return copy(it -> it.isLogged = logged);
   }
@@ -197,7 +201,7 @@ public record ClusterSettings(
         it.rule,
         it.topology,
         hopNanos,
-        seed,
+        it.seed,
         it.isLogged,
         it.discovery,
         it.listenConfig,
@@ -213,6 +217,7 @@ public record ClusterSettings(
     int nodes = nodes();
     Rule rule = rule();
     Topology topology = topology();
+    long seed = seed();
     boolean isLogged = isLogged();
     DiscoveryChoice discovery = discovery();
     ListenConfig listenConfig = listenConfig();

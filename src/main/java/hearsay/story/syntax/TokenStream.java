@@ -17,7 +17,7 @@ public final class TokenStream {
       Pattern.compile(
           "[\\s\\h]*(?:(?<word>\\p{L}[\\p{L}\\p{Nd}_]*)"
               + "|(?<number>[0-9]+(?:\\.[0-9]+|,[0-9]+(?=\\h*%))?)"
-              + "|(?<sign>->|==|!=|<=|>=|<>|&&|\\|\\||[-+*=<>(),|%!–−→≠≤≥×])|(?<end>$))");
+              + "|(?<sign>->|==|!=|<=|>=|<>|&&|\\|\\||[-+*=<>(),|%@!–−→≠≤≥×])|(?<end>$))");
 
   /// The valid spelling to suggest for each unsupported operator, such as `and` for `&&`.
   private static final Map<String, String> REPLACEMENTS =
@@ -75,6 +75,11 @@ public final class TokenStream {
 
   public Token peek() {
     return tokens.get(next);
+  }
+
+  /// Returns the token after [#peek].
+  public Token peekSecond() {
+    return tokens.get(Math.min(next + 1, tokens.size() - 1));
   }
 
   /// Consumes and returns the next token. At the end of the line, every call returns the end token.

@@ -5,8 +5,6 @@ import hearsay.story.CommandParser;
 import hearsay.story.syntax.SyntaxException;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Value;
-import hearsay.verify.rule.StoryException;
-import hearsay.verify.rule.StoryParser;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -28,14 +26,7 @@ public final class LessonCommands {
 
   /// Parses a command, or a line of story steps such as `n1+1>m1 m1>n2` with one command each.
   public static List<Command> parseLine(String text) {
-    if (!STORY.matcher(text).lookingAt()) {
-      return List.of(parse(text));
-    }
-    try {
-      return StoryParser.parseContinuation(text).commands(true);
-    } catch (StoryException malformed) {
-      throw new SyntaxException(1, String.valueOf(malformed.getMessage()));
-    }
+    return STORY.matcher(text).lookingAt() ? CommandParser.parseSteps(text) : List.of(parse(text));
   }
 
   public static Expression condition(Command.Wait wait) {

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.journal.event.NodeNames;
+import hearsay.story.StoryException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

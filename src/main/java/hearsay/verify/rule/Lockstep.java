@@ -1,6 +1,7 @@
 package hearsay.verify.rule;
 
 import hearsay.engine.rule.RuleFault;
+import hearsay.story.Story;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -27,7 +28,7 @@ final class Lockstep {
     }
 
     Optional<Move<S>> nextMove() {
-      while (!hasEnded && rest.hasNext() && now.story().steps().size() < StoryParser.MAX_STEPS) {
+      while (!hasEnded && rest.hasNext() && now.story().steps().size() < Story.MAX_STEPS) {
         var step = rest.next();
         if (now.allows(step)) {
           return Optional.of(new Move<>(this, step, now.call(step)));

@@ -1,8 +1,8 @@
 package hearsay.verify.rule;
 
+import hearsay.story.StoryException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Why a step cannot be played. It is cheaper than an exception, because a search meets many.
 ///
@@ -14,6 +14,6 @@ record Refusal(String key, List<Object> details) {
 
   StoryException at(int position, String step) {
     var texts = details.stream().map(it -> it instanceof Value value ? value.text() : "" + it);
-    return new StoryException(key, Stream.concat(Stream.of(position, step), texts).toArray());
+    return StoryException.atStep(key, position, step, texts.toArray());
   }
 }

@@ -4,6 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.RuleFault;
+import hearsay.story.StoryException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -103,7 +104,7 @@ public final class Situation<S> {
     try {
       return after(step);
     } catch (RuleFault fault) {
-      throw new StoryException(
+      throw new RuleFailure(
           FailedCall.of(subject, story.then(step), call(step).orElseThrow(), fault, false));
     }
   }
@@ -176,9 +177,10 @@ public final class Situation<S> {
         return Refusal.of(key, ModelStep.nodeName(node), shown(node));
       }
     }
-    return subject.sendsStates()
-        ? story.refusal(step)
-        : story.refusal(step).or(() -> story.refusalOfState(step));
+    boolean sendsState = step instanceof ModelStep.Send || step instanceof ModelStep.Merge;
+    return story.allows(step) && (subject.sendsStates() || !sendsState)
+        ? Optional.empty()
+        : Refusal.of("step.impossible");
   }
 
   /// Returns the call that a step would make.

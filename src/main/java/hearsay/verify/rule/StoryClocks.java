@@ -22,7 +22,7 @@ public record StoryClocks(List<String> nodes, List<Event> events) {
     events = List.copyOf(events);
   }
 
-  /// Counts the events of a story that [StoryParser] accepts.
+  /// Counts the events of a story that [hearsay.story.Story#parse] accepts.
   public static StoryClocks of(ModelStory story) {
     return of(story, _ -> 0);
   }

@@ -1,5 +1,6 @@
 package hearsay.verify.rule;
 
+import hearsay.story.Story;
 import hearsay.verify.rule.Laws.Equation;
 import hearsay.verify.rule.Lockstep.Plan;
 import hearsay.verify.rule.Lockstep.Played;
@@ -74,7 +75,7 @@ public final class StorySearch<S> {
     random = new Random(seed);
     witnesses = new Witnesses<>(subject, properties.contains(Property.MEANING));
     laws = new Laws<>(subject);
-    start = Situation.start(subject, StoryParser.MAX_NODES);
+    start = Situation.start(subject, Story.MAX_NODES);
   }
 
   public static int randomStories(Meaning meaning) {

@@ -2,6 +2,7 @@ package hearsay.verify.rule;
 
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.story.Story;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -102,7 +103,7 @@ final class Swarm {
     if (past.getLast() instanceof ModelStep.Merge(int from, _) && !nodes.contains(from)) {
       nodes.add(from);
     }
-    IntStream.rangeClosed(1, StoryParser.MAX_NODES)
+    IntStream.rangeClosed(1, Story.MAX_NODES)
         .filter(node -> !nodes.contains(node))
         .limit(random.nextInt(1, 3))
         .forEach(nodes::add);
@@ -130,7 +131,7 @@ final class Swarm {
 
   /// The first node is the busy one. It is often n1, whose name is the start of three others.
   private static List<Integer> nodes(int length, Random random) {
-    var all = new ArrayList<>(IntStream.rangeClosed(1, StoryParser.MAX_NODES).boxed().toList());
+    var all = new ArrayList<>(IntStream.rangeClosed(1, Story.MAX_NODES).boxed().toList());
     switch (random.nextInt(4)) {
       case 0 -> Collections.shuffle(all, random);
       case 1 -> Collections.reverse(all.subList(1, all.size()));
@@ -159,8 +160,7 @@ final class Swarm {
           case 0 -> IntStream.of(1);
           case 1 -> IntStream.of(1, 10);
           case 2 -> random.ints(4, 1, 100);
-          default ->
-              IntStream.of(random.nextInt(1, StoryParser.MAX_AMOUNT), StoryParser.MAX_AMOUNT);
+          default -> IntStream.of(random.nextInt(1, Story.MAX_AMOUNT), Story.MAX_AMOUNT);
         };
     return amounts.<Operation>mapToObj(Operation.Increment::new).toList();
   }
@@ -232,7 +232,7 @@ final class Swarm {
       }
     }
     var readers =
-        IntStream.rangeClosed(1, StoryParser.MAX_NODES)
+        IntStream.rangeClosed(1, Story.MAX_NODES)
             .filter(node -> !nodes.contains(node))
             .limit(3)
             .boxed()

@@ -1,3 +1,3 @@
 /// Stories, which are lists of updates and merges. [Situation] plays a story on a pure rule,
-/// [StoryStepper] plays it on real nodes, and [StorySearch] looks for one that shows a wrong value.
+/// [StorySearch] looks for one that shows a wrong value.
 package hearsay.verify.rule;

@@ -6,7 +6,7 @@ import hearsay.base.text.Approvals;
 import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
-import hearsay.verify.rule.StoryException;
+import hearsay.story.StoryException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

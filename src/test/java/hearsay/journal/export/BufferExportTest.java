@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
+import hearsay.story.Stories;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The text exports of the operation-based counter.
 class BufferExportTest {
   private static Journal record(Rule rule, String story) throws Exception {
-    return StoryStepper.record(rule, StoryParser.parse(story), 0).journal();
+    return Stories.record(rule, story).journal();
   }
 
   private static String text(Journal journal, TextFormat format) throws IOException {

@@ -9,12 +9,11 @@ import hearsay.journal.Journal;
 import hearsay.journal.analysis.FrameHistory;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.SessionFile;
+import hearsay.story.Stories;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -72,7 +71,7 @@ class OperationInspectionTest {
   }
 
   private static Journal play(String story) throws Exception {
-    return StoryStepper.record(Rule.OPERATIONS_CAUSAL, StoryParser.parse(story), 0).journal();
+    return Stories.record(Rule.OPERATIONS_CAUSAL, story).journal();
   }
 
   private static List<Inspection> messages(Journal journal) {

@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Stories;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Phase;
@@ -10,8 +11,6 @@ import hearsay.teach.lesson.play.Progress;
 import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Lessons.View;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -78,7 +77,7 @@ class RemoteOnScreenTest {
 
   @Test
   void arrowsStepThroughARecordingInFullScreen() throws Exception {
-    var session = StoryStepper.record(Rule.PN, StoryParser.parse(STORY), 0);
+    var session = Stories.record(Rule.PN, STORY);
     var timeline = lab.viewModel().timeline();
     lab.run(() -> lab.viewModel().sessions().show(session, "story"));
     lab.until(timeline::isRecording);

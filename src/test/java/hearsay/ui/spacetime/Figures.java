@@ -3,12 +3,11 @@ package hearsay.ui.spacetime;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
+import hearsay.story.Stories;
+import hearsay.story.StoryException;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramLabel;
-import hearsay.verify.rule.StoryException;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.io.IOException;
 import java.util.List;
 
@@ -21,7 +20,7 @@ final class Figures {
   private Figures() {}
 
   static Session record(Rule rule, String story) throws IOException, StoryException {
-    return StoryStepper.record(rule, StoryParser.parse(story), 0);
+    return Stories.record(rule, story);
   }
 
   static DiagramFrame frame(Session session, EventLabels labels) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.story.Stories;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramLabel;
@@ -12,7 +13,6 @@ import hearsay.ui.spacetime.layout.Polyline;
 import hearsay.ui.spacetime.layout.StrokeStyles;
 import hearsay.verify.rule.RandomStories;
 import hearsay.verify.rule.StoryClocks;
-import hearsay.verify.rule.StoryParser;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ class StoryLayoutTest {
 
   private static void check(String story) throws Exception {
     var frame = Figures.frame(Figures.record(Rule.PN, story), EventLabels.VECTOR);
-    var clocks = StoryClocks.of(StoryParser.parse(story));
+    var clocks = StoryClocks.of(Stories.model(story));
     assertThat(Figures.eventLabels(frame))
         .as("labels of %s", story)
         .isEqualTo(

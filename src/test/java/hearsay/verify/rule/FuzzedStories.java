@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.fuzz.FuzzedReader;
+import hearsay.story.Stories;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
 import java.util.List;
 
 /// Reads a story and plays it on the OR-Set, which must then show the expected cart.
@@ -12,8 +15,11 @@ public final class FuzzedStories implements FuzzedReader {
   @Override
   public boolean accepts(byte[] bytes) {
     try {
-      var story = StoryParser.parse(new String(bytes, UTF_8));
-      assertThat(StoryParser.parse(story.toString())).isEqualTo(story);
+      var story = ModelStory.of(Story.parse(new String(bytes, UTF_8))).orElse(ModelStory.EMPTY);
+      if (story.steps().isEmpty()) {
+        return true;
+      }
+      assertThat(Stories.model(story.toString())).isEqualTo(story);
       var end = Situation.play(Subject.of(Rule.OR_SET), story);
       assertThat(end.shown(1)).isEqualTo(end.expected(1));
       return true;
@@ -27,6 +33,7 @@ public final class FuzzedStories implements FuzzedReader {
     return List.of(
         "n1+milk n1>n2 n1-milk n2+eggs n2>n1".getBytes(UTF_8),
         "A+milk@-5>m1 n1:restart n1>m2 m1>B m1>B n1 <-> n2".getBytes(UTF_8),
+        "rule or-set\nmanual off; n1+milk; meanwhile faults n1-n2 loss 5 % # x".getBytes(UTF_8),
         "“N3 + Bread, n3→n12; n12−bread”".getBytes(UTF_8));
   }
 }

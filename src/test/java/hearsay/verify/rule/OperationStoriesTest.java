@@ -13,6 +13,7 @@ import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.story.Stories;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Stories of the operation-based counter on real sockets, and what the journal says about them.
 class OperationStoriesTest {
   private static Journal play(DeliveryOrder order, String story) throws Exception {
-    return StoryStepper.record(order.rule(), StoryParser.parse(story), 0).journal();
+    return Stories.record(order.rule(), story).journal();
   }
 
   private static Broadcasts end(DeliveryOrder order, String story) throws Exception {
@@ -118,9 +119,9 @@ class OperationStoriesTest {
 
   @Test
   void forkOfASavedRunKeepsBuffersAndResendsOperations(@TempDir Path folder) throws Exception {
-    var story = StoryParser.parse("n1+10>m1 m1>n2 n2-1>m2 m2>n3 n1:restart");
+    var story = "n1+10>m1 m1>n2 n2-1>m2 m2>n3 n1:restart";
     var file = folder.resolve("run.hearsay");
-    SessionFile.write(file, StoryStepper.record(DeliveryOrder.CAUSAL.rule(), story, 0), _ -> {});
+    SessionFile.write(file, Stories.record(DeliveryOrder.CAUSAL.rule(), story), _ -> {});
     var end = SessionFile.read(file, _ -> {}).journal().latest();
 
     try (var fork = Cluster.fork(end, Clusters.settings(3))) {

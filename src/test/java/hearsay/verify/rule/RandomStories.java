@@ -1,5 +1,7 @@
 package hearsay.verify.rule;
 
+import hearsay.story.Stories;
+import hearsay.story.StoryException;
 import java.util.ArrayList;
 import java.util.Random;
 
@@ -30,6 +32,6 @@ public final class RandomStories {
         words.add("m" + (message + 1) + ">n" + ((senders.get(message) + shift) % nodes + 1));
       }
     }
-    return StoryParser.parse(String.join(" ", words));
+    return Stories.model(String.join(" ", words));
   }
 }

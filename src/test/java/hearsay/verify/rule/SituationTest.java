@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Stories;
+import hearsay.story.StoryException;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class SituationTest {
   private static Situation<?> play(Rule rule, String story) throws StoryException {
-    return Situation.play(Subject.of(rule), StoryParser.parse(story));
+    return Situation.play(Subject.of(rule), Stories.model(story));
   }
 
   @ParameterizedTest
@@ -44,6 +46,6 @@ class SituationTest {
   })
   void impossibleStepIsNamed(Rule rule, String story, String key, String step, String shown) {
     assertThatThrownBy(() -> play(rule, story))
-        .hasMessage(new StoryException(key, 2, step, "n2", shown).getMessage());
+        .hasMessage(StoryException.atStep(key, 2, step, "n2", shown).getMessage());
   }
 }

@@ -3,6 +3,8 @@ package hearsay.verify.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.story.Stories;
+import hearsay.story.StoryException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class StoryClocksTest {
   private static List<String> table(String story) throws StoryException {
-    var clocks = StoryClocks.of(StoryParser.parse(story));
+    var clocks = StoryClocks.of(Stories.model(story));
     return clocks.events().stream()
         .map(
             it ->
@@ -33,7 +35,7 @@ class StoryClocksTest {
 
   @Test
   void aDeliveryFromTheBufferIsAnEvent() throws StoryException {
-    var story = StoryParser.parse("n1+1>m1 n1-1>m2 m2>n2 m1>n2 n2+1");
+    var story = Stories.model("n1+1>m1 n1-1>m2 m2>n2 m1>n2 n2+1");
     var report = new DeliveryReport(DeliveryOrder.FIFO, story);
 
     assertThat(StoryClocks.of(story, report::released).events())

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Stories;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -19,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Stories with named messages, times and restarts.
 class StoryNetworkTest {
   private static Situation<?> play(Rule rule, String story) throws StoryException {
-    return Situation.play(Subject.of(rule), StoryParser.parse(story));
+    return Situation.play(Subject.of(rule), Stories.model(story));
   }
 
   private static List<String> texts(IntFunction<Value> ofNode) {
@@ -59,7 +62,7 @@ class StoryNetworkTest {
   @Test
   void onlyReplicasThatWriteAreNumbered() throws StoryException {
     var subject = CounterRules.pn();
-    var story = StoryParser.parse("n1:restart n1+1 n1>n2 n1:restart n1:restart n1+2 n1>n2");
+    var story = Stories.model("n1:restart n1+1 n1>n2 n1:restart n1:restart n1+2 n1>n2");
 
     assertThat(subject.text(Situation.play(subject, story).state(2)))
         .isEqualTo("3 (n1 +1 -0, n1#2 +2 -0)");
@@ -75,7 +78,7 @@ class StoryNetworkTest {
     assertThat(after.story()).hasToString("n2+1 n2>m1 m1>n1");
     assertThat(after.shown(1).text()).isEqualTo("1");
     assertThatThrownBy(() -> before.then(delivery))
-        .hasMessage(new StoryException("step.unsent", 2, "m1>n1", "n2>m1").getMessage());
+        .hasMessage(StoryException.atStep("step.impossible", 2, "m1>n1").getMessage());
   }
 
   @Test
@@ -92,8 +95,8 @@ class StoryNetworkTest {
       throws StoryException {
     var random = new SplittableRandom(seed);
     var subject = Subject.of(rule);
-    Situation<?> now = Situation.start(subject, StoryParser.MAX_NODES);
-    while (now.story().steps().size() < StoryParser.MAX_STEPS) {
+    Situation<?> now = Situation.start(subject, Story.MAX_NODES);
+    while (now.story().steps().size() < Story.MAX_STEPS) {
       var step = randomStep(subject.meaning(), now.story().unusedMessage(), random);
       if (now.allows(step)) {
         now = now.then(step);
@@ -102,16 +105,16 @@ class StoryNetworkTest {
             .isEqualTo(now.expected(step.node()));
       }
     }
-    assertThat(StoryParser.parse(now.story().toString())).isEqualTo(now.story());
+    assertThat(Stories.model(now.story().toString())).isEqualTo(now.story());
   }
 
   private static ModelStep randomStep(Meaning meaning, int unused, RandomGenerator random) {
-    int node = 1 + random.nextInt(StoryParser.MAX_NODES);
+    int node = 1 + random.nextInt(Story.MAX_NODES);
     var operations = meaning.operations();
     return switch (random.nextInt(10)) {
       case 0 -> new ModelStep.Restart(node);
       case 1 -> new ModelStep.Send(node, unused);
-      case 2 -> new ModelStep.Merge(node % StoryParser.MAX_NODES + 1, node);
+      case 2 -> new ModelStep.Merge(node % Story.MAX_NODES + 1, node);
       case 3, 4, 5 ->
           new ModelStep.Apply(
               node,

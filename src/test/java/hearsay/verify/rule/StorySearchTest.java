@@ -9,6 +9,8 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.MergeRule;
+import hearsay.story.Stories;
+import hearsay.story.StoryException;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashSet;
@@ -181,7 +183,7 @@ class StorySearchTest {
 
     assertThat(story.toString()).containsPattern(feature);
     assertThat(story.steps()).hasSizeLessThanOrEqualTo(steps);
-    var end = Situation.play(subject, StoryParser.parse(story.toString()));
+    var end = Situation.play(subject, Stories.model(story.toString()));
     int node = story.steps().getLast().node();
     assertThat(end.shown(node)).isNotEqualTo(end.expected(node));
   }

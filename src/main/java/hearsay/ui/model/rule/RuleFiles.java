@@ -172,7 +172,7 @@ public final class RuleFiles implements AutoCloseable {
         next.story(),
         () -> {
           detour = next;
-          player.play(story);
+          player.play(story.toStory());
         });
   }
 

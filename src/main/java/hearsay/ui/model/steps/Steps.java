@@ -4,6 +4,8 @@ import hearsay.base.text.Texts;
 import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.analysis.StepText;
 import hearsay.journal.event.JournalEvent;
+import hearsay.story.StoryException;
+import hearsay.story.StoryWriter;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.RunningCluster;
@@ -11,9 +13,6 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.setup.TwinLauncher;
-import hearsay.verify.rule.RunStory;
-import hearsay.verify.rule.StoryException;
-import hearsay.verify.rule.StoryParser;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -106,11 +105,10 @@ public final class Steps {
       return;
     }
     try {
-      // Reading it back applies the limits of the notation.
-      var story = StoryParser.parse(RunStory.of(shown.get()).toString());
-      clipboard.accept(story.toString());
+      var story = StoryWriter.of(running.engines().getFirst().journal(), Long.MAX_VALUE).line();
+      clipboard.accept(story);
       player.remember(story);
-      captions.showText(TEXTS.phrase("copy.done", story.toString()));
+      captions.showText(TEXTS.phrase("copy.done", story));
     } catch (StoryException inexpressible) {
       captions.showText(TEXTS.phrase("copy.failed", String.valueOf(inexpressible.getMessage())));
     }
@@ -148,8 +146,11 @@ public final class Steps {
             story ->
                 new StepList(
                     true,
-                    story.steps().subList(0, player.played()),
-                    story.steps().size(),
+                    hearsay.verify.rule.ModelStory.of(story)
+                        .orElseThrow()
+                        .steps()
+                        .subList(0, player.played()),
+                    story.entries().size(),
                     moves.skip(player.moves()).toList()))
         .orElseGet(() -> new StepList(true, List.of(), 0, moves.toList()));
   }

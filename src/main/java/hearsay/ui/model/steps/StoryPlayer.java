@@ -1,15 +1,14 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.Texts;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import hearsay.story.StoryRunner;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.verify.rule.ModelStory;
-import hearsay.verify.rule.StoryException;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -36,10 +35,10 @@ public final class StoryPlayer {
   /// The number of the main cluster's moves that belong to the story. A step can be two moves.
   private int moves;
 
-  private @Nullable ModelStory story;
+  private @Nullable Story story;
 
   /// The story whose cluster is starting.
-  private @Nullable ModelStory opening;
+  private @Nullable Story opening;
 
   private String latestText = "";
 
@@ -66,8 +65,8 @@ public final class StoryPlayer {
     return latestText;
   }
 
-  void remember(ModelStory latest) {
-    latestText = latest.toString();
+  void remember(String latest) {
+    latestText = latest;
   }
 
   /// Opens a story at its start, on a new cluster with the current rule. Ending an automatic run
@@ -76,11 +75,12 @@ public final class StoryPlayer {
   /// @return the error that names the first step that is wrong or does not suit the rule, if any
   public Optional<String> open(String text) {
     try {
-      var wanted = StoryParser.parse(text);
-      StoryStepper.check(wanted, running.settings().rule());
+      var wanted = Story.parse(text);
+      wanted.check(running.settings().rule());
       for (var side : running.engines()) {
-        StoryStepper.check(wanted, side.settings().rule());
+        wanted.check(side.settings().rule());
       }
+      remember(text);
       open(wanted);
       return Optional.empty();
     } catch (StoryException wrong) {
@@ -88,9 +88,8 @@ public final class StoryPlayer {
     }
   }
 
-  private void open(ModelStory wanted) {
+  private void open(Story wanted) {
     entering.set(false);
-    remember(wanted);
     if (!delivery.isSupported()) {
       captions.showText(TEXTS.phrase("mode.engine"));
     } else if (delivery.isManual()) {
@@ -100,15 +99,14 @@ public final class StoryPlayer {
     }
   }
 
-  private void start(ModelStory wanted) {
-    if (choice.startOver(base -> StoryStepper.settings(base, wanted), () -> opening = null)) {
+  private void start(Story wanted) {
+    if (choice.startOver(wanted.setup()::applyTo, () -> opening = null)) {
       opening = wanted;
     }
   }
 
   /// Opens a story at its start, on a cluster that is a new, full mesh with the story's nodes.
-  public void play(ModelStory wanted) {
-    remember(wanted);
+  public void play(Story wanted) {
     if (running.settings().isLogged()) { // a story's nodes restart empty
       start(wanted);
       return;
@@ -124,7 +122,7 @@ public final class StoryPlayer {
         captions::showText);
   }
 
-  private void follow(@Nullable ModelStory next) {
+  private void follow(@Nullable Story next) {
     story = next;
     starts.clear();
     moves = 0;
@@ -134,7 +132,7 @@ public final class StoryPlayer {
     return story != null;
   }
 
-  Optional<ModelStory> story() {
+  Optional<Story> story() {
     return Optional.ofNullable(story);
   }
 
@@ -169,7 +167,7 @@ public final class StoryPlayer {
     int played = played();
     if (!ownsRun()) {
       captions.showText(TEXTS.phrase("story.left"));
-    } else if (played == current.steps().size()) {
+    } else if (played == current.entries().size()) {
       // A broken law often gives a wrong value only once the nodes have merged.
       captions.offer(
           TEXTS.phrase("story.end"),
@@ -179,7 +177,10 @@ public final class StoryPlayer {
       captions.clear();
       gate.command(
           TEXTS.get("story.playing"),
-          engine -> new StoryStepper(engine.asCluster(), current, played).next(),
+          engine -> {
+            StoryRunner.play(engine, current.entries().subList(played, played + 1));
+            return engine;
+          },
           _ -> onPlayed(before),
           reason -> {
             onPlayed(before);

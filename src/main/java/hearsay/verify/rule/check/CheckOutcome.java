@@ -2,13 +2,13 @@ package hearsay.verify.rule.check;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault;
+import hearsay.story.Story;
 import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Finding;
 import hearsay.verify.rule.Meaning;
 import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.Property;
-import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StorySearch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,8 +74,8 @@ public sealed interface CheckOutcome {
               StorySearch.NODES,
               StorySearch.EXHAUSTIVE_STEPS,
               StorySearch.randomStories(meaning),
-              StoryParser.MAX_NODES,
-              StoryParser.MAX_STEPS),
+              Story.MAX_NODES,
+              Story.MAX_STEPS),
           hint());
     }
 

@@ -2,12 +2,12 @@ package hearsay.verify.rule.check;
 
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.story.Story;
 import hearsay.verify.rule.Counterexample;
 import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.Finding;
 import hearsay.verify.rule.ModelStep;
 import hearsay.verify.rule.ModelStory;
-import hearsay.verify.rule.StoryParser;
 import hearsay.verify.rule.StorySearch;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.check.CheckOutcome.Doubt;
@@ -30,7 +30,7 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
   /// not. It goes wrong on a node that has taken no part.
   private Optional<Finding> onBystander(Finding found) {
     var story = found.story();
-    if (found.isForLaw() || story.nodes() == StoryParser.MAX_NODES) {
+    if (found.isForLaw() || story.nodes() == Story.MAX_NODES) {
       return Optional.empty();
     }
     var update = subject.meaning().isCart() ? new Operation.Add(Item.BREAD) : Operation.of(1);

@@ -3,9 +3,8 @@ package hearsay.teach.lesson.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Stories;
 import hearsay.teach.lesson.file.LessonLibrary;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,7 +20,7 @@ class ManualRecordingTest {
   void operationTaskIsMetOnlyInItsOwnDeliveryOrder(
       String id, Rule rule, String story, boolean isMet) throws Exception {
     var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
-    var journal = StoryStepper.record(rule, StoryParser.parse(story), 0).journal();
+    var journal = Stories.record(rule, story).journal();
 
     assertThat(SessionReplay.mark(lesson, journal).getFirst().isMet()).isEqualTo(isMet);
   }
@@ -33,7 +32,7 @@ class ManualRecordingTest {
   })
   void goalCountsEvenIfTheNextDeliveryEndsIt(String story, boolean isMet) throws Exception {
     var lesson = LessonLibrary.open().find("effect-before-cause", 1).orElseThrow().lesson();
-    var journal = StoryStepper.record(Rule.PN, StoryParser.parse(story), 0).journal();
+    var journal = Stories.record(Rule.PN, story).journal();
 
     assertThat(SessionReplay.mark(lesson.orElseThrow(), journal))
         .extracting(Grade.Criterion::isMet)

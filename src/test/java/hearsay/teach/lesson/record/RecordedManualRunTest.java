@@ -8,11 +8,10 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.story.Stories;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.LessonRun;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +54,7 @@ class RecordedManualRunTest {
     "LWW, n1+milk@9 n1>n2 n2+eggs@4 n2>n3"
   })
   void storyBecomesALessonWithTheSameResult(Rule rule, String story) throws Exception {
-    assertLessonRepeats(StoryStepper.record(rule, StoryParser.parse(story), 0));
+    assertLessonRepeats(Stories.record(rule, story));
   }
 
   @ParameterizedTest

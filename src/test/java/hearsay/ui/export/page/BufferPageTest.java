@@ -3,14 +3,13 @@ package hearsay.ui.export.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
+import hearsay.story.Stories;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 class BufferPageTest {
   private static JsonNode page(String story) throws Exception {
-    var session = StoryStepper.record(Rule.OPERATIONS_CAUSAL, StoryParser.parse(story), 0);
+    var session = Stories.record(Rule.OPERATIONS_CAUSAL, story);
     return new PageData(session, 0, Long.MAX_VALUE).read(null, _ -> {});
   }
 

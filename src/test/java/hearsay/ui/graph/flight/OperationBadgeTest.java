@@ -7,9 +7,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.story.Stories;
 import hearsay.ui.model.entry.Replicas;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,8 +19,8 @@ class OperationBadgeTest {
 
   @BeforeAll
   static void play() throws Exception {
-    var story = StoryParser.parse("n1+1>m1 m1>n2 n2-1>m2 n2+5>m3 n2+7>m4 m2>n3");
-    snapshot = StoryStepper.record(Rule.OPERATIONS_CAUSAL, story, 0).journal().latest();
+    var story = "n1+1>m1 m1>n2 n2-1>m2 n2+5>m3 n2+7>m4 m2>n3";
+    snapshot = Stories.record(Rule.OPERATIONS_CAUSAL, story).journal().latest();
     operations = snapshot.broadcasts().orElseThrow().delivered(snapshot.node("n2").orElseThrow());
   }
 

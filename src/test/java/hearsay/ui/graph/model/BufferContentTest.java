@@ -7,9 +7,8 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
+import hearsay.story.Stories;
 import hearsay.ui.model.entry.OperationLabel;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -85,7 +84,7 @@ class BufferContentTest {
   }
 
   private static Journal play(Rule rule, String story) throws Exception {
-    return StoryStepper.record(rule, StoryParser.parse(story), 0).journal();
+    return Stories.record(rule, story).journal();
   }
 
   private static List<String> names(BufferContent buffer) {

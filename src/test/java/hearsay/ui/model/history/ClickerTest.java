@@ -7,10 +7,9 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
+import hearsay.story.Stories;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -37,8 +36,8 @@ class ClickerTest {
   @Test
   void recordedStoryOpensAtItsStartAndTakesOnePressForEachStep() throws Exception {
     start(SETTINGS);
-    var story = StoryParser.parse("n3:restart n1+1>m1 m1>n2 m1>n2 n2-3 n2>n3 n1:restart");
-    var session = StoryStepper.record(Rule.PN, story, 0);
+    var story = "n3:restart n1+1>m1 m1>n2 m1>n2 n2-3 n2>n3 n1:restart";
+    var session = Stories.record(Rule.PN, story);
     lab.model().appearance().levelProperty().set(DetailLevel.LECTURE);
 
     lab.model().sessions().show(session, "story");

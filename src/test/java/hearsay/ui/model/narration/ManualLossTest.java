@@ -13,8 +13,7 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
+import hearsay.story.Stories;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +40,7 @@ class ManualLossTest {
     "n1+1 n2+1 n3+1 n1>n2, ''"
   })
   void equalVersionsLoseAnUpdateOnlyOnceTheyMeet(String story, String loser) throws Exception {
-    var journal = StoryStepper.record(Rule.VERSIONED, StoryParser.parse(story), 0).journal();
+    var journal = Stories.record(Rule.VERSIONED, story).journal();
 
     assertThat(String.join(" ", losers(journal.latest()))).isEqualTo(loser);
     assertThat(StoryLine.at(journal, journal.end()).headline())

@@ -14,8 +14,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Verdict;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
+import hearsay.story.Stories;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ class ManualStatusTest {
       new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1).withManual(true);
 
   private static Status after(Rule rule, String story, int steps) throws Exception {
-    var session = StoryStepper.record(rule, StoryParser.parse(story), 0);
+    var session = Stories.record(rule, story);
     return StoryLine.at(session.journal(), session.bookmarks().get(steps - 1).position());
   }
 

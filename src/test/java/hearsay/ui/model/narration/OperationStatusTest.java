@@ -29,13 +29,12 @@ import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
+import hearsay.story.Stories;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.OperationClaim.Holds;
 import hearsay.ui.model.narration.OperationClaim.Named;
 import hearsay.ui.model.narration.OperationClaim.Prospect;
 import hearsay.ui.model.pulse.ShownMoment;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +56,7 @@ class OperationStatusTest {
   private static final String OF_REPAIR = "(?i)joining|catch up|anti-entropy|to converge|resent to";
 
   private static Journal play(DeliveryOrder order, String story) throws Exception {
-    return StoryStepper.record(order.rule(), StoryParser.parse(story), 0).journal();
+    return Stories.record(order.rule(), story).journal();
   }
 
   private static Cluster start(DeliveryOrder order, int nodes) throws IOException {

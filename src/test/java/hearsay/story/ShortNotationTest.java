@@ -1,16 +1,17 @@
-package hearsay.verify.rule;
+package hearsay.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.verify.rule.ModelStep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class StoryParserTest {
+class ShortNotationTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -24,7 +25,7 @@ class StoryParserTest {
         "ｎ１＋ｍｉｌｋ n1＞n2 n1-milk"
       })
   void readsAStoryAsPeopleTypeIt(String text) throws StoryException {
-    assertThat(StoryParser.parse(text).steps())
+    assertThat(Stories.model(text).steps())
         .containsExactly(
             new ModelStep.Apply(1, new Operation.Add(Item.MILK)),
             new ModelStep.Merge(1, 2),
@@ -33,7 +34,7 @@ class StoryParserTest {
 
   @Test
   void printsWhatItReads() throws StoryException {
-    var story = StoryParser.parse("n1+1 n12>n3 n2-10");
+    var story = Stories.model("n1+1 n12>n3 n2-10");
 
     assertThat(story).hasToString("n1+1 n12>n3 n2-10");
     assertThat(story.nodes()).isEqualTo(12);
@@ -58,6 +59,7 @@ class StoryParserTest {
     "n13:restart, step.node, 12",
     "a>n1, step.self, ''",
     "milk, step.form, ''",
+    "crash, step.verb, ''",
     "n1+, step.form, ''",
     "n1<n2, step.form, ''",
     "n1>n2>n3, step.form, ''",
@@ -73,8 +75,8 @@ class StoryParserTest {
     "n1+jam, step.item, 'milk, eggs, bread'"
   })
   void badStepIsNamed(String step, String key, String detail) {
-    assertThatThrownBy(() -> StoryParser.parse("n1+milk " + step))
-        .hasMessage(new StoryException(key, 2, step, detail).getMessage())
+    assertThatThrownBy(() -> Stories.model("n1+milk " + step))
+        .hasMessage(StoryException.atStep(key, 2, step, detail).getMessage())
         .hasMessageFindingMatch("[ (]n1(\\+1|\\+milk|>n2|>m1)");
   }
 
@@ -96,9 +98,9 @@ class StoryParserTest {
           """)
   void everySpellingPrintsInTheStandardNotation(String typed, String standard)
       throws StoryException {
-    var story = StoryParser.parse(typed);
+    var story = Stories.model(typed);
 
-    assertThat(story).hasToString(standard).isEqualTo(StoryParser.parse(standard));
+    assertThat(story).hasToString(standard).isEqualTo(Stories.model(standard));
   }
 
   @ParameterizedTest
@@ -106,7 +108,6 @@ class StoryParserTest {
       strings = {
         "n1+1 > n2",
         "n1+1 restart",
-        "restart n1",
         "n1+1 restart n2",
         "n1 <- n2 <- n3",
         "n1+1 <-> n2",
@@ -114,7 +115,7 @@ class StoryParserTest {
         "n1+1 -1"
       })
   void ambiguousSpellingIsRefused(String text) {
-    assertThatThrownBy(() -> StoryParser.parse(text)).isInstanceOf(StoryException.class);
+    assertThatThrownBy(() -> Stories.model(text)).isInstanceOf(StoryException.class);
   }
 
   @ParameterizedTest
@@ -125,22 +126,22 @@ class StoryParserTest {
     "m1>n1, step.sender, m1>n2"
   })
   void misusedMessageIsNamedWithAValidStep(String step, String key, String valid) {
-    assertThatThrownBy(() -> StoryParser.parse("n1+1>m1 " + step + " n1>m2"))
-        .hasMessage(new StoryException(key, 2, step, valid).getMessage());
+    assertThatThrownBy(() -> Stories.model("n1+1>m1 " + step + " n1>m2"))
+        .hasMessage(StoryException.atStep(key, 2, step, valid).getMessage());
   }
 
   @Test
   void thousandsSeparatorIsNotMisread() {
-    assertThatThrownBy(() -> StoryParser.parse("n1+1,000")).isInstanceOf(StoryException.class);
+    assertThatThrownBy(() -> Stories.model("n1+1,000")).isInstanceOf(StoryException.class);
   }
 
   @Test
   void emptyAndOverlongStoriesAreRefused() throws StoryException {
-    var longest = "n1+1 ".repeat(StoryParser.MAX_STEPS);
+    var longest = "n1+1 ".repeat(Story.MAX_STEPS);
 
-    assertThat(StoryParser.parse(longest).steps()).hasSize(StoryParser.MAX_STEPS);
-    assertThatThrownBy(() -> StoryParser.parse(longest + "n1+1")).hasMessageContaining("200");
-    assertThatThrownBy(() -> StoryParser.parse(" , "))
-        .hasMessage(new StoryException("story.empty").getMessage());
+    assertThat(Stories.model(longest).steps()).hasSize(Story.MAX_STEPS);
+    assertThatThrownBy(() -> Stories.model(longest + "n1+1")).hasMessageContaining("200");
+    assertThatThrownBy(() -> Stories.model(" , "))
+        .hasMessage(StoryException.of("story.empty").getMessage());
   }
 }

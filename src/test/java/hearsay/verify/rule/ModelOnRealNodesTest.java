@@ -13,11 +13,15 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.TestRules;
-import hearsay.journal.analysis.ManualRun;
-import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.story.Stories;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import hearsay.story.StoryRecorder;
+import hearsay.story.StoryRunner;
+import hearsay.story.StoryWriter;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -31,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class StoryStepperTest {
+class ModelOnRealNodesTest {
   private static Value shown(ClusterSnapshot snapshot, int node) {
     return switch (snapshot.node(ModelStep.nodeName(node)).orElseThrow().state()) {
       case CartState cart -> new Value.Items(cart.items());
@@ -40,22 +44,23 @@ class StoryStepperTest {
   }
 
   private static Cluster start(Rule rule, ModelStory story) throws Exception {
-    return Cluster.start(StoryStepper.settings(Clusters.settings(1).withRule(rule), story));
+    return Cluster.start(story.toStory().setup().applyTo(Clusters.settings(1).withRule(rule)));
   }
 
   private static ModelStory storyOf(Cluster cluster) throws StoryException {
-    return RunStory.of(ManualRun.of(cluster.journal()).orElseThrow());
+    return Stories.model(StoryWriter.of(cluster.journal(), Long.MAX_VALUE).line());
   }
 
   /// Plays a story on real sockets, and compares every node with the pure model after every step.
   private static void playAndCompare(Cluster cluster, ModelStory story) throws Exception {
-    var player = new StoryStepper(cluster, story);
+    var real = story.toStory();
     Situation<?> pure = Situation.start(Subject.of(cluster.settings().rule()), story.nodes());
-    while (player.hasNext()) {
-      pure = pure.then(player.next());
+    for (int i = 0; i < story.steps().size(); i++) {
+      StoryRunner.play(cluster, real.group(i));
+      pure = pure.then(story.steps().get(i));
       for (int node = 1; node <= story.nodes(); node++) {
         assertThat(shown(cluster.journal().latest(), node))
-            .as("n%d after step %d of %s", node, player.played(), story)
+            .as("n%d after step %d of %s", node, i + 1, story)
             .isEqualTo(pure.shown(node));
       }
     }
@@ -77,7 +82,7 @@ class StoryStepperTest {
   })
   void storyGivesItsValuesAndIsReadBackFromTheJournal(Rule rule, String text, String values)
       throws Exception {
-    var story = StoryParser.parse(text);
+    var story = Stories.model(text);
     try (var cluster = start(rule, story)) {
       playAndCompare(cluster, story);
 
@@ -100,9 +105,9 @@ class StoryStepperTest {
   @MethodSource("hearsay.verify.rule.ClassroomStories#all")
   void recordingOfAClassroomStoryEndsWithItsCart(Rule rule, String text, Set<Item> cart)
       throws Exception {
-    var story = StoryParser.parse(text);
+    var story = Stories.model(text);
 
-    var session = StoryStepper.record(rule, story, 0);
+    var session = Stories.record(rule, text);
 
     var end = session.journal().snapshotAt(session.bookmarks().getLast().position());
     assertThat(session.bookmarks()).hasSameSizeAs(story.steps());
@@ -117,7 +122,7 @@ class StoryStepperTest {
       try (var cluster = start(rule, story)) {
         playAndCompare(cluster, story);
 
-        var copied = StoryParser.parse(storyOf(cluster).toString());
+        var copied = Stories.model(storyOf(cluster).toString());
         var pure = Situation.play(Subject.of(rule), copied);
         for (int node = 1; node <= story.nodes(); node++) {
           assertThat(pure.shown(node))
@@ -171,62 +176,40 @@ class StoryStepperTest {
   })
   void wholeStateIsRefusedWithTheStepToWriteInstead(String text, int position, String instead)
       throws Exception {
-    var story = StoryParser.parse(text);
+    var story = Stories.model(text);
     var step = story.steps().getLast().toString();
-    var message = new StoryException("step.state", position, step, instead).getMessage();
+    var message = StoryException.atStep("step.state", position, step, instead).getMessage();
 
-    StoryStepper.check(story, Rule.PN);
+    story.toStory().check(Rule.PN);
     for (var rule : Rule.OPERATIONS) {
-      assertThatThrownBy(() -> StoryStepper.check(story, rule)).hasMessage(message);
-      assertThatThrownBy(() -> Situation.play(Subject.of(rule), story)).hasMessage(message);
+      assertThatThrownBy(() -> story.toStory().check(rule)).hasMessage(message);
+      assertThatThrownBy(() -> Situation.play(Subject.of(rule), story))
+          .isInstanceOf(StoryException.class);
     }
   }
 
   @Test
   void customRulePlaysNamedMessagesAndRestarts() throws Exception {
-    var story = StoryParser.parse("n1+1>m1 n1:restart n1+10 m1>n2 n1>n2");
+    var story = Story.parse("n1+1>m1 n1:restart n1+10 m1>n2 n1>n2");
 
-    var end = StoryStepper.record(TestRules.counter(), story, 0).journal().latest();
+    var end =
+        StoryRecorder.record(story, ClusterSettings.of(1).withRule(TestRules.counter()))
+            .journal()
+            .latest();
 
     assertThat(((CustomCounterState) end.node("n2").orElseThrow().state()).value()).isEqualTo(11);
   }
 
   @Test
   void storyStopsAtAStepThatTheUserHasMadeImpossible() throws Exception {
-    var story = StoryParser.parse("n1+1>m1 m1>n2");
+    var story = Stories.model("n1+1>m1 m1>n2");
     try (var cluster = start(Rule.PN, story)) {
-      var player = new StoryStepper(cluster, story);
-      player.next();
+      StoryRunner.play(cluster, story.toStory().group(0));
       cluster.manual().play(new Step.Drop("m1", "n2"));
 
-      assertThatThrownBy(player::next)
-          .isInstanceOf(StoryException.class)
-          .hasMessageContaining("m1>n2");
-      assertThat(storyOf(cluster)).hasToString("n1+1>m1");
-    }
-  }
-
-  private static void assertInexpressible(Cluster cluster, String key, Object... arguments) {
-    assertThatThrownBy(() -> storyOf(cluster))
-        .hasMessage(new StoryException(key, arguments).getMessage());
-  }
-
-  @Test
-  void runThatTheNotationCannotExpressGivesTheReason() throws Exception {
-    ClusterSettings settings = Clusters.settings(2).withLog(true).withManual(true);
-    try (var cluster = Cluster.start(settings)) {
-      cluster.crash("n1");
-      assertInexpressible(cluster, "run.crashed", "n1");
-      cluster.restart("n1");
-      assertInexpressible(cluster, "run.restart");
-    }
-    try (var cluster = Cluster.start(settings.withLog(false))) {
-      cluster.setConsistency(Consistency.MAJORITY);
-      cluster.operate("n1", 1).join();
-      assertInexpressible(cluster, "run.quorums");
-      cluster.manual().setOn(false);
-      cluster.manual().setOn(true);
-      assertInexpressible(cluster, "run.earlier");
+      assertThatThrownBy(() -> StoryRunner.play(cluster, story.toStory().group(1)))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("m1");
     }
   }
 }

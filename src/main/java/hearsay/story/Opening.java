@@ -1,0 +1,108 @@
+package hearsay.story;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Topology;
+import hearsay.story.syntax.TokenStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes the commands that give a story's [Story.Setup]. Each may stand once before the
+/// first step. Anywhere else, `topology`, `consistency` and `manual` are steps.
+final class Opening {
+  static final List<String> VERBS =
+      List.of("rule", "nodes", "topology", "seed", "log", "bug", "consistency", "manual");
+
+  private final Set<String> given = new HashSet<>();
+  private @Nullable Rule rule;
+  private @Nullable Integer nodes;
+  private Topology topology = Topology.MESH;
+  private @Nullable Long seed;
+  private boolean isLogged;
+  private InjectedBug bug = InjectedBug.NONE;
+  private Consistency consistency = Consistency.EVENTUAL;
+  private boolean isManual = true;
+
+  boolean accepts(String verb) {
+    return VERBS.contains(verb) && !given.contains(verb);
+  }
+
+  boolean isEmpty() {
+    return given.isEmpty();
+  }
+
+  void read(String verb, CommandParser parser, TokenStream tokens) {
+    given.add(verb);
+    switch (verb) {
+      case "rule" -> rule = parser.rule();
+      case "nodes" -> nodes = parser.number(Story.MAX_NODES);
+      case "topology" -> topology = parser.topology();
+      case "seed" -> seed = (tokens.takeIf("-") ? -1 : 1) * parser.number(0, Long.MAX_VALUE);
+      case "log" -> isLogged = parser.isOn();
+      case "bug" -> bug = bug(tokens);
+      case "consistency" -> consistency = parser.consistency();
+      default -> isManual = parser.isOn();
+    }
+  }
+
+  private static InjectedBug bug(TokenStream tokens) {
+    if (tokens.takeIf("early")) { // a hyphen is a token of its own
+      tokens.expect("-");
+      tokens.expect("ack");
+      return InjectedBug.EARLY_ACK;
+    }
+    var keywords = Stream.of(InjectedBug.values()).map(InjectedBug::keyword).toList();
+    return InjectedBug.valueOf(tokens.oneOf(keywords).toUpperCase(Locale.ROOT));
+  }
+
+  /// Returns the setup, with `highestNode` nodes unless the story says otherwise.
+  Story.Setup setup(int highestNode) throws StoryException {
+    if (!bug.appliesTo(Rule.PN, isLogged)) {
+      throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on");
+    }
+    int size = nodes == null ? highestNode : nodes;
+    return new Story.Setup(rule, size, topology, seed, isLogged, bug, consistency, isManual);
+  }
+
+  /// Returns the commands for what differs from the defaults.
+  static List<String> write(Story.Setup setup, int highestNode) {
+    var commands = new ArrayList<String>();
+    var rule = setup.rule();
+    if (rule != null) {
+      commands.add(
+          "rule "
+              + rule.deliveryOrder()
+                  .map(it -> "operations " + it.keyword())
+                  .orElse(rule.keyword()));
+    }
+    if (setup.nodes() != highestNode) {
+      commands.add("nodes " + setup.nodes());
+    }
+    if (setup.topology() != Topology.MESH) {
+      commands.add(new Step.Rewire(setup.topology()).toString());
+    }
+    if (setup.seed() != null) {
+      commands.add("seed " + setup.seed());
+    }
+    if (setup.isLogged()) {
+      commands.add("log on");
+    }
+    if (setup.bug() != InjectedBug.NONE) {
+      commands.add("bug " + setup.bug().keyword());
+    }
+    if (!setup.consistency().isEventual()) {
+      commands.add(new Step.SetConsistency(setup.consistency()).toString());
+    }
+    if (!setup.isManual()) {
+      commands.add(new Step.SetManual(false).toString());
+    }
+    return commands;
+  }
+}

@@ -1,0 +1,101 @@
+package hearsay.story;
+
+import hearsay.base.text.Detail;
+import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.Feature;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
+import java.util.List;
+import java.util.Optional;
+
+/// Implements [Story#check].
+final class RuleFit {
+  private RuleFit() {}
+
+  static void check(Story story, Rule first) throws StoryException {
+    checkSetup(story.setup(), first);
+    var written = story.sources().stream().map(Story.Source::written).toList();
+    var rule = first;
+    for (int i = 0; i < written.size(); i++) {
+      var command = written.get(i);
+      if (command instanceof Command.StartOver(var next) && next != null) {
+        rule = next;
+      }
+      for (var update : command.updates()) {
+        if (!rule.type().accepts(update.operation())) {
+          throw story.error(i, rule.type().isCounter() ? "step.counter" : "step.cart");
+        }
+      }
+      if (rule.isOperationBased()
+          && (command instanceof Step.Send || command instanceof Step.Merge)) {
+        throw story.error(i, "step.state", insteadOfState((Step) command, written.subList(0, i)));
+      }
+      var reason = refusal(command, rule);
+      if (reason.isPresent()) {
+        throw story.error(i, "step.unsuited", reason.get());
+      }
+    }
+  }
+
+  private static void checkSetup(Story.Setup setup, Rule rule) throws StoryException {
+    if (setup.isLogged()) {
+      require(Feature.LOG, rule, "log on");
+    }
+    if (setup.bug() != InjectedBug.NONE) {
+      require(Feature.INJECTED_BUGS, rule, "bug " + setup.bug().keyword());
+    }
+    if (!setup.consistency().isEventual()) {
+      var command = new Step.SetConsistency(setup.consistency()).toString();
+      require(Feature.QUORUMS, rule, command);
+      if (setup.bug().affectsReplication()) {
+        throw StoryException.of("story.unsuited", command, reason("refused.quorums"));
+      }
+    }
+  }
+
+  private static void require(Feature feature, Rule rule, String command) throws StoryException {
+    if (!feature.isSupportedBy(rule)) {
+      throw StoryException.of("story.unsuited", command, feature.reason().text());
+    }
+  }
+
+  private static Optional<String> refusal(Command command, Rule rule) {
+    return switch (command) {
+      case Step.SetConsistency(var levels) when !levels.isEventual() ->
+          Feature.QUORUMS.refusal(rule).map(Detail::text);
+      case Step.Read _ when !rule.isStateBasedCounter() ->
+          Optional.of(Feature.QUORUMS.reason().text());
+      case Step.Amnesia(boolean isOn) when isOn && !rule.isStateBasedCounter() ->
+          Optional.of(Feature.INJECTED_BUGS.reason().text());
+      case Step.SetClock _ when !rule.type().hasClocks() -> Optional.of(reason("refused.clocks"));
+      case Command _ -> Optional.empty();
+    };
+  }
+
+  private static String reason(String key) {
+    return String.valueOf(CommandRefusal.because(key).getMessage());
+  }
+
+  /// Suggests how to send the node's latest update in place of its whole state.
+  private static String insteadOfState(Step step, List<Command> earlier) {
+    var node = step.nodes().getFirst();
+    Step update = new Step.Update(node, Operation.of(1), null, null, null);
+    for (var command : earlier) {
+      if (command instanceof Step.Update it && it.node().equals(node)) {
+        update = it;
+      }
+    }
+    if (step instanceof Step.Send send) {
+      return LookAhead.sending(update, send.message(), null).toString();
+    }
+    var arrival = ">" + step.nodes().getLast();
+    var sent = LookAhead.sent(update);
+    var unused = LookAhead.unusedMessage(earlier);
+    return sent != null
+        ? sent + arrival
+        : LookAhead.sending(update, unused, null) + " " + unused + arrival;
+  }
+}

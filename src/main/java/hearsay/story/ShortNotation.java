@@ -1,0 +1,171 @@
+package hearsay.story;
+
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
+import hearsay.journal.event.Step;
+import java.math.BigInteger;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The parser of steps such as `n1+milk>m1 n1-milk m1>n2`. It accepts them as people type or paste
+/// them: in any case, with commas, quotes, typographic dashes, other arrows, spaces within a step,
+/// verbs for signs, and the letters A to L for nodes.
+final class ShortNotation {
+  private static final String NODE = "(n\\d+|[a-l])";
+  private static final String MESSAGE = "m(\\d+)";
+
+  private record Respelling(Pattern pattern, String replacement) {
+    Respelling(String regex, String replacement) {
+      this(Pattern.compile(regex), replacement);
+    }
+  }
+
+  /// Applied in order, these leave steps in the standard notation, separated by single spaces.
+  private static final List<Respelling> RESPELLINGS =
+      List.of(
+          new Respelling("<[-=]{0,2}>|[↔⇔⇄⇆⟷]", "↔"),
+          new Respelling("[-=]{0,2}>|[→⇒⟶➔➜]", ">"),
+          new Respelling("<[-=]{1,2}|[⇐⟵]", "←"),
+          new Respelling("(?U)(?:[\\s,;\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]|\\.(?=\\s|$))++", " "),
+          new Respelling(" adds? ", "+"),
+          new Respelling(" removes? ", "-"),
+          new Respelling(" ?([-+>@:←↔]) ?", "$1"),
+          new Respelling("(?<![^ ])" + NODE + "[ :]restarts?(?![^ ])", "$1:restart"),
+          new Respelling("(?<![^ ])(\\w+)←(\\w+)(?![^ ])", "$2>$1"),
+          new Respelling("(?<![^ ])" + NODE + "↔" + NODE + "(?![^ ])", "$1>$2 $2>$1"));
+
+  private static final Pattern APPLY =
+      Pattern.compile(NODE + "([-+])([^-+>@]+)(?:@([^>]*))?(?:>" + MESSAGE + ")?");
+  private static final Pattern SEND = Pattern.compile(NODE + ">" + MESSAGE);
+  private static final Pattern DELIVER = Pattern.compile(MESSAGE + ">" + NODE);
+  private static final Pattern MERGE = Pattern.compile(NODE + ">" + NODE);
+  private static final Pattern RESTART = Pattern.compile(NODE + ":restart");
+
+  private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
+  private static final Pattern DASH = Pattern.compile("[\\p{Pd}−]");
+
+  /// A node or an operator at the end of a word, which the next line may continue.
+  private static final Pattern UNFINISHED = Pattern.compile(NODE + "|.*[-+>@:←↔]");
+
+  private final String word;
+  private final int position;
+
+  private ShortNotation(String word, int position) {
+    this.word = word;
+    this.position = position;
+  }
+
+  /// Returns text in lower case, with plain characters in place of typographic ones.
+  static String plain(String text) {
+    var lower = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    return DASH.matcher(INVISIBLE.matcher(lower).replaceAll("")).replaceAll("-");
+  }
+
+  /// Splits [#plain] text into one word for each step.
+  static List<String> words(String text) {
+    var clean = text + " ";
+    for (var respelling : RESPELLINGS) {
+      clean = respelling.pattern().matcher(clean).replaceAll(respelling.replacement());
+    }
+    return clean.isBlank() ? List.of() : List.of(clean.strip().split(" ", -1));
+  }
+
+  static boolean isUnfinished(String word) {
+    return UNFINISHED.matcher(word).matches();
+  }
+
+  /// Parses one of the [#words]. A message has no receivers yet.
+  static Step parse(String word, int position) throws StoryException {
+    return new ShortNotation(word, position).step();
+  }
+
+  private Step step() throws StoryException {
+    var parts = APPLY.matcher(word);
+    if (parts.matches()) {
+      return update(parts);
+    }
+    if (parts.usePattern(SEND).matches()) {
+      return new Step.Send(node(parts.group(1)), message(parts.group(2)), List.of());
+    }
+    if (parts.usePattern(DELIVER).matches()) {
+      return new Step.Deliver(message(parts.group(1)), node(parts.group(2)));
+    }
+    if (parts.usePattern(MERGE).matches()) {
+      var from = node(parts.group(1));
+      var to = node(parts.group(2));
+      if (from.equals(to)) {
+        throw error("step.self");
+      }
+      return new Step.Merge(from, to, 1);
+    }
+    if (parts.usePattern(RESTART).matches()) {
+      return new Step.Reset(node(parts.group(1)));
+    }
+    if (CommandParser.VERBS.contains(word)) {
+      throw error("step.verb");
+    }
+    throw error(word.matches(NODE + "|" + MESSAGE) ? StoryException.INCOMPLETE : "step.form");
+  }
+
+  private Step update(Matcher parts) throws StoryException {
+    var time = parts.group(4);
+    var message = parts.group(5);
+    return new Step.Update(
+        node(parts.group(1)),
+        operation(parts.group(2).equals("+"), parts.group(3)),
+        time == null ? null : timeMillis(time),
+        message == null ? null : message(message),
+        List.of());
+  }
+
+  private Operation operation(boolean isPlus, String argument) throws StoryException {
+    if (argument.matches("\\d[\\d.]*")) {
+      long amount = number(argument, 1, Story.MAX_AMOUNT, "step.amount");
+      return Operation.of(isPlus ? amount : -amount);
+    }
+    var item = Item.parse(argument).orElseThrow(() -> error("step.item", knownItems()));
+    return isPlus ? new Operation.Add(item) : new Operation.Remove(item);
+  }
+
+  private String node(String name) throws StoryException {
+    return "n"
+        + (name.length() == 1
+            ? name.charAt(0) - 'a' + 1
+            : number(name.substring(1), 1, Story.MAX_NODES, "step.node"));
+  }
+
+  private String message(String digits) throws StoryException {
+    return "m" + number(digits, 1, Story.MAX_MESSAGE, "step.message");
+  }
+
+  /// A plus sign is refused, because `@+5` could mean a clock that is ahead by 5.
+  private long timeMillis(String digits) throws StoryException {
+    return number(digits, -Story.MAX_TIME_MILLIS, Story.MAX_TIME_MILLIS, "step.time");
+  }
+
+  private long number(String digits, long min, long max, String key) throws StoryException {
+    if (digits.matches("-?\\d+")) {
+      var number = new BigInteger(digits);
+      if (number.bitLength() < Long.SIZE) {
+        long value = number.longValueExact();
+        if (value >= min && value <= max) {
+          return value;
+        }
+      }
+    }
+    throw error(key, Long.toString(max));
+  }
+
+  private StoryException error(String key, Object... details) {
+    return StoryException.atStep(key, position, word, details);
+  }
+
+  private static String knownItems() {
+    return Stream.of(Item.values()).map(Item::keyword).collect(Collectors.joining(", "));
+  }
+}

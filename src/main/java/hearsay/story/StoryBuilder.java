@@ -1,0 +1,195 @@
+package hearsay.story;
+
+import hearsay.engine.crdt.Operation;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the commands of a story in order, and completes them with what the whole story implies.
+final class StoryBuilder {
+  private final Opening opening;
+  private final List<Story.Source> sources = new ArrayList<>();
+  private final List<Boolean> concurrent = new ArrayList<>();
+
+  /// The completed commands before those of [#messages].
+  private final List<Command> resolved = new ArrayList<>();
+
+  private final Map<String, Long> offsetsMillis = new HashMap<>();
+  private LookAhead messages = new LookAhead(false);
+  private boolean isManual;
+  private boolean hasQuorums;
+  private boolean isAfterWait;
+  private int highestNode = 1;
+
+  StoryBuilder(Opening opening) {
+    this.opening = opening;
+  }
+
+  boolean isEmpty() {
+    return sources.isEmpty();
+  }
+
+  int nextPosition() {
+    return sources.size() + 1;
+  }
+
+  static void requireRoom(int steps) throws StoryException {
+    if (steps >= Story.MAX_STEPS) {
+      throw StoryException.of("story.long", Story.MAX_STEPS, Story.MAX_CHARS);
+    }
+  }
+
+  static int highestNode(List<String> nodes) {
+    return nodes.stream().mapToInt(it -> Integer.parseInt(it.substring(1))).max().orElse(1);
+  }
+
+  /// Gives an update without a time its position as the correct time.
+  static Step timed(Step step, long position, long offsetMillis) {
+    return switch (step) {
+      case Step.Update it when it.timeMillis() == null ->
+          new Step.Update(
+              it.node(), it.operation(), position + offsetMillis, it.message(), it.to());
+      case Step.Operate it when it.clockMillis() == null ->
+          new Step.Operate(it.node(), it.operation(), position);
+      case Step.Together it when it.clockMillis() == null ->
+          new Step.Together(it.operations(), position);
+      case Step _ -> step;
+    };
+  }
+
+  /// Adds a command that was written as `text`.
+  void add(Story.Source source, String text, boolean isMarkedConcurrent) throws StoryException {
+    var command = source.written();
+    if (command.equals(new Command.Wait())) {
+      isAfterWait = true;
+      return;
+    }
+    requireRoom(sources.size());
+    if (isEmpty()) {
+      isManual = opening.setup(1).isManual();
+      hasQuorums = !opening.setup(1).consistency().isEventual();
+      messages = new LookAhead(hasQuorums);
+    }
+    boolean isConcurrent =
+        (isMarkedConcurrent || command instanceof Step.Intercept)
+            && !(isManual || isAfterWait || isEmpty() || command instanceof Command.StartOver);
+    switch (command) {
+      case Step step -> add(step, text);
+      case Command.StartOver _ -> {
+        endMessages();
+        resolved.add(command);
+        offsetsMillis.clear();
+      }
+      case Command _ -> throw StoryException.of("story.lesson", command.toString());
+    }
+    boolean isAfterStart = !isEmpty() && sources.getLast().written() instanceof Command.StartOver;
+    concurrent.add(isConcurrent && !isAfterStart);
+    sources.add(source);
+    isAfterWait = false;
+  }
+
+  private void add(Step written, String text) throws StoryException {
+    int position = nextPosition();
+    if (!isManual && (LookAhead.sent(written) != null || written instanceof Step.Merge)) {
+      throw StoryException.atStep("step.manual", position, text);
+    }
+    if (isManual && written instanceof Step.Intercept) {
+      throw StoryException.atStep("step.automatic", position, text);
+    }
+    if (written.updates().stream().map(Step.Operate::operation).anyMatch(StoryBuilder::isLarge)) {
+      throw StoryException.atStep("step.amount", position, text, "" + Story.MAX_AMOUNT);
+    }
+    highestNode = Math.max(highestNode, highestNode(written.nodes()));
+    long offset = written instanceof Step.Update it ? offsetsMillis.getOrDefault(it.node(), 0L) : 0;
+    var step = timed(written, position, offset);
+    if (!isManual && step instanceof Step.Update it) {
+      long correctTime = Objects.requireNonNull(it.timeMillis()) - offset;
+      step = new Step.Operate(it.node(), it.operation(), correctTime);
+    }
+    messages.add(step, position, text);
+    if (LookAhead.leavesNamesOpen(step, isManual)) {
+      messages.allowUnnamed();
+    }
+    switch (step) {
+      case Step.SetClock(var node, long millis) -> offsetsMillis.put(node, millis);
+      case Step.SetConsistency(var levels) -> hasQuorums = !levels.isEventual();
+      case Step.SetManual(boolean isOn) -> {
+        if (isManual && !isOn) { // all waiting messages arrive, and their names become free
+          endMessages();
+        }
+        isManual = isOn;
+      }
+      case Step _ -> {}
+    }
+  }
+
+  private static boolean isLarge(Operation operation) {
+    var tally = operation.tally();
+    return Math.max(tally.increments(), tally.decrements()) > Story.MAX_AMOUNT;
+  }
+
+  /// See [LookAhead#keep].
+  boolean keep(String message, @Nullable List<String> to) {
+    highestNode = Math.max(highestNode, highestNode(to == null ? List.of() : to));
+    return messages.keep(message, to);
+  }
+
+  private void endMessages() {
+    resolved.addAll(messages.resolved(/* waitsIfUnused= */ false));
+    messages = new LookAhead(hasQuorums);
+  }
+
+  Story story() throws StoryException {
+    if (isEmpty() && opening.isEmpty()) {
+      throw StoryException.of("story.empty");
+    }
+    endMessages();
+    var entries =
+        IntStream.range(0, sources.size())
+            .mapToObj(i -> new Story.Entry(resolved.get(i), concurrent.get(i)))
+            .toList();
+    var story = new Story(opening.setup(highestNode), entries, sources);
+    checkNodes(story);
+    return story;
+  }
+
+  /// Refuses a step that names a node which is not there, or that adds too many.
+  private static void checkNodes(Story story) throws StoryException {
+    int total = story.setup().nodes();
+    int named = total;
+    var present = new HashSet<>(nodes(1, named));
+    for (int i = 0; i < story.entries().size(); i++) {
+      if (!(story.sources().get(i).written() instanceof Step step)) {
+        named = Math.max(1, present.size());
+        present = new HashSet<>(nodes(1, named));
+        continue;
+      }
+      for (var node : step.nodes()) {
+        if (!present.contains(node)) {
+          throw story.error(i, "step.missing", node);
+        }
+      }
+      if (step instanceof Step.Join(int count, _)) {
+        total += count;
+        if (total > Story.MAX_NODES) {
+          throw story.error(i, "step.crowded", Story.MAX_NODES);
+        }
+        present.addAll(nodes(named + 1, named + count));
+        named += count;
+      } else if (step instanceof Step.Leave(var nodes)) {
+        present.removeAll(nodes);
+      }
+    }
+  }
+
+  static List<String> nodes(int first, int last) {
+    return IntStream.rangeClosed(first, last).mapToObj(it -> "n" + it).toList();
+  }
+}

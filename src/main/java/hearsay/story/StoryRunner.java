@@ -1,0 +1,111 @@
+package hearsay.story;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.Engine;
+import hearsay.cluster.StepRunner;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.StoredText;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/// Plays the entries of a story on a running cluster.
+public final class StoryRunner {
+  /// How long a message may take to cross its socket.
+  private static final Duration SOCKET_LIMIT = Duration.ofMillis(500);
+
+  /// How long a message may take to be sent in answer to others, in addition to the hops.
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
+
+  /// The hops within which anti-entropy sends a message on a quiet link.
+  private static final int HOPS = 10;
+
+  private static final long POLL_NANOS = 500_000;
+
+  private StoryRunner() {}
+
+  /// Plays a [Story#group] of steps, with no delivery between them. It blocks until they are in the
+  /// journal, and does not wait for gossip. The caller must handle `start over`.
+  ///
+  /// @throws IllegalArgumentException if a step is refused, with a message for the user
+  /// @throws IOException if a port or write-ahead log cannot be opened
+  public static void play(Engine engine, List<Story.Entry> group) throws IOException {
+    var steps = group.stream().map(entry -> (Step) entry.command()).toList();
+    boolean isSingle = steps.size() == 1 && !(steps.getFirst() instanceof Step.Intercept);
+    if (isSingle || !(engine instanceof Cluster cluster)) {
+      for (var step : steps) {
+        play(engine, step);
+      }
+      return;
+    }
+    cluster.clock().freeze();
+    try {
+      for (var step : steps) {
+        if (step instanceof Step.Intercept it) {
+          awaitMessage(cluster, it.link());
+        }
+        play(engine, step);
+      }
+    } finally {
+      cluster.clock().unfreeze();
+    }
+  }
+
+  /// Concurrent updates go on if only some of their nodes refuse, as they do in the window.
+  private static void play(Engine engine, Step step) throws IOException {
+    long begin = engine.journal().end();
+    var refusal = StepRunner.start(engine, step).join();
+    if (refusal.isPresent() && !(step instanceof Step.Together && isTaken(engine, begin))) {
+      throw new IllegalArgumentException(StoredText.translate(refusal.get()));
+    }
+  }
+
+  private static boolean isTaken(Engine engine, long begin) {
+    return engine.journal().read(begin, Integer.MAX_VALUE).stream()
+        .anyMatch(entry -> entry.event() instanceof JournalEvent.Stepped);
+  }
+
+  /// Waits for a message on a link. Time runs only if the steps so far have not sent one.
+  private static void awaitMessage(Cluster cluster, Link link) {
+    Predicate<ClusterSnapshot> hasMessage =
+        now ->
+            now.flights().values().stream()
+                .anyMatch(it -> it.link().equals(link) && !it.waits() && isHeld(cluster, it));
+    if (!await(cluster, hasMessage, SOCKET_LIMIT)) {
+      cluster.clock().unfreeze();
+      try {
+        await(
+            cluster, hasMessage, ANSWER_LIMIT.plusNanos(HOPS * cluster.clock().pace().hopNanos()));
+      } finally {
+        cluster.clock().freeze();
+      }
+    }
+  }
+
+  /// Whether the message has crossed its socket, and only its delay remains.
+  private static boolean isHeld(Cluster cluster, InFlightMessage flight) {
+    return cluster.journal().read(flight.position(), Integer.MAX_VALUE).stream()
+        .anyMatch(
+            entry ->
+                entry.event() instanceof JournalEvent.FrameHeld it
+                    && it.frame().equals(flight.frame()));
+  }
+
+  /// Returns whether the condition came true in time.
+  static boolean await(Cluster cluster, Predicate<ClusterSnapshot> condition, Duration limit) {
+    long endNanos = System.nanoTime() + limit.toNanos();
+    while (!condition.test(cluster.journal().latest())) {
+      if (System.nanoTime() - endNanos > 0 || Thread.currentThread().isInterrupted()) {
+        return false;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,244 @@
+package hearsay.story;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Journal;
+import hearsay.journal.analysis.StepLog;
+import hearsay.journal.analysis.TakenStep;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Settling;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Writes a run as a story. It leaves out only what [StoryBuilder] and [LookAhead] will imply.
+public final class StoryWriter {
+  /// The start of a cluster is among the first entries of its journal.
+  private static final int START_ENTRIES = 16;
+
+  /// A story's text.
+  ///
+  /// @param line the story on one line
+  /// @param file the story with one command on each line
+  /// @param dependsOnTiming whether playing it may end differently from the run
+  public record Text(String line, String file, boolean dependsOnTiming) {}
+
+  private record Line(String command, boolean isShort) {}
+
+  private final Journal journal;
+  private final List<TakenStep> taken;
+  private final List<Line> lines = new ArrayList<>();
+
+  /// The messages to keep, by their receivers. An empty list stands for all neighbours.
+  private final Map<List<String>, List<String>> kept = new LinkedHashMap<>();
+
+  private boolean dependsOnTiming;
+  private boolean hasUnnamed;
+  private int position;
+  private int highestNode;
+
+  private StoryWriter(Journal journal, List<TakenStep> taken) {
+    this.journal = journal;
+    this.taken = taken;
+  }
+
+  /// Writes the setup, and the steps that began before `position`. A custom rule is not named.
+  ///
+  /// @throws StoryException with the reason, if no story can hold the run
+  public static Text of(Journal journal, long position) throws StoryException {
+    var end = journal.snapshotAt(Math.clamp(position, journal.begin(), journal.end()));
+    if (end.isTraced()) {
+      throw StoryException.of("run.trace");
+    }
+    if (end.hasSeenExternal()) {
+      throw StoryException.of("run.external");
+    }
+    var taken =
+        StepLog.of(journal).stream()
+            .filter(it -> it.begin() < position)
+            .dropWhile(it -> isSetup(it.step()))
+            .toList();
+    var start = taken.isEmpty() ? end : journal.snapshotAt(taken.getFirst().begin());
+    var setup = setup(start, seed(journal), taken);
+    try {
+      StoryBuilder.requireRoom(taken.size() - 1);
+      var text = new StoryWriter(journal, taken).write(setup, end);
+      Story.parse(text.line()); // applies the limits
+      return text;
+    } catch (StoryException tooLarge) {
+      throw StoryException.of("run.large", String.valueOf(tooLarge.getMessage()));
+    }
+  }
+
+  /// Whether the step belongs to the setup if no other comes before it.
+  private static boolean isSetup(Step step) {
+    return step instanceof Step.SetManual
+        || step instanceof Step.Rewire
+        || step instanceof Step.SetConsistency;
+  }
+
+  private static long seed(Journal journal) throws StoryException {
+    if (journal.begin() == 0 && !journal.isFork()) {
+      for (var entry : journal.read(0, START_ENTRIES)) {
+        if (entry.event() instanceof JournalEvent.ClusterStarted started) {
+          return started.seed();
+        }
+      }
+    }
+    throw StoryException.of("run.earlier");
+  }
+
+  private static Story.Setup setup(ClusterSnapshot start, long seed, List<TakenStep> taken) {
+    var topology = Topology.parse(start.topology());
+    boolean isRandom =
+        topology == Topology.RANDOM
+            || taken.stream().anyMatch(it -> it.step().equals(new Step.Rewire(Topology.RANDOM)));
+    return new Story.Setup(
+        start.rule().isCustom() ? null : start.rule(),
+        start.nodes().size(),
+        topology,
+        isRandom ? seed : null,
+        start.environment().isLogged(),
+        start.environment().bug(),
+        start.consistency(),
+        start.isManual());
+  }
+
+  private Text write(Story.Setup setup, ClusterSnapshot end) {
+    hasUnnamed =
+        !setup.consistency().isEventual()
+            || taken.stream().anyMatch(it -> LookAhead.leavesNamesOpen(it.step(), isManual(it)));
+    int first = 0;
+    for (int i = 0; i < taken.size(); i++) {
+      var it = taken.get(i);
+      if (it.step().equals(new Step.SetManual(false)) && isManual(it)) {
+        writeSteps(taken.subList(first, i));
+        first = i;
+      }
+    }
+    writeSteps(taken.subList(first, taken.size()));
+    var opening = Opening.write(setup, highestNode);
+    lines.addAll(0, opening.stream().map(it -> new Line(it, false)).toList());
+    var line = new StringBuilder();
+    var file = new StringBuilder();
+    for (int i = 0; i < lines.size(); i++) {
+      if (i > 0) {
+        line.append(lines.get(i - 1).isShort() && lines.get(i).isShort() ? " " : "; ");
+      }
+      line.append(lines.get(i).command());
+      file.append(lines.get(i).command()).append('\n');
+    }
+    return new Text(line.toString(), file.toString(), dependsOnTiming || !Settling.isSettled(end));
+  }
+
+  private boolean isManual(TakenStep step) {
+    return journal.snapshotAt(step.begin()).isManual();
+  }
+
+  /// Writes steps that share the names of their messages.
+  private void writeSteps(List<TakenStep> part) {
+    var steps = part.stream().map(TakenStep::step).toList();
+    for (int i = 0; i < steps.size(); i++) {
+      var step = steps.get(i);
+      var before = journal.snapshotAt(part.get(i).begin());
+      dependsOnTiming |= Timing.matters(step, before, journal.snapshotAt(part.get(i).end()));
+      boolean isConcurrent = !Settling.isSettled(before) && !(step instanceof Step.Intercept);
+      var later = steps.subList(i + 1, steps.size());
+      switch (step) {
+        case Step.Merge(var from, var to, long number) when hasUnnamed -> {
+          add(new Step.Send(from, "m" + number, null), false);
+          add(new Step.Deliver("m" + number, to), false);
+        }
+        case Step.DeliverCopy(var message, var to)
+            when steps.contains(new Step.Duplicate(message, to))
+                || !LookAhead.usedBy(later, message).contains(to) -> {
+          add(new Step.Duplicate(message, to), isConcurrent);
+          add(step, isConcurrent);
+        }
+        case Step _ -> add(shortest(step, before), isConcurrent);
+      }
+      keepIfWaiting(step, later, before);
+    }
+    kept.forEach(
+        (to, messages) -> {
+          var receivers = to.isEmpty() ? "" : " to " + String.join(" ", to);
+          lines.add(
+              new Line(StoryParser.KEEP + " " + String.join(" ", messages) + receivers, false));
+        });
+    kept.clear();
+  }
+
+  private void add(Step step, boolean isConcurrent) {
+    position++;
+    if (!(step instanceof Step.Join)) {
+      highestNode = Math.max(highestNode, StoryBuilder.highestNode(step.nodes()));
+    }
+    boolean isShort =
+        switch (step) {
+          case Step.Update _, Step.Send _, Step.Deliver _, Step.DeliverCopy _ -> true;
+          case Step.Merge _, Step.Reset _ -> true;
+          case Step _ -> false;
+        };
+    lines.add(
+        isConcurrent
+            ? new Line(StoryParser.CONCURRENT + " " + step, false)
+            : new Line(step.toString(), isShort));
+  }
+
+  private Step shortest(Step step, ClusterSnapshot before) {
+    return switch (step) {
+      case Step.Operate(var node, var operation, var time) when !before.isManual() -> {
+        var shown = time == null ? null : time + offsetMillis(node, before);
+        yield shortest(new Step.Update(node, operation, shown, null, null), before);
+      }
+      case Step.Update(var node, var operation, var time, var message, var to) -> {
+        var needed = ifNeeded(time, offsetMillis(node, before), before.rule());
+        yield new Step.Update(node, operation, needed, message, to);
+      }
+      case Step.Together(var operations, var time) ->
+          new Step.Together(operations, ifNeeded(time, 0, before.rule()));
+      case Step _ -> step;
+    };
+  }
+
+  /// Returns the time of the next step if the rule's state may hold it, and it is not the default.
+  private @Nullable Long ifNeeded(@Nullable Long timeMillis, long offsetMillis, Rule rule) {
+    boolean isDefault = Objects.equals(timeMillis, position + 1 + offsetMillis);
+    return (rule == Rule.LWW || rule.isCustom()) && !isDefault ? timeMillis : null;
+  }
+
+  private static long offsetMillis(String node, ClusterSnapshot cluster) {
+    return cluster.node(node).map(NodeSnapshot::clockOffsetMillis).orElse(0L);
+  }
+
+  /// Notes the receivers of a message that no later step names.
+  private void keepIfWaiting(Step step, List<Step> later, ClusterSnapshot before) {
+    var message = LookAhead.sent(step);
+    if (message == null) {
+      return;
+    }
+    var node = step.nodes().getFirst();
+    var neighbours =
+        before.links().keySet().stream()
+            .filter(it -> it.from().equals(node))
+            .map(Link::to)
+            .toList();
+    var to = Objects.requireNonNullElse(LookAhead.receivers(step), neighbours);
+    var unused = new ArrayList<>(NodeNames.sorted(to));
+    unused.removeAll(LookAhead.usedBy(later, message));
+    if (!unused.isEmpty()) {
+      var key = Set.copyOf(to).equals(Set.copyOf(neighbours)) ? List.<String>of() : unused;
+      highestNode = Math.max(highestNode, StoryBuilder.highestNode(key));
+      kept.computeIfAbsent(key, _ -> new ArrayList<>()).add(message);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package hearsay.story;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.fault.LinkFaults;
+import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Settling;
+
+/// Tells whether the outcome of a step may depend on when messages arrive. In doubt, it may.
+final class Timing {
+  private Timing() {}
+
+  /// Decides from the moments before the step and after its immediate effects.
+  static boolean matters(Step step, ClusterSnapshot before, ClusterSnapshot after) {
+    if (!Settling.isSettled(before) || step instanceof Step.Intercept) {
+      return true;
+    }
+    if (after.isManual()) {
+      return false;
+    }
+    var rule = after.rule();
+    boolean releasesMessages = before.isManual() && !before.waiting().isEmpty();
+    return rule.isCustom()
+        || after.environment().bug().affectsReplication()
+        || after.links().values().stream().anyMatch(Timing::isUnreliable)
+        || (releasesMessages && (rule == Rule.VERSIONED || !before.requests().waiting().isEmpty()))
+        || (rule == Rule.OPERATIONS_ARRIVAL && step.updates().isEmpty())
+        || hasTie(after);
+  }
+
+  private static boolean isUnreliable(LinkSnapshot link) {
+    return link.isPassable() && !link.faults().equals(LinkFaults.NONE);
+  }
+
+  /// Of two different counters with the same version, a node keeps the one that arrives first.
+  private static boolean hasTie(ClusterSnapshot cluster) {
+    var counters =
+        cluster.running().stream()
+            .map(NodeSnapshot::state)
+            .filter(VersionedCounter.class::isInstance)
+            .map(VersionedCounter.class::cast)
+            .distinct()
+            .toList();
+    return counters.stream().map(VersionedCounter::versionBits).distinct().count()
+        < counters.size();
+  }
+}
