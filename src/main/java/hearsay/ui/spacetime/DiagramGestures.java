@@ -31,7 +31,6 @@ final class DiagramGestures {
   private final DiagramViewModel viewModel;
   private final Node surface;
   private final DiagramMenu menu;
-  private final LineMenu lines;
   private final DiagramRuler ruler;
   private final BiConsumer<DiagramHits.@Nullable Hit, MouseEvent> hovered;
   private @Nullable ContextMenu shownMenu;
@@ -39,20 +38,8 @@ final class DiagramGestures {
   private double pressedY;
   private double lastX;
   private double lastY;
-  private DragTarget dragTarget = DragTarget.NONE;
+  private boolean isPressed;
   private boolean isDragging;
-
-  /// The name of the node on whose line the mouse was pressed, or an empty string.
-  private String line = "";
-
-  private enum DragTarget {
-    NONE,
-    PICTURE,
-    /// A node's name, which is dragged to reorder the lines.
-    LINE,
-    /// The time axis, which is dragged to select a range.
-    AXIS
-  }
 
   DiagramGestures(
       SelectionState selectionState,
@@ -67,7 +54,6 @@ final class DiagramGestures {
     this.hovered = hovered;
     this.ruler = ruler;
     this.menu = menu;
-    this.lines = new LineMenu(selectionState.lines(), viewModel);
     surface.addEventHandler(MouseEvent.MOUSE_PRESSED, this::press);
     surface.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::drag);
     surface.addEventHandler(MouseEvent.MOUSE_RELEASED, this::release);
@@ -92,49 +78,29 @@ final class DiagramGestures {
     pressedY = event.getY();
     lastX = pressedX;
     lastY = pressedY;
-    dragTarget = MouseClicks.isPrimary(event) ? dragTarget(pressedX, pressedY) : DragTarget.NONE;
+    isPressed = MouseClicks.isPrimary(event);
     isDragging = false;
     surface.requestFocus();
   }
 
-  private DragTarget dragTarget(double x, double y) {
-    var frame = viewModel.frame();
-    var hit = viewModel.hit(x, y);
-    line = hit != null && hit.selection() instanceof Selection.Node(var name) ? name : "";
-    if (!line.isEmpty()) {
-      return DragTarget.LINE;
-    }
-    var isOnAxis = frame != null && y > frame.plot().bottom();
-    return isOnAxis && selectionState.canAnalyse() ? DragTarget.AXIS : DragTarget.PICTURE;
-  }
-
   private void drag(MouseEvent event) {
-    if (dragTarget == DragTarget.NONE) {
+    if (!isPressed) {
       return;
     }
     isDragging |= Math.hypot(event.getX() - pressedX, event.getY() - pressedY) >= DRAG_THRESHOLD;
     if (!isDragging) {
       return;
     }
-    switch (dragTarget) {
-      case PICTURE -> viewModel.pan(event.getX() - lastX, event.getY() - lastY);
-      case LINE -> viewModel.moveLine(line, event.getY());
-      case AXIS -> ruler.measureRange(pressedX, event.getX());
-      case NONE -> {}
-    }
-    surface.setCursor(dragTarget == DragTarget.AXIS ? Cursor.H_RESIZE : Cursor.CLOSED_HAND);
+    viewModel.pan(event.getX() - lastX, event.getY() - lastY);
+    surface.setCursor(Cursor.CLOSED_HAND);
     lastX = event.getX();
     lastY = event.getY();
   }
 
   private void release(MouseEvent event) {
     surface.setCursor(Cursor.DEFAULT);
-    var isClick = dragTarget != DragTarget.NONE && !isDragging;
-    dragTarget = DragTarget.NONE;
-    var order = viewModel.dropLine();
-    if (order != null) {
-      selectionState.lines().change(order);
-    }
+    var isClick = isPressed && !isDragging;
+    isPressed = false;
     if (!isClick) {
       return;
     }
@@ -157,15 +123,15 @@ final class DiagramGestures {
   private void move(MouseEvent event) {
     viewModel.setHovered(true);
     var hit = viewModel.hit(event.getX(), event.getY());
-    var isOnAxis = hit == null && dragTarget(event.getX(), event.getY()) == DragTarget.AXIS;
-    surface.setCursor(isOnAxis ? Cursor.H_RESIZE : hit == null ? Cursor.DEFAULT : Cursor.HAND);
+    surface.setCursor(hit == null ? Cursor.DEFAULT : Cursor.HAND);
     hovered.accept(hit, event);
   }
 
   /// Handles the mouse wheel, which zooms by default, pans with Shift and changes the line spacing
   /// with Alt. Over the node names, the wheel scrolls the diagram vertically.
   private void scroll(ScrollEvent event) {
-    if (dragTarget(event.getX(), event.getY()) == DragTarget.LINE && !event.isAltDown()) {
+    var hit = viewModel.hit(event.getX(), event.getY());
+    if (hit != null && hit.selection() instanceof Selection.Node && !event.isAltDown()) {
       viewModel.pan(0, event.getDeltaY());
     } else if (event.isAltDown()) {
       viewModel.scaleSpacing(Math.exp(event.getDeltaY() * WHEEL_ZOOM), event.getY());
@@ -184,14 +150,10 @@ final class DiagramGestures {
   }
 
   private void openMenu(ContextMenuEvent event) {
-    // From the keyboard, open the menu of the selected node.
-    var hit =
-        event.isKeyboardTrigger() && !selectedNode().isEmpty()
-            ? new DiagramHits.Hit(selectionState.selectionProperty().get(), -1)
-            : viewModel.hit(event.getX(), event.getY());
-    if (hit != null) {
+    var hit = viewModel.hit(event.getX(), event.getY());
+    if (hit != null && !(hit.selection() instanceof Selection.Node)) {
       selectionState.selectionProperty().set(hit.selection());
-      shownMenu = selectedNode().isEmpty() ? menu.of(hit) : lines.of(selectedNode());
+      shownMenu = menu.of(hit);
       shownMenu.show(surface, event.getScreenX(), event.getScreenY());
       event.consume();
     }
@@ -202,7 +164,7 @@ final class DiagramGestures {
   }
 
   private void key(KeyEvent event) {
-    if ((!selectedNode().isEmpty() && lines.handleKey(event, selectedNode())) || handleKey(event)) {
+    if (handleKey(event)) {
       event.consume();
     }
   }

@@ -1,12 +1,11 @@
 package hearsay.ui.shell;
 
-import static hearsay.base.text.Wording.ANY;
-import static hearsay.base.text.Wording.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.ui.model.experiment.Trials;
+import hearsay.journal.event.GossipSettings;
 import hearsay.ui.model.settings.DetailLevel;
+import javafx.scene.control.Button;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,34 +13,37 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What is measured is what stands beside it.
 @Tag("long")
-class MeasureOnScreenTest {
+class GossipOnScreenTest {
   @RegisterExtension
   private final LabOnScreen lab = new LabOnScreen(ClusterSettings.of(3), DetailLevel.EXPERT);
 
   @BeforeEach
   void open() {
-    lab.robot().clickOn("#tab-measure");
-    lab.until(() -> lab.isShown("#runTrials"));
+    lab.robot().clickOn("#tab-faults");
+    lab.until(() -> lab.isShown("#fanout"));
   }
 
   @Test
-  void changedGossipIsAppliedBeforeItIsMeasuredAndTheTimeBeforeStays() {
-    lab.click("#runTrials");
-    lab.until(() -> lab.viewModel().trials().runs().size() == Trials.RUNS);
+  void applyChangesTheAntiEntropyInterval() {
+    var before = lab.now().environment().gossip();
+    assertThat(lab.node("#gossipApply").isDisabled()).isTrue();
 
-    lab.run(() -> ((Spinner<?>) lab.node("#fanout")).increment());
-    lab.until(() -> !lab.isShown("#runTrials") && lab.isShown("#gossipApplyFirst"));
-    lab.click("#gossipApplyFirst");
+    lab.run(
+        () -> {
+          ((Spinner<?>) lab.node("#syncInterval")).increment();
+          ((Button) lab.node("#gossipApply")).fire();
+        });
 
-    lab.until(() -> lab.isShown("#runTrials") && lab.isShown("#trialsBefore"));
-    assertThat(lab.text("#trialsBefore"))
-        .containsPattern(CHART.pattern("trials.result", ANY, ANY, ANY, ANY));
+    var wanted =
+        new GossipSettings(
+            before.fanout(), before.syncIntervalMillis() + 100, before.maxSyncPeers());
+    lab.until(() -> lab.now().environment().gossip().equals(wanted));
+    lab.until(() -> lab.node("#gossipApply").isDisabled());
   }
 
   @Test
-  void enterAppliesANumberAndGivesTheDigitsBack() {
+  void enterAppliesANumberAndReleasesTheDigitKeys() {
     lab.run(
         () -> {
           lab.node("#fanout").requestFocus();
