@@ -163,6 +163,10 @@ public record ClusterSettings(
     return copy(it -> it.topology = other);
   }
 
+  public ClusterSettings withSeed(long other) {
+    return copy(it -> it.seed = other);
+  }
+
   public ClusterSettings withLog(boolean logged) {
     return copy(it -> it.isLogged = logged);
   }
@@ -201,7 +205,7 @@ public record ClusterSettings(
         it.rule,
         it.topology,
         it.hopNanos,
-        seed,
+        it.seed,
         it.isLogged,
         it.discovery,
         it.listenConfig,
@@ -218,6 +222,7 @@ public record ClusterSettings(
     Rule rule = rule();
     Topology topology = topology();
     long hopNanos = hopNanos();
+    long seed = seed();
     boolean isLogged = isLogged();
     DiscoveryChoice discovery = discovery();
     ListenConfig listenConfig = listenConfig();
