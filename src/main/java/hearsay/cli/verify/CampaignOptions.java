@@ -18,7 +18,6 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.engine.server.ShutdownHooks;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -320,7 +319,7 @@ final class CampaignOptions {
   private void reportRealRun(Rerun.Outcome real, ObjectNode json) {
     json.put("endsAlike", real.differences().isEmpty());
     real.differences().forEach(json.putArray("differences")::add);
-    real.divergence().ifPresent(at -> json.put("lastAlikeBefore", at.action().position() + 1));
+    real.divergence().ifPresent(at -> json.put("lastAlikeBefore", at.action().begin() + 1));
     if (real.differences().isEmpty()) {
       textOut().println("Real nodes reached the same final state");
       return;
@@ -334,7 +333,7 @@ final class CampaignOptions {
                 textOut()
                     .println(
                         "The runs last matched before event %d of the recording: %s"
-                            .formatted(action.position() + 1, EventText.line(action.event()))));
+                            .formatted(action.begin() + 1, action.text())));
     textOut()
         .println(
             "A difference is not an invariant violation. Real nodes have different timing and no"

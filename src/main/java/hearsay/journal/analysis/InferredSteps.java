@@ -77,9 +77,6 @@ final class InferredSteps {
   /// When each link first lost a message or socket to a cut or crash that was not yet journalled.
   private final Map<Link, Long> losses = new HashMap<>();
 
-  /// A simulation has no date, and all events of one of its steps have the same time.
-  private final boolean isSimulated;
-
   private Rule rule;
   private String topology;
   private boolean isManual;
@@ -98,8 +95,7 @@ final class InferredSteps {
     links = new InferredLinks(base);
     base.nodes().forEach((name, node) -> clockOffsets.put(name, node.clockOffsetMillis()));
     nodes.addAll(base.nodes().keySet());
-    isSimulated = journal.originMillis() == 0;
-    startUp = new StartUp(base.position() == 0, isSimulated);
+    startUp = new StartUp(base.position() == 0);
     rule = base.rule();
     topology = base.topology();
     isManual = base.isManual();
@@ -152,7 +148,9 @@ final class InferredSteps {
       case JournalEvent.RequestStarted(var request) when request.isRead() ->
           begin(entry, new Step.Read(request.node()));
       case JournalEvent.NodeStarted it when !it.isExternal() -> started(entry, it.node());
-      case JournalEvent.NodeRemoved(var node) when !NodeNames.isAddress(node) -> left(entry, node);
+      case JournalEvent.NodeRemoved(var node)
+          when nodes.contains(node) && !NodeNames.isAddress(node) ->
+          left(entry, node);
       case JournalEvent.NodeCrashed(var node) -> {
         clicks.remove(node);
         begin(entry, new Step.Crash(node), firstLossAt(node, entry));
@@ -226,7 +224,8 @@ final class InferredSteps {
     var previous = last == null ? null : last.event();
     var together = new HashMap<String, Operation>();
     if (previous instanceof JournalEvent.OperationClicked(_, _, long batch)
-        && batch == click.batch()) {
+        && batch == click.batch()
+        && nodes.contains(click.node())) {
       drafts.getLast().step.updates().forEach(it -> together.put(it.node(), it.operation()));
     }
     if (previous instanceof JournalEvent.Moved(Step.Update _)) {
@@ -312,7 +311,10 @@ final class InferredSteps {
       long first = Objects.requireNonNullElse(losses.remove(link), entry.position());
       // A real cluster closes the sockets of all the links of a cut before it journals the first.
       boolean isNextCut =
-          !isSimulated && first < entry.position() && last != null && first > last.position();
+          !startUp.isSimulated()
+              && first < entry.position()
+              && last != null
+              && first > last.position();
       if (links.canAdd(link) && ongoing(entry) != null && !isNextCut) {
         drafts.getLast().begin = Math.min(drafts.getLast().begin, first);
         revise(entry, drafts.getLast().step);
@@ -339,7 +341,7 @@ final class InferredSteps {
   /// Returns the last step if `entry` follows it so closely that it may be a part of it.
   private @Nullable Step ongoing(JournalEntry entry) {
     return last != null
-            && (isSimulated
+            && (startUp.isSimulated()
                 ? entry.atNanos() == last.atNanos()
                 : entry.wallMillis() - last.wallMillis() < TOGETHER_MILLIS)
         ? drafts.getLast().step

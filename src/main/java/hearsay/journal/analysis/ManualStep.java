@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The latest update, read or move on a message during manual delivery.
+/// The latest update, read or move on a message in manual mode. It is read from
+/// [JournalEvent.Moved], and not from the [StepLog], because each move of a step such as `n1>n2` is
+/// narrated as it happens.
 ///
 /// @param position the journal position of the step's first event
 /// @param events that event and its effects so far
@@ -34,11 +36,13 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
     for (var entries = earlier(journal, now.position()).iterator(); entries.hasNext(); ) {
       var entry = entries.next();
       var event = entry.event();
-      if (VisibleSteps.isSetting(event) || event instanceof JournalEvent.OperationsRefused) {
+      if (isSetting(event) || event instanceof JournalEvent.OperationsRefused) {
         break;
       }
-      events.addFirst(event);
-      if (VisibleSteps.isMove(event)) {
+      if (!(event instanceof JournalEvent.Stepped)) {
+        events.addFirst(event);
+      }
+      if (isMove(event)) {
         var step = new ManualStep(journal, entry.position(), List.copyOf(events));
         if (step.isHandled()) {
           return Optional.of(step);
@@ -47,6 +51,20 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
       }
     }
     return Optional.empty();
+  }
+
+  /// Whether the event changes the nodes, the links or the way in which they work.
+  static boolean isSetting(JournalEvent event) {
+    return RecentEvents.changesNetwork(event)
+        || event instanceof JournalEvent.NodeRemoved
+        || event instanceof JournalEvent.ClockChanged
+        || event instanceof JournalEvent.ConsistencyChanged
+        || event instanceof JournalEvent.DeliveryChanged;
+  }
+
+  static boolean isMove(JournalEvent event) {
+    return event instanceof JournalEvent.Moved
+        || (event instanceof JournalEvent.RequestStarted(var request) && request.isRead());
   }
 
   private static Stream<JournalEntry> earlier(Journal journal, long position) {

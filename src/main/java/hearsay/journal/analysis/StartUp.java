@@ -11,14 +11,19 @@ final class StartUp {
   /// The time that real nodes may take to start.
   private static final long MAX_MILLIS = 1_000;
 
-  private final boolean isSimulated;
+  private boolean isSimulated;
+  private boolean hasNodes;
   private boolean isOn;
   private boolean isFork;
   private @Nullable JournalEntry linked;
 
-  StartUp(boolean isOn, boolean isSimulated) {
+  StartUp(boolean isOn) {
     this.isOn = isOn;
-    this.isSimulated = isSimulated;
+  }
+
+  /// All events of a simulation's step have the same time.
+  boolean isSimulated() {
+    return isSimulated;
   }
 
   void end() {
@@ -35,7 +40,11 @@ final class StartUp {
     }
     if (!isOn || linked == null) {
       isFork |= event instanceof JournalEvent.Forked;
-      linked = event instanceof JournalEvent.TopologyChanged ? entry : linked;
+      hasNodes |= event instanceof JournalEvent.NodeStarted;
+      if (isOn && event instanceof JournalEvent.TopologyChanged) {
+        linked = entry;
+        isSimulated = !hasNodes;
+      }
       return isOn;
     }
     isOn =

@@ -4,6 +4,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// The steps of one journal, read as it grows. Not thread-safe.
@@ -38,6 +39,8 @@ public final class StepLog {
     long begin = journal.begin();
     if (steps.size() > known || (!steps.isEmpty() && steps.getFirst().begin() < begin)) {
       steps.removeIf(it -> it.begin() < begin);
+      // An update on a slow node can end after a later step.
+      steps.sort(Comparator.comparingLong(TakenStep::begin));
       copy = List.copyOf(steps);
     }
     return copy;
@@ -46,7 +49,7 @@ public final class StepLog {
   private void read(JournalEntry entry) {
     if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
       mayInfer = false;
-      add(new TakenStep(step, begin, entry.position() + 1));
+      steps.add(new TakenStep(step, begin, entry.position() + 1));
     }
   }
 
@@ -55,14 +58,5 @@ public final class StepLog {
       mayInfer = false;
       steps.addAll(InferredSteps.before(journal, end));
     }
-  }
-
-  /// An update on a slow node can end after a later step.
-  private void add(TakenStep step) {
-    int index = steps.size();
-    while (index > 0 && steps.get(index - 1).begin() > step.begin()) {
-      index--;
-    }
-    steps.add(index, step);
   }
 }

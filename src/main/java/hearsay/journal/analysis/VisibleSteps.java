@@ -52,7 +52,8 @@ public final class VisibleSteps {
     for (var entries = JournalPages.forward(journal, from, to).iterator(); entries.hasNext(); ) {
       var entry = entries.next();
       var event = entry.event();
-      var isVisible = isSetting(event) || (isManual ? isMove(event) : isChange(event));
+      var isVisible =
+          ManualStep.isSetting(event) || (isManual ? ManualStep.isMove(event) : isChange(event));
       if (!steps.isEmpty()
           && (isVisible
               ? areTogether(steps.getLast(), entry)
@@ -69,7 +70,7 @@ public final class VisibleSteps {
   }
 
   private static boolean areTogether(Step step, JournalEntry next) {
-    return !isMove(next.event())
+    return !ManualStep.isMove(next.event())
         && !isRelease(next.event())
         && !isRelease(step.first().event())
         && step.first().event().getClass() == next.event().getClass()
@@ -81,21 +82,6 @@ public final class VisibleSteps {
         && !Handlings.of(it, Handling.Outcome.RELEASED).isEmpty();
   }
 
-  /// Whether the event changes the nodes, the links or the way in which they work.
-  static boolean isSetting(JournalEvent event) {
-    return RecentEvents.changesNetwork(event)
-        || event instanceof JournalEvent.NodeRemoved
-        || event instanceof JournalEvent.ClockChanged
-        || event instanceof JournalEvent.ConsistencyChanged
-        || event instanceof JournalEvent.DeliveryChanged;
-  }
-
-  /// Whether the event begins an update, a read or a move on a message during manual delivery.
-  static boolean isMove(JournalEvent event) {
-    return event instanceof JournalEvent.Moved
-        || (event instanceof JournalEvent.RequestStarted(var request) && request.isRead());
-  }
-
   private static boolean isChange(JournalEvent event) {
     return StepSize.STATE.stopsAt(event)
         || StepSize.OPERATION.stopsAt(event)
@@ -105,7 +91,7 @@ public final class VisibleSteps {
   /// A cut can lose its messages before it is journalled, so only a drop causes a loss among moves.
   private static boolean isEffect(JournalEvent event, JournalEvent cause) {
     return event instanceof JournalEvent.FrameLost
-        ? !isMove(cause) || cause instanceof JournalEvent.Moved(Drop _)
+        ? !ManualStep.isMove(cause) || cause instanceof JournalEvent.Moved(Drop _)
         : event instanceof JournalEvent.FrameEvent
             || event instanceof JournalEvent.OperationEvent
             || event instanceof JournalEvent.NodeEvent;

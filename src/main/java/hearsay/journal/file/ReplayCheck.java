@@ -20,7 +20,7 @@ final class ReplayCheck {
   private static final int CHUNK = 1_024;
 
   /// The maximum number of nodes in a recording: enough for 1,000 local nodes plus external nodes.
-  private static final int MAX_NODES = 4_000;
+  static final int MAX_NODES = 4_000;
 
   private final List<JournalEntry> entries = new ArrayList<>(CHUNK);
   private final List<Long> lines = new ArrayList<>(CHUNK);
@@ -40,6 +40,7 @@ final class ReplayCheck {
       rule = started.rule();
     }
     StoredRules.check(entry.event(), rule);
+    StoredSteps.check(entry, rule);
     entries.add(entry);
     lines.add(line);
     if (entries.size() == CHUNK) {

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.function.UnaryOperator;
 
@@ -69,7 +70,10 @@ public final class LessonPlayer {
   private long settledNanos;
   private boolean hasSolutionFailed;
   private boolean isSkipping;
-  private final MoveCounter moves = new MoveCounter();
+  private final OwnMoves moves = new OwnMoves();
+
+  /// The position at which the task was last seen open. Later moves do not count.
+  private long turnEnd;
 
   /// Whether the lesson has turned manual delivery on.
   private boolean isManual;
@@ -105,8 +109,12 @@ public final class LessonPlayer {
     if (phase == Phase.ENTERING && isReady(page().ready())) {
       startTask();
     }
-    if (phase == Phase.TURN && !visits.getLast().isSolutionShown()) {
-      updateVisit(visit -> visit.withMoves(moves.count(snapshots)));
+    turnEnd = phase == Phase.TURN ? snapshots.now().position() : turnEnd;
+    // The move that reaches the goal is journalled after its effects.
+    if ((phase == Phase.TURN || phase == Phase.READY)
+        && page().task() instanceof Task.Turn
+        && !visits.getLast().isSolutionShown()) {
+      updateVisit(visit -> visit.withMoves(moves.count(snapshots, turnEnd)));
     }
     if (phase == Phase.TURN
         && page().task() instanceof Task.Turn turn
@@ -130,6 +138,7 @@ public final class LessonPlayer {
   private void startTask() {
     turnBegin = snapshots.now();
     moves.restart(snapshots);
+    turnEnd = turnBegin.position();
     setPhase(
         switch (page().task()) {
           case Task.Read _ -> Phase.READY;
@@ -295,6 +304,17 @@ public final class LessonPlayer {
   public void back() {
     isSkipping = false;
     shownPage = Math.max(0, shownPage - 1);
+  }
+
+  /// Returns the journal position at which the student's own moves began, while their task is open,
+  /// shown and waiting for them. The run may be continued from there or from any later position.
+  public OptionalLong takeBackFrom() {
+    return phase == Phase.TURN
+            && !progress().isPast()
+            && !isSkipping
+            && !visits.getLast().isSolutionShown()
+        ? OptionalLong.of(moves.begin(cluster.journal()))
+        : OptionalLong.empty();
   }
 
   /// Submits the student's prediction and starts to demonstrate the answer. Options are numbered

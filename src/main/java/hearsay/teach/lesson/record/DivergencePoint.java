@@ -5,7 +5,7 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
-import hearsay.journal.event.JournalEntry;
+import hearsay.journal.analysis.TakenStep;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// The last user action before which a recording and its rerun had the same cluster state.
 ///
 /// @param realPosition the position in the rerun's journal just before the action
-public record DivergencePoint(JournalEntry action, long realPosition) {
+public record DivergencePoint(TakenStep action, long realPosition) {
   /// Finds the last user action before which the recording and its rerun had equal states. Actions
   /// removed by journal compaction are not considered.
   ///
@@ -30,11 +30,11 @@ public record DivergencePoint(JournalEntry action, long realPosition) {
             ? DivergencePoint::eachNode
             : DivergencePoint::mergedState;
     return actions.reversed().stream()
-        .filter(it -> it.action.position() >= recorded.begin() && it.realPosition >= real.begin())
+        .filter(it -> it.realPosition >= real.begin())
         .filter(
             it ->
                 summary
-                    .apply(recorded.snapshotAt(it.action.position()))
+                    .apply(recorded.snapshotAt(it.action.begin()))
                     .equals(summary.apply(real.snapshotAt(it.realPosition))))
         .findFirst();
   }

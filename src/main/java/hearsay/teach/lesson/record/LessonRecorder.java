@@ -4,11 +4,10 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
-import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
+import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.Session;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.file.LessonCheck;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.Problem;
@@ -23,8 +22,6 @@ import java.util.Optional;
 /// with a question mark, it becomes a question instead.
 public final class LessonRecorder {
   private static final Texts TEXTS = Texts.of(LessonRecorder.class);
-
-  private static final int CHUNK = 4_096;
 
   private LessonRecorder() {}
 
@@ -54,28 +51,22 @@ public final class LessonRecorder {
   }
 
   static String text(Session session, String id) throws IOException {
-    var journal = session.journal();
+    var journal = JournalCopy.of(session.journal());
     var obstacle = unsuitableReason(journal);
     if (obstacle.isPresent()) {
       throw new IOException(obstacle.get());
     }
-    var entries = entries(journal);
-    if (entries.isEmpty() || !(entries.getFirst().event() instanceof ClusterStarted start)) {
-      throw new IOException(TEXTS.get("record.forgotten"));
-    }
-    int startupEnd = startupEnd(entries);
-    if (!isBlank(journal.snapshotAt(startupEnd))) {
+    var start = (ClusterStarted) journal.entry(0).event();
+    var actions = new ArrayList<>(RecordedAction.of(journal));
+    long end = journal.end();
+    if (startsWithUpdates(journal, actions.isEmpty() ? end : actions.getFirst().begin())) {
       throw new IOException(TEXTS.get("record.forked"));
     }
-    var actions = ActionReader.read(entries);
-    actions.removeIf(act -> act.begin() < startupEnd);
     if (actions.isEmpty()) {
       throw new IOException(TEXTS.get("record.empty"));
     }
-    var end = entries.getLast().position() + 1;
-    if (journal.snapshotAt(end).isPaused()) { // a paused lesson could not finish
-      var last = entries.getLast();
-      actions.add(new RecordedAction(last.position(), end, last.wallMillis(), new Command.Play()));
+    if (journal.latest().isPaused()) { // a paused lesson could not finish
+      actions.add(new RecordedAction(end - 1, new Command.Play()));
     }
     return Language.inEnglish( // generated lessons are in English
         () ->
@@ -83,42 +74,13 @@ public final class LessonRecorder {
                 id, start, RecordedPage.of(actions, session.bookmarks(), journal, end)));
   }
 
-  /// Returns the journal position just after the cluster's start-up events. A real cluster records
-  /// its nodes before its links; a simulation records the links first, then the nodes at the same
-  /// timestamp.
-  static int startupEnd(List<JournalEntry> entries) {
-    int startupEnd = 0;
-    boolean isLinked = false;
-    for (int i = 0; i < entries.size(); i++) {
-      var entry = entries.get(i);
-      if (isLinked && entry.atNanos() > entries.getFirst().atNanos()) {
-        break;
-      }
-      boolean isLinking = entry.event() instanceof JournalEvent.TopologyChanged;
-      if (isLinking || entry.event() instanceof JournalEvent.NodeStarted) {
-        startupEnd = i + 1;
-      }
-      isLinked |= isLinking;
-    }
-    return startupEnd;
-  }
-
-  /// Whether no running node has applied an update.
-  static boolean isBlank(ClusterSnapshot cluster) {
-    return cluster.running().stream().allMatch(node -> node.state().version().signum() == 0);
-  }
-
-  /// Returns all entries, or none if the start of the journal has been compacted.
-  static List<JournalEntry> entries(Journal journal) {
-    var entries = new ArrayList<JournalEntry>();
-    long end = journal.end();
-    while (entries.size() < end) {
-      var next = journal.read(entries.size(), (int) Math.min(CHUNK, end - entries.size()));
-      if (next.isEmpty() || next.getFirst().position() != entries.size()) {
-        return List.of(); // compacted
-      }
-      entries.addAll(next);
-    }
-    return entries;
+  /// Whether a local node started with updates, from a log or a simulation, before `position`.
+  private static boolean startsWithUpdates(Journal journal, long position) {
+    return journal.read(0, (int) position).stream()
+        .anyMatch(
+            entry ->
+                entry.event() instanceof JournalEvent.NodeStarted it
+                    && !it.isExternal()
+                    && it.state().version().signum() != 0);
   }
 }

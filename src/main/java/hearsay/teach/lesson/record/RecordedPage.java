@@ -27,7 +27,7 @@ record RecordedPage(
 
   static List<RecordedPage> of(
       List<RecordedAction> acts, List<Bookmark> bookmarks, Journal journal, long end) {
-    var beginnings = beginnings(acts, bookmarks);
+    var beginnings = beginnings(acts, bookmarks, journal);
     var pages = new ArrayList<RecordedPage>();
     for (int page = 0; page < beginnings.size(); page++) {
       var begin = beginnings.get(page).position();
@@ -43,7 +43,7 @@ record RecordedPage(
         if (isTimingRelevant && !commands.isEmpty() && !before.isManual() && isSettled(before)) {
           commands.add(new Command.Wait());
         }
-        commands.add(LinkCommandSimplifier.simplify(act.command(), journal.snapshotAt(act.end())));
+        commands.add(act.command());
       }
       var name = beginnings.get(page).name();
       pages.add(
@@ -54,7 +54,8 @@ record RecordedPage(
         .toList();
   }
 
-  private static List<Beginning> beginnings(List<RecordedAction> acts, List<Bookmark> bookmarks) {
+  private static List<Beginning> beginnings(
+      List<RecordedAction> acts, List<Bookmark> bookmarks, Journal journal) {
     var beginnings = new ArrayList<Beginning>();
     bookmarks.forEach(mark -> beginnings.add(new Beginning(mark.position(), mark.name())));
     RecordedAction last = null;
@@ -63,13 +64,18 @@ record RecordedPage(
       var isMarked =
           bookmarks.stream()
               .anyMatch(mark -> mark.position() > lastBegin && mark.position() <= act.begin());
-      if (!isMarked && (last == null || act.wallMillis() - last.wallMillis() > PAUSE_MILLIS)) {
+      if (!isMarked
+          && (last == null || millis(journal, act) - millis(journal, last) > PAUSE_MILLIS)) {
         beginnings.add(new Beginning(act.begin(), ""));
       }
       last = act;
     }
     beginnings.sort(Comparator.comparingLong(Beginning::position));
     return beginnings;
+  }
+
+  private static long millis(Journal journal, RecordedAction act) {
+    return journal.entry(act.begin()).wallMillis();
   }
 
   /// Whether the lesson must run this page's commands itself, because a goal would not cover them.
@@ -82,6 +88,7 @@ record RecordedPage(
                     it instanceof Step.Read
                         || it instanceof Step.SetManual
                         || it instanceof Step.SetConsistency
+                        || it instanceof Step.SetFaults
                         || it instanceof Step.SetClock);
   }
 

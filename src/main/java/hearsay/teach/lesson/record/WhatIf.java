@@ -29,10 +29,7 @@ public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
   /// lesson's commands are used instead.
   public Lesson scriptFor(AlternativeSetup scenario) {
     var scripted = lesson.with(lesson.setup(), lesson.pages().subList(0, page + 1));
-    var entries = real.read(real.begin(), Integer.MAX_VALUE);
-    var actions = ActionReader.read(entries);
-    int begun = LessonRecorder.startupEnd(entries);
-    actions.removeIf(act -> act.begin() < begun);
+    var actions = RecordedAction.of(real);
     var planned = updates(scripted.pages().stream().flatMap(Page::commands).toList());
     return real.begin() > 0
             || planned.equals(updates(actions.stream().map(RecordedAction::command).toList()))

@@ -200,6 +200,7 @@ final class PageData {
         mark(entry, node).add(label).add(true);
         areLinksDirty = true;
       }
+      case JournalEvent.Stepped _ -> {}
       case JournalEvent.ClusterEvent _, JournalEvent.NodeEvent _, JournalEvent.LinkEvent _ ->
           areLinksDirty = true;
       case JournalEvent.OperationEvent _,

@@ -192,6 +192,7 @@ public final class SpokenEvents {
           contact.request() == JournalEvent.DiscoveryRequest.REGISTER && contact.isOk();
       case JournalEvent.RequestStarted(var request) -> request.required() > 1;
       case JournalEvent.OperationClicked _,
+          JournalEvent.Stepped _,
           JournalEvent.RequestProgressed _,
           JournalEvent.LogAppended _,
           JournalEvent.FrameSent _,

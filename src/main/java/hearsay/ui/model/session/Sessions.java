@@ -3,7 +3,6 @@ package hearsay.ui.model.session;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
@@ -27,7 +26,6 @@ import hearsay.ui.model.task.BackgroundWork;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -277,8 +275,8 @@ public final class Sessions {
         TEXTS.get("session.real.doing"),
         progress -> {
           var again = Rerun.of(journal);
-          var real = again.play(Duration.ofSeconds(2), progress);
-          var text = new ReenactmentText(real, again.isPartial());
+          var real = again.play();
+          var text = new ReenactmentText(real, false);
           var breach = ViolationPoint.find(real.journal());
           var marks =
               Stream.concat(breach.map(ViolationPoint::mark).stream(), text.marks().stream());
@@ -450,7 +448,7 @@ public final class Sessions {
 
     private static String where(DivergencePoint parting) {
       var deed = parting.action();
-      return TEXTS.get("session.real.parting", deed.position() + 1, EventText.line(deed.event()));
+      return TEXTS.get("session.real.parting", deed.begin() + 1, deed.text());
     }
   }
 }

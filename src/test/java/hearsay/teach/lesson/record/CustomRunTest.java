@@ -1,7 +1,6 @@
 package hearsay.teach.lesson.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
@@ -15,15 +14,12 @@ class CustomRunTest {
   private static final Texts TEXTS = Texts.of(LessonRecorder.class);
 
   @Test
-  void runOfACustomRuleBecomesNeitherALessonNorARerun() throws IOException {
+  void runOfACustomRuleBecomesNoLesson() throws IOException {
     try (var cluster = Cluster.start(ClusterSettings.of(1).withRule(TestRules.counter()))) {
       cluster.operate("n1", Operation.of(1)).join();
 
       assertThat(LessonRecorder.unsuitableReason(cluster.journal()))
           .contains(TEXTS.get("record.custom"));
-      assertThatIOException()
-          .isThrownBy(() -> Rerun.of(cluster.journal()))
-          .withMessage(TEXTS.get("again.custom"));
     }
   }
 }

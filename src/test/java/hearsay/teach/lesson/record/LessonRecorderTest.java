@@ -10,6 +10,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Task;
@@ -81,6 +82,16 @@ class LessonRecorderTest {
               List.of("crash n2", "restart n2", "join 2", "leave n5", "topology ring"),
               List.of("heal everything", "isolate n3"));
     }
+  }
+
+  @Test
+  void settingsFromTheStartAndStepsOfAnOlderRecordingReachTheLesson() throws Exception {
+    var file = Path.of("src/test/resources/hearsay/released/d2558802/lww.hearsay");
+    var journal = SessionFile.read(file, _ -> {}).journal();
+
+    assertThat(solutions(lesson(new Session(journal, List.of(), Map.of(), 0))))
+        .containsExactly(
+            List.of("manual on", "n1+milk@1", "n1>n2", "n1-milk@3", "n2+eggs@4", "n1>n2", "n2>n1"));
   }
 
   @Test

@@ -61,10 +61,9 @@ class RecordedCartTest {
       for (var command : List.of("isolate n1", "clock n1 1 min fast", "add milk at n1")) {
         StepRunner.perform(cluster, LessonCommands.parse(command));
       }
-      cluster
-          .operate("n2", new Operation.Add(Item.EGGS), cluster.nextClockMillis() + 120_000)
-          .join();
-      cluster.steps().healAll();
+      long later = cluster.nextClockMillis() + 120_000;
+      StepRunner.perform(cluster, new Step.Operate("n2", new Operation.Add(Item.EGGS), later));
+      StepRunner.perform(cluster, LessonCommands.parse("heal everything"));
       var eggsWon = Expression.parse("cart(every) = items(eggs) and settled");
       await().until(() -> eggsWon.holds(new Snapshots(cluster.journal().latest(), Map.of())));
 

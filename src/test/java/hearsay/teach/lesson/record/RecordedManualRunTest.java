@@ -1,7 +1,6 @@
 package hearsay.teach.lesson.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Rule;
@@ -73,13 +72,14 @@ class RecordedManualRunTest {
   }
 
   @Test
-  void clicksAndQuorumMessagesBecomeALesson() throws IOException {
+  void clicksAndQuorumMessagesBecomeALesson() throws Exception {
     try (var run = new RecordedStory(Rule.PN, 3, Topology.MESH, false, 1)) {
       run.tell("Clicks", "manual on", "add 2 at n1", "drop m1 to n2", "duplicate m1 to n3")
           .tell("Quorums", "consistency majority", "add 1 at n2", "read at n3");
 
       assertLessonRepeats(run.session());
-      assertThatIOException().isThrownBy(() -> Rerun.of(run.session().journal()));
+      assertThat(summary(Rerun.of(run.session().journal()).play().journal()))
+          .isEqualTo(summary(run.session().journal()));
     }
   }
 }

@@ -20,7 +20,6 @@ import hearsay.verify.simulation.Schedule;
 import hearsay.verify.simulation.Simulation;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -121,26 +120,13 @@ class ReenactmentTest {
   }
 
   @Test
-  void progressIsToldAfterEachDeed() throws Exception {
-    try (var cluster = start(0)) {
-      cluster.operate("n1", 1).join();
-      cluster.operate("n2", 1).join();
-      var done = new ArrayList<Double>();
-
-      Rerun.of(agreed(cluster)).play(Duration.ZERO, done::add);
-
-      assertThat(done).containsExactly(0.45, 0.9);
-    }
-  }
-
-  @Test
   @Tag("long")
   void whereRealNodesEndOtherwiseItIsSaidBeforeWhichDeedTheyWereLastAlike() throws Exception {
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
     int refused = story.entries().size();
     story
         .clicked("n2", 5)
-        .happens(new JournalEvent.OperationsRefused("n2", 5, 0, Detail.of("card.disk.full")))
+        .happens(new JournalEvent.OperationsInDoubt("n2", 5, 0, Detail.of("card.disk.full")))
         .click("n1", 2)
         .tell("n1", "n2");
 
@@ -150,7 +136,7 @@ class ReenactmentTest {
         .contains(
             "n1 shows 3 at version 3 in the recording, and shows 8 at version 8 on real sockets");
     var parting = outcome.divergence().orElseThrow();
-    assertThat(parting.action().position()).isEqualTo(refused);
+    assertThat(parting.action().begin()).isEqualTo(refused);
     assertThat(
             outcome
                 .journal()
