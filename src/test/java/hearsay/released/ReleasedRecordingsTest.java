@@ -7,6 +7,7 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
 import hearsay.base.text.LegacyDetails;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.SessionFile;
 import java.io.IOException;
@@ -84,6 +85,20 @@ class ReleasedRecordingsTest {
     }
 
     assertThat(sampled).containsAll(leaves(JournalEvent.class).toList());
+  }
+
+  @Test
+  void everyKindOfStepHasASample() throws Exception {
+    var sampled = new HashSet<Class<?>>();
+    for (var file : recordings()) {
+      for (var entry : SessionFile.read(file, _ -> {}).journal().read(0, Integer.MAX_VALUE)) {
+        if (entry.event() instanceof JournalEvent.Stepped(var step, _)) {
+          sampled.add(step.getClass());
+        }
+      }
+    }
+
+    assertThat(sampled).containsAll(leaves(Step.class).toList());
   }
 
   @ParameterizedTest

@@ -17,6 +17,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
+import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -230,6 +231,21 @@ class StepLogTest {
       StepRunner.perform(cluster, new Step.Restart("n1"));
       assertThat(log.steps()).map(TakenStep::step).containsExactly(new Step.Restart("n1"));
       assertThat(log.steps()).isSameAs(log.steps());
+    }
+  }
+
+  @Test
+  void continuedOlderRecordingHasItsInferredStepsAndThenTheJournalledOnes() throws Exception {
+    var older = SessionFile.read(RELEASED.resolve("d2558802/amnesia.hearsay"), _ -> {}).journal();
+    var restart = StepLog.of(older).get(3);
+
+    try (var cluster = Cluster.resume(older, restart.begin(), ClusterSettings.of(1))) {
+      var log = new StepLog(cluster.journal());
+      cluster.crash("n2"); // the effect of a step in progress
+      assertThat(log.steps()).map(TakenStep::step).hasToString("[add 1 at n1, cut n1-n2, crash n1]");
+
+      StepRunner.perform(cluster, new Step.Restart("n2"));
+      assertThat(log.steps()).hasSize(4).isEqualTo(StepLog.of(JournalCopy.of(cluster.journal())));
     }
   }
 

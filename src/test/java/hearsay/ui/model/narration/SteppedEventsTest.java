@@ -27,8 +27,9 @@ class SteppedEventsTest {
     for (var format : List.of(TextFormat.CSV, TextFormat.SHIVIZ)) {
       format.write(journal, 0, journal.end(), exports, _ -> {});
     }
+    var withoutPositions = exports.toString().replaceAll("(?m)^([0-9.]+),[0-9]+,", "$1,");
     var bar = StoryLine.at(journal, journal.end()).text();
-    return List.of(SpokenEvents.of(events, 1_000), exports.toString(), bar.text(), bar.detail());
+    return List.of(SpokenEvents.of(events, 1_000), withoutPositions, bar.text(), bar.detail());
   }
 
   @ParameterizedTest
