@@ -16,6 +16,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -31,6 +32,7 @@ public final class FaultsPane extends VBox {
 
   private final FaultsViewModel model;
 
+  @FXML private ScrollPane faultsScroll;
   @FXML private VBox faultSections;
   @FXML private VBox faultEditor;
   @FXML private FlowPane faultScopes;
@@ -55,12 +57,17 @@ public final class FaultsPane extends VBox {
   public FaultsPane(FaultsViewModel model, GossipForm gossip) {
     this.model = model;
     FxmlForm.load(this, "faults.fxml", TEXTS);
-    faultSections.getChildren().add(1, gossip);
+    faultSections.getChildren().add(gossip);
     addScopes();
     bindEditor();
     bindList();
     bindPickedFrame();
     bindOrHide(faultsObstacle, model.obstacleProperty());
+  }
+
+  /// Scrolls to the gossip settings, which are the last section.
+  public void showGossip() {
+    faultsScroll.setVvalue(faultsScroll.getVmax());
   }
 
   private void addScopes() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.GossipSettings;
 import hearsay.ui.model.settings.DetailLevel;
-import javafx.scene.control.Button;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,12 +15,19 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class GossipOnScreenTest {
   @RegisterExtension
-  private final LabOnScreen lab = new LabOnScreen(ClusterSettings.of(3), DetailLevel.EXPERT);
+  private final LabOnScreen lab = new LabOnScreen(ClusterSettings.of(3), DetailLevel.LECTURE);
 
   @BeforeEach
-  void open() {
-    lab.robot().clickOn("#tab-faults");
-    lab.until(() -> lab.isShown("#fanout"));
+  void openFromTheMenu() {
+    lab.run(() -> lab.window().actions().get("network.gossip").run());
+    lab.until(() -> lab.isShown("#gossipApply") && isInViewport("#gossipApply"));
+  }
+
+  private boolean isInViewport(String id) {
+    var pane = lab.node("#faultsScroll");
+    var node = lab.node(id);
+    return pane.localToScene(pane.getLayoutBounds())
+        .contains(node.localToScene(node.getLayoutBounds()));
   }
 
   @Test
@@ -29,11 +35,8 @@ class GossipOnScreenTest {
     var before = lab.now().environment().gossip();
     assertThat(lab.node("#gossipApply").isDisabled()).isTrue();
 
-    lab.run(
-        () -> {
-          ((Spinner<?>) lab.node("#syncInterval")).increment();
-          ((Button) lab.node("#gossipApply")).fire();
-        });
+    lab.run(() -> ((Spinner<?>) lab.node("#syncInterval")).increment());
+    lab.click("#gossipApply");
 
     var wanted =
         new GossipSettings(

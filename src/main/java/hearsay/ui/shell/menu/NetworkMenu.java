@@ -8,6 +8,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
+import hearsay.ui.faults.FaultsPane;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.command.PartitionOffer;
 import hearsay.ui.model.format.PaceScale;
@@ -48,6 +49,7 @@ record NetworkMenu(
     BooleanSupplier hasFaults = () -> cluster.can(Capability.FAULTS);
     var partitions = cluster.allows(Control.PARTITION);
     BooleanSupplier blocks = () -> hasFaults.getAsBoolean() && partitions.getAsBoolean();
+    var faultsTab = panes.expertTab("network.faults", PaneActions.FAULTS_TAB);
     return ActionGroup.of(
         "menu.network",
         Action.of(KeyCommand.PAUSE, this::togglePause).checkedIf(pace.pausedProperty()::get),
@@ -85,10 +87,19 @@ record NetworkMenu(
         ActionGroup.dynamic("name.topology", this::topologies)
             .enabledIf(
                 () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
-        panes.expertTab("network.faults", PaneActions.FAULTS_TAB).enabledIf(hasFaults),
-        panes
-            .expertTab("network.gossip", PaneActions.FAULTS_TAB)
+        faultsTab.enabledIf(hasFaults),
+        Action.of("network.gossip", () -> showGossip(faultsTab))
             .enabledIf(() -> cluster.can(Capability.GOSSIP)));
+  }
+
+  private void showGossip(Action faultsTab) {
+    faultsTab.run();
+    var root = stage.getScene().getRoot();
+    root.applyCss();
+    root.layout(); // creates the pane, if it is shown for the first time
+    if (root.lookup("#faultsPane") instanceof FaultsPane pane) {
+      pane.showGossip();
+    }
   }
 
   private String selectedNode() {
