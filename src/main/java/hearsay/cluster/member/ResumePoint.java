@@ -126,7 +126,11 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
     check(rule.accepts(node.state()), "resume.rule", node.name());
     check(ClusterSettings.isClockOffset(node.clockOffsetMillis()), "resume.clock", node.name());
     try {
-      check(RecoveredState.isUsable(node.state(), code), "resume.state", node.name());
+      boolean isUsable = RecoveredState.isUsable(node.state(), code);
+      if (code != null && !isUsable) {
+        throw CommandRefusal.because("resume.custom", code.name());
+      }
+      check(isUsable, "resume.state", node.name());
     } catch (RuleFault fault) {
       throw CommandRefusal.because("refused.resume", fault.getLocalizedMessage());
     }

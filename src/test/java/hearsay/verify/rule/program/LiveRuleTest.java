@@ -2,10 +2,12 @@ package hearsay.verify.rule.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Wording;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Operation;
+import hearsay.journal.event.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,28 @@ class LiveRuleTest {
           assertThat(((CustomCounterState) cluster.state("n1")).text()).isEqualTo("['n1']");
           settings = cluster.settings();
         }
+      }
+    }
+  }
+
+  @Test
+  void onlyTheProgramThatMadeTheStatesContinuesThem(@TempDir Path folder) throws IOException {
+    var file = Programs.write(folder, WRITERS);
+    try (var program = Programs.start(file);
+        var other = Programs.start(file);
+        var cluster =
+            Cluster.start(ClusterSettings.of(2).withRule(program.live()).withManual(true))) {
+      cluster.operate("n1", Operation.of(1)).join();
+      var moment = cluster.journal().latest();
+      cluster.operate("n2", Operation.of(1)).join();
+
+      assertThat(Cluster.obstacle(moment, cluster.settings().withRule(other.live())))
+          .contains(Wording.CLUSTER.text("resume.custom", moment.ruleName()));
+      assertThat(Cluster.obstacle(moment, cluster.settings())).isEmpty();
+      try (var resumed = Cluster.resume(cluster.journal(), moment.position(), cluster.settings())) {
+        resumed.manual().play(new Step.Deliver("m1", "n2"));
+
+        assertThat(((CustomCounterState) resumed.state("n2")).text()).isEqualTo("['n1']");
       }
     }
   }
