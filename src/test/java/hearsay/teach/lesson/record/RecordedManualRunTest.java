@@ -1,18 +1,16 @@
 package hearsay.teach.lesson.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.story.Stories;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.LessonRun;
-import hearsay.verify.rule.StoryParser;
-import hearsay.verify.rule.StoryStepper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +53,7 @@ class RecordedManualRunTest {
     "LWW, n1+milk@9 n1>n2 n2+eggs@4 n2>n3"
   })
   void storyBecomesALessonWithTheSameResult(Rule rule, String story) throws Exception {
-    assertLessonRepeats(StoryStepper.record(rule, StoryParser.parse(story), 0));
+    assertLessonRepeats(Stories.record(rule, story));
   }
 
   @ParameterizedTest
@@ -73,13 +71,14 @@ class RecordedManualRunTest {
   }
 
   @Test
-  void clicksAndQuorumMessagesBecomeALesson() throws IOException {
+  void clicksAndQuorumMessagesBecomeALesson() throws Exception {
     try (var run = new RecordedStory(Rule.PN, 3, Topology.MESH, false, 1)) {
       run.tell("Clicks", "manual on", "add 2 at n1", "drop m1 to n2", "duplicate m1 to n3")
           .tell("Quorums", "consistency majority", "add 1 at n2", "read at n3");
 
       assertLessonRepeats(run.session());
-      assertThatIOException().isThrownBy(() -> Rerun.of(run.session().journal()));
+      assertThat(summary(Rerun.of(run.session().journal()).play().journal()))
+          .isEqualTo(summary(run.session().journal()));
     }
   }
 }
