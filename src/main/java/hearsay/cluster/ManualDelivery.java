@@ -319,12 +319,17 @@ public final class ManualDelivery {
     return false;
   }
 
+  /// Waits until all nodes have finished their work.
+  void settleAll() {
+    members.all().forEach(this::settle);
+  }
+
   /// Waits until the node has finished its work, and what it has sent is waiting.
   private void settle(Member member) {
     var runner = member.runner();
     var deadline = waits.forMove();
     if (!runner.awaitHandled(deadline.remainingNanos())
-        || !deadline.await(() -> !isOn() || !runner.isRunning() || runner.isIdle())) {
+        || !deadline.await(() -> !isOn() || !runner.isRunning() || runner.isSettled())) {
       throw deadline.missed("timeout.move", List.of(member.name()));
     }
     try {
