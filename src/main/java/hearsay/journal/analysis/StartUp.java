@@ -8,8 +8,12 @@ import org.jspecify.annotations.Nullable;
 /// links, a fork's faults and crashes, and then its settings. A simulation journals its links and
 /// then its nodes, all at one time.
 final class StartUp {
-  /// The time that real nodes may take to start.
-  private static final long MAX_MILLIS = 1_000;
+  /// The time that real nodes may take to start on a busy machine. It is generous, because a
+  /// setting that the user chose before any other step may as well count as a part of the setup.
+  private static final long MAX_MILLIS = 10_000;
+
+  /// The time in which a fork takes over its faults and crashes.
+  private static final long MAX_FORK_MILLIS = 1_000;
 
   private boolean isSimulated;
   private boolean hasNodes;
@@ -47,15 +51,16 @@ final class StartUp {
       }
       return isOn;
     }
+    long millis = entry.wallMillis() - linked.wallMillis();
     isOn =
         isSimulated
             ? entry.atNanos() == linked.atNanos()
-            : entry.wallMillis() - linked.wallMillis() < MAX_MILLIS
-                && !(event instanceof JournalEvent.DiscoveryStarted);
+            : millis < MAX_MILLIS && !(event instanceof JournalEvent.DiscoveryStarted);
     return isOn
         && switch (event) {
           case JournalEvent.NodeStarted _ -> isSimulated;
-          case JournalEvent.LinkFaultsChanged _, JournalEvent.NodeCrashed _ -> isFork;
+          case JournalEvent.LinkFaultsChanged _, JournalEvent.NodeCrashed _ ->
+              isFork && millis < MAX_FORK_MILLIS;
           case JournalEvent.ConsistencyChanged _ -> true;
           case JournalEvent.DeliveryChanged(boolean isManual) -> isManual;
           case JournalEvent _ -> false;

@@ -9,8 +9,9 @@ import java.util.List;
 
 /// The steps of one journal, read as it grows. Not thread-safe.
 ///
-/// A live cluster journals each step. Steps are inferred only in a finished run that has journalled
-/// none, so a step that is in progress is never guessed.
+/// A live cluster journals each step. Steps are inferred only for a finished run that has
+/// journalled none: a recording, or the part before a [JournalEvent.Continued]. So a step that is
+/// in progress is never guessed.
 public final class StepLog {
   private final Journal journal;
   private final List<TakenStep> steps = new ArrayList<>();
@@ -50,6 +51,8 @@ public final class StepLog {
     if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
       mayInfer = false;
       steps.add(new TakenStep(step, begin, entry.position() + 1));
+    } else if (entry.event() instanceof JournalEvent.Continued) {
+      inferBefore(entry.position());
     }
   }
 

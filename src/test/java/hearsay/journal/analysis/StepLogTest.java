@@ -52,7 +52,7 @@ class StepLogTest {
     return StepLog.of(journal).stream().map(it -> it.step().toString()).toList();
   }
 
-  /// Returns the run as an older release would have recorded a user who takes 2 s for each step.
+  /// Returns the run as an older release would have recorded a user who takes 20 s for each step.
   /// Another event takes the place of each `Stepped`, so that all positions stay the same.
   private static Journal asOlderRecording(Journal journal) {
     var steps = StepLog.of(journal);
@@ -64,7 +64,7 @@ class StepLogTest {
               ? new JournalEvent.RoundRescheduled("n1", 0)
               : entry.event();
       entries.add(
-          new JournalEntry(entry.position(), entry.atNanos(), 1_000_000 + 2_000 * begun, event));
+          new JournalEntry(entry.position(), entry.atNanos(), 1_000_000 + 20_000 * begun, event));
     }
     return Journal.recorded(ClusterSnapshot.EMPTY, entries);
   }
@@ -242,7 +242,9 @@ class StepLogTest {
     try (var cluster = Cluster.resume(older, restart.begin(), ClusterSettings.of(1))) {
       var log = new StepLog(cluster.journal());
       cluster.crash("n2"); // the effect of a step in progress
-      assertThat(log.steps()).map(TakenStep::step).hasToString("[add 1 at n1, cut n1-n2, crash n1]");
+      assertThat(log.steps())
+          .map(TakenStep::step)
+          .hasToString("[add 1 at n1, cut n1-n2, crash n1]");
 
       StepRunner.perform(cluster, new Step.Restart("n2"));
       assertThat(log.steps()).hasSize(4).isEqualTo(StepLog.of(JournalCopy.of(cluster.journal())));
