@@ -8,33 +8,47 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The time from a key press until the window's model shows its result, while a story of 30 steps
-/// on 5 nodes is played and then undone. Drawing is not included.
+/// on 5 nodes is played and taken back, and while its run is continued from the past. Drawing is
+/// not included.
 record StorySteps() implements Benchmark {
   private static final int NODES = 5;
   private static final int STEPS = 30;
 
   @Override
   public List<Figure> run(Effort effort) throws IOException {
+    var stepNanos = new long[STEPS];
+    var backNanos = new long[STEPS];
+    var continueNanos = new long[STEPS];
+    var startOverNanos = new long[STEPS];
     try (var lab = new PulsedLab(ClusterSettings.of(NODES))) {
       var player = lab.model().storyPlayer();
       var error = player.open(story());
       if (error.isPresent()) {
         throw new IOException(error.get());
       }
-      var stepNanos = new long[STEPS];
-      var undoNanos = new long[STEPS];
+      var steps = lab.model().steps();
       for (int i = 0; i < STEPS; i++) {
-        stepNanos[i] = nanosUntilListed(lab, player::next, i + 1);
+        stepNanos[i] = nanosUntilTaken(lab, steps::next, i + 1);
       }
       for (int i = 0; i < STEPS; i++) {
-        undoNanos[i] = nanosUntilListed(lab, lab.model().steps()::undo, STEPS - 1 - i);
+        backNanos[i] = nanosUntilTaken(lab, steps::back, STEPS - 1 - i);
       }
-      return List.of(
-          figure("step, median", stepNanos, 0.5),
-          figure("step, slowest", stepNanos, 1),
-          figure("undo, median", undoNanos, 0.5),
-          figure("undo, slowest", undoNanos, 1));
+      lab.model().timeline().backToLive();
+      for (int i = 0; i < STEPS; i++) {
+        var _ = nanosUntilTaken(lab, steps::back, STEPS - 1);
+        continueNanos[i] =
+            nanosUntilTaken(lab, () -> lab.model().operations().operate("n1", 1), STEPS);
+        startOverNanos[i] = nanosUntilTaken(lab, lab.model().run()::startOver, 0);
+        var _ = nanosUntilTaken(lab, steps::back, STEPS);
+      }
     }
+    return List.of(
+        figure("step, median", stepNanos, 0.5),
+        figure("step, slowest", stepNanos, 1),
+        figure("undo, median", backNanos, 0.5),
+        figure("undo, slowest", backNanos, 1),
+        figure("continue, median", continueNanos, 0.5),
+        figure("start over, median", startOverNanos, 0.5));
   }
 
   /// Each node in turn makes an update, which then arrives at the next node.
@@ -45,11 +59,13 @@ record StorySteps() implements Benchmark {
         .collect(Collectors.joining(" "));
   }
 
-  private static long nanosUntilListed(PulsedLab lab, Runnable press, int steps) {
+  private static long nanosUntilTaken(PulsedLab lab, Runnable press, int steps) {
     lab.pulse();
     long startNanos = System.nanoTime();
     press.run();
-    lab.until(() -> lab.model().steps().listProperty().get().labels().size() == steps);
+    do {
+      lab.pulse();
+    } while (lab.model().steps().listProperty().get().taken() != steps);
     return System.nanoTime() - startNanos;
   }
 

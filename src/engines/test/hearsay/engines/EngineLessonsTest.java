@@ -127,7 +127,7 @@ class EngineLessonsTest {
   }
 
   private static void isolate(Engine cluster, String node) {
-    cluster.steps().partition(List.of(Set.of(node)), "Isolated " + node);
+    cluster.steps().partition(List.of(Set.of(node)));
   }
 
   private static void held(Engine cluster, String lesson, String words) {

@@ -72,7 +72,7 @@ class EngineQuorumsTest {
     cluster.setConsistency(Consistency.MAJORITY);
     assertRead(cluster, "n3", Status.CONFIRMED, 0);
 
-    cluster.steps().partition(List.of(Set.of("n3")), "Isolated n3");
+    cluster.steps().partition(List.of(Set.of("n3")));
     assertThat(write(cluster, "n1", 1)).isEqualTo(Status.CONFIRMED);
     assertRead(cluster, "n2", Status.CONFIRMED, 1);
     assertThat(write(cluster, "n3", 10)).isEqualTo(Status.UNKNOWN);

@@ -95,7 +95,7 @@ public final class Cluster implements Engine {
     var waits = new NodeWaits(settings.rule(), clock, members, realNanos);
     this.links = new LinkControl(members, journal);
     this.commands = new CommandLock(clock::recheckStopCondition);
-    this.steps = new LinkEditor(commands, links, journal);
+    this.steps = new LinkEditor(commands, links);
     this.requests = new RequestJournaler(journal);
     this.client = new QuorumClient(members, clock, requests);
     this.time =

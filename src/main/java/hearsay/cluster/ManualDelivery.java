@@ -92,12 +92,9 @@ public final class ManualDelivery {
     }
   }
 
-  /// Skips the message names that a compared cluster has used, without blocking. A rule with
-  /// quorums skips none, because a replay must give its requests and replies the same names.
+  /// Skips the message names that a compared cluster has used.
   public void alignNames(ManualDelivery other) {
-    if (!cluster.settings().supportsQuorums()) {
-      messages.skipTo(other.messages.nextName());
-    }
+    messages.skipTo(other.messages.nextName());
   }
 
   /// Makes a node send its whole state to all its neighbours, and returns the message's name.

@@ -3,7 +3,6 @@ package hearsay.cluster;
 import static java.util.stream.Collectors.toMap;
 
 import hearsay.base.text.Detail;
-import hearsay.cluster.link.Partitions;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
@@ -19,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -117,11 +117,11 @@ public final class StepRunner {
       }
       case Step.Round(var node) ->
           (node == null ? engine.nodes() : List.of(node)).forEach(engine.asCluster()::runRound);
-      case Step.Cut(var links) -> engine.steps().sever(links, "");
-      case Step.Split(var groups) -> engine.steps().partition(groups, "");
-      case Step.Isolate(var node) -> engine.steps().sever(isolating(node));
+      case Step.Cut(var links) -> engine.steps().sever(links);
+      case Step.Split(var groups) -> engine.steps().partition(groups);
+      case Step.Isolate(var node) -> engine.steps().partition(List.of(Set.of(node)));
       case Step.Heal(var links) when links.isEmpty() -> engine.steps().healAll();
-      case Step.Heal(var links) -> engine.steps().heal(links, "");
+      case Step.Heal(var links) -> engine.steps().heal(links);
       case Step.Lose(double loss, var links) -> lose(loss, links);
       case Step.SetFaults(var groups) -> setFaults(groups);
       case Step.Rewire(var topology) -> engine.asCluster().setTopology(topology);
@@ -221,23 +221,16 @@ public final class StepRunner {
     return Optional.empty();
   }
 
-  private Partitions.Cut isolating(String node) {
-    if (engine.journal().latest().node(node).isEmpty()) {
-      throw CommandRefusal.noNode(node);
-    }
-    return Partitions.isolate(node, engine.links());
-  }
-
   private void lose(double loss, Collection<Link> links) {
     var lossy =
         orAll(links).stream().collect(toMap(it -> it, it -> engine.faults(it).withLoss(loss)));
-    engine.steps().setFaults(lossy, "");
+    engine.steps().setFaults(lossy);
   }
 
   private void setFaults(List<Step.SetFaults.Group> groups) {
     var faults = new LinkedHashMap<Link, LinkFaults>();
     groups.forEach(group -> orAll(group.links()).forEach(link -> faults.put(link, group.faults())));
-    engine.steps().setFaults(faults, "");
+    engine.steps().setFaults(faults);
   }
 
   private Collection<Link> orAll(Collection<Link> links) {

@@ -58,6 +58,7 @@ public final class Journal {
   private final NavigableMap<Long, Long> jumps = new ConcurrentSkipListMap<>();
 
   private boolean isCompactionPending;
+  private volatile boolean isSealed;
 
   /// Guards [#history], and must be acquired before [#appendLock]. Readers and compaction hold this
   /// lock for one segment of entries at a time. The lock is fair, so they take turns.
@@ -191,11 +192,6 @@ public final class Journal {
     return journal;
   }
 
-  /// Whether this journal is read-only.
-  public boolean isRecorded() {
-    return isRecorded;
-  }
-
   /// Returns the run's start time in epoch milliseconds, or 0 if the journal is empty.
   public long originMillis() {
     return originMillis;
@@ -259,6 +255,9 @@ public final class Journal {
   /// may also evict the oldest entries.
   public long append(JournalEvent event) {
     require(!isRecorded, "a recording is read-only");
+    if (isSealed) {
+      return end();
+    }
     // Read outside the lock, because the clock has its own lock.
     long now = clusterNanos.getAsLong();
     double fill;
@@ -308,10 +307,20 @@ public final class Journal {
     synchronized (appendLock) {
       lastNanos = Math.max(lastNanos, now);
       long wallMillis = wallClock.getAsLong();
-      for (var event : events) {
+      for (var event : isSealed ? List.<JournalEvent>of() : events) {
         store.append(new JournalEntry(store.end(), lastNanos, wallMillis, event));
       }
     }
+  }
+
+  /// Whether this journal is a read-only recording.
+  public boolean isRecorded() {
+    return isRecorded;
+  }
+
+  /// Ignores all further events, so that a cluster's shutdown does not become part of its run.
+  public void seal() {
+    isSealed = true;
   }
 
   private void compact() {

@@ -85,11 +85,15 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
 
   /// Returns the entry at `index` and the concurrent ones that follow it.
   public List<Entry> group(int index) {
-    int end = index + 1;
+    return firstGroup(entries.subList(index, entries.size()));
+  }
+
+  public static List<Entry> firstGroup(List<Entry> entries) {
+    int end = 1;
     while (end < entries.size() && entries.get(end).isConcurrent()) {
       end++;
     }
-    return entries.subList(index, end);
+    return entries.subList(0, end);
   }
 
   /// Adds the line to an error that names one of this story's steps.

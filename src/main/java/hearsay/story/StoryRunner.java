@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.StepRunner;
@@ -9,9 +10,11 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.verdict.Settling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
@@ -26,9 +29,16 @@ public final class StoryRunner {
   /// The hops within which anti-entropy sends a message on a quiet link.
   private static final int HOPS = 10;
 
+  private static final Duration HURRY_LIMIT = Duration.ofSeconds(10);
+
   private static final long POLL_NANOS = 500_000;
 
   private StoryRunner() {}
+
+  /// Takes a step on every cluster, and returns the reason if a node refuses it.
+  public interface Taker {
+    Optional<Detail> take(Step step) throws IOException;
+  }
 
   /// Plays a [Story#group] of steps, with no delivery between them. It blocks until they are in the
   /// journal, and does not wait for gossip. The caller must handle `start over`.
@@ -36,31 +46,49 @@ public final class StoryRunner {
   /// @throws IllegalArgumentException if a step is refused, with a message for the user
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static void play(Engine engine, List<Story.Entry> group) throws IOException {
+    play(List.of(engine.asCluster()), group, step -> StepRunner.start(engine, step).join());
+  }
+
+  /// Plays a group on the clusters of a comparison.
+  public static void play(List<Cluster> clusters, List<Story.Entry> group, Taker taker)
+      throws IOException {
     var steps = group.stream().map(entry -> (Step) entry.command()).toList();
     boolean isSingle = steps.size() == 1 && !(steps.getFirst() instanceof Step.Intercept);
-    if (isSingle || !(engine instanceof Cluster cluster)) {
-      for (var step : steps) {
-        play(engine, step);
-      }
-      return;
-    }
-    cluster.clock().freeze();
+    var frozen = isSingle ? List.<Cluster>of() : clusters;
+    frozen.forEach(cluster -> cluster.clock().freeze());
     try {
       for (var step : steps) {
         if (step instanceof Step.Intercept it) {
-          awaitMessage(cluster, it.link());
+          clusters.forEach(cluster -> awaitMessage(cluster, it.link()));
         }
-        play(engine, step);
+        play(clusters.getFirst(), step, taker);
       }
     } finally {
-      cluster.clock().unfreeze();
+      frozen.forEach(cluster -> cluster.clock().unfreeze());
+    }
+  }
+
+  /// Lets the gossip of the previous step finish at full speed, because the next step is due. It
+  /// gives up if that takes long, as it may on a link that loses almost everything.
+  public static void hurry(Cluster cluster) {
+    var before = cluster.journal().latest();
+    if (Settling.isSettled(before)) {
+      return;
+    }
+    var time = cluster.time();
+    time.setHopNanos(Math.min(before.hopNanos(), cluster.clock().hopClusterNanos()));
+    time.resume();
+    await(cluster, Settling::isSettled, HURRY_LIMIT);
+    time.setHopNanos(before.hopNanos());
+    if (before.isPaused()) {
+      time.pause();
     }
   }
 
   /// Concurrent updates go on if only some of their nodes refuse, as they do in the window.
-  private static void play(Engine engine, Step step) throws IOException {
+  private static void play(Engine engine, Step step, Taker taker) throws IOException {
     long begin = engine.journal().end();
-    var refusal = StepRunner.start(engine, step).join();
+    var refusal = taker.take(step);
     if (refusal.isPresent() && !(step instanceof Step.Together && isTaken(engine, begin))) {
       throw new IllegalArgumentException(StoredText.translate(refusal.get()));
     }

@@ -47,7 +47,7 @@ class AmnesiaTest {
     assertThat(now().environment().isAmnesiac()).isTrue();
 
     cluster.crash("n2");
-    cluster.steps().sever(Partitions.isolate("n2", cluster.links()).links(), "Isolated n2");
+    cluster.steps().sever(Partitions.isolate("n2", cluster.links()).links());
     cluster.restart("n2");
 
     assertThat(actor("n2")).isEqualTo(before);

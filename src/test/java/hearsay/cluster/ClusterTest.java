@@ -42,7 +42,7 @@ class ClusterTest {
   @Test
   void twoHalvesDifferUntilTheyAreHealed() throws IOException {
     try (var cluster = Clusters.start(5)) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2")), "Cut into halves");
+      cluster.steps().partition(List.of(Set.of("n1", "n2")));
       cluster.operate("n1", 3);
       cluster.operate("n5", 4);
 
@@ -67,7 +67,7 @@ class ClusterTest {
       awaitConverged(cluster, 2);
       eventually().until(() -> cluster.openSockets(new Link("n1", "n2")) == 2);
 
-      cluster.steps().sever(both("n1", "n2"), "Cut n1–n2");
+      cluster.steps().sever(both("n1", "n2"));
 
       assertThat(cluster.openSockets(new Link("n1", "n2"))).isZero();
       assertThat(cluster.openSockets(new Link("n2", "n1"))).isZero();
@@ -81,7 +81,7 @@ class ClusterTest {
   @Test
   void aOneWayCutLetsTheOtherWayThrough() throws IOException {
     try (var cluster = Clusters.start(2)) {
-      cluster.steps().sever(Set.of(new Link("n1", "n2")), "Muted n1");
+      cluster.steps().sever(Set.of(new Link("n1", "n2")));
 
       cluster.operate("n2", 1);
       awaitConverged(cluster, 1);
@@ -154,8 +154,8 @@ class ClusterTest {
   @Test
   void theTopologyRewiresLiveAndKeepsCutsOnLinksThatStay() throws IOException {
     try (var cluster = Clusters.start(5)) {
-      cluster.steps().sever(both("n1", "n2"), "Cut n1–n2");
-      cluster.steps().sever(both("n1", "n3"), "Cut n1–n3");
+      cluster.steps().sever(both("n1", "n2"));
+      cluster.steps().sever(both("n1", "n3"));
 
       cluster.setTopology(Topology.LINE);
 
@@ -175,10 +175,10 @@ class ClusterTest {
   @Test
   void cutsOfLinksThatAreAwayAreForgottenOnceLinksAreCutOrHealed() throws IOException {
     try (var cluster = Clusters.start(5)) {
-      cluster.steps().sever(both("n1", "n3"), "Cut n1–n3");
+      cluster.steps().sever(both("n1", "n3"));
       cluster.setTopology(Topology.LINE);
 
-      cluster.steps().sever(both("n4", "n5"), "Cut n4–n5");
+      cluster.steps().sever(both("n4", "n5"));
       cluster.setTopology(Topology.MESH);
 
       assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.NONE);
@@ -200,8 +200,8 @@ class ClusterTest {
   @Test
   void stepsOfLinkFaultsAreTakenBackAndDoneAgain() throws IOException {
     try (var cluster = Clusters.start(3)) {
-      cluster.steps().sever(both("n1", "n2"), "Cut n1–n2");
-      cluster.steps().sever(both("n1", "n3"), "Cut n1–n3");
+      cluster.steps().sever(both("n1", "n2"));
+      cluster.steps().sever(both("n1", "n3"));
 
       assertThat(cluster.steps().undo()).contains(new LinkEditor.UndoResult("Cut n1–n3", false));
       assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.NONE);
@@ -241,7 +241,7 @@ class ClusterTest {
       assertThatThrownBy(() -> cluster.operate("n9", 1))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessage(CLUSTER.text("refused.node", "n9"));
-      assertThatThrownBy(() -> cluster.steps().sever(Set.of(new Link("n1", "n7")), "Cut"))
+      assertThatThrownBy(() -> cluster.steps().sever(Set.of(new Link("n1", "n7"))))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessage(CLUSTER.text("refused.link", "n1", "n7"));
       assertThatThrownBy(() -> cluster.operate("n1", 0))

@@ -190,7 +190,7 @@ class FrameStepsTest {
     start(Rule.PN);
     var frame = onItsWay();
     cluster.steps().duplicateFrame(frame);
-    cluster.steps().sever(Set.of(LINK.reversed()), "Cut");
+    cluster.steps().sever(Set.of(LINK.reversed()));
 
     assertThat(cluster.steps().undo()).contains(new LinkEditor.UndoResult("Cut", false));
     assertThat(cluster.steps().undo())

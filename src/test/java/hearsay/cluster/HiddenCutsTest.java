@@ -24,7 +24,7 @@ class HiddenCutsTest {
   })
   void areUndoneAndRedoneWithTheOthers(String deeds, int cut) throws IOException {
     try (var cluster = Cluster.start(ClusterSettings.of(5))) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2")), "Halves");
+      cluster.steps().partition(List.of(Set.of("n1", "n2")));
 
       for (var deed : deeds.split(" ")) {
         switch (deed) {

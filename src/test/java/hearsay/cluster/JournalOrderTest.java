@@ -61,7 +61,7 @@ class JournalOrderTest {
       cluster.operate(last, 1).join();
       cluster.crash(last);
       cluster.restart(last);
-      cluster.steps().sever(Clusters.both(names.get(i), last), "cut");
+      cluster.steps().sever(Clusters.both(names.get(i), last));
       cluster.steps().healAll();
     }
     clickers.forEach(Clusters::join);

@@ -235,7 +235,7 @@ class ManualDeliveryTest {
     startManual(4);
     update("n1", 1);
 
-    cluster.steps().sever(Clusters.both("n1", "n2"), "cut");
+    cluster.steps().sever(Clusters.both("n1", "n2"));
     cluster.removeNode("n3");
     var added = cluster.addNode();
     assertThat(waiting()).containsExactly("m1>n4");

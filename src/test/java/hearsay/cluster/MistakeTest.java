@@ -38,7 +38,7 @@ class MistakeTest {
   }
 
   private void bothCountWhileApart() {
-    cluster.steps().sever(Partitions.isolate("n1", cluster.links()).links(), "Isolated n1");
+    cluster.steps().sever(Partitions.isolate("n1", cluster.links()).links());
     cluster.operate("n1", 1).join();
     cluster.operate("n2", 1).join();
     cluster.steps().healAll();
@@ -92,7 +92,7 @@ class MistakeTest {
   @Test
   void whatIsAcknowledgedBeforeItIsOnDiskDiesWithTheNode() throws IOException {
     start(InjectedBug.EARLY_ACK, 2, Topology.MESH);
-    cluster.steps().sever(Partitions.isolate("n1", cluster.links()).links(), "Isolated n1");
+    cluster.steps().sever(Partitions.isolate("n1", cluster.links()).links());
 
     cluster.operate("n1", 1).join();
     cluster.crash("n1");

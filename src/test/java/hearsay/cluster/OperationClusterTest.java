@@ -41,7 +41,7 @@ class OperationClusterTest {
   @EnumSource(names = {"FIFO", "CAUSAL"})
   void anyNodeResendsAfterAPartitionARestartAndAJoin(DeliveryOrder order) throws Exception {
     try (var cluster = start(order, 3)) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")), "");
+      cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
       cluster.operate("n1", 10).join();
       cluster.operate("n3", -1).join();
       eventually().until(() -> Clusters.value(cluster, "n2") == 10);
@@ -75,7 +75,7 @@ class OperationClusterTest {
     try (var cluster = start(DeliveryOrder.ARRIVAL, 3)) {
       cluster.operate("n1", 1).join();
       awaitConverged(cluster, 1);
-      cluster.steps().sever(both("n1", "n3"), "");
+      cluster.steps().sever(both("n1", "n3"));
       cluster.operate("n1", 10).join();
       eventually().until(() -> Clusters.value(cluster, "n2") == 11);
       cluster.crash("n2");
@@ -95,7 +95,7 @@ class OperationClusterTest {
   @Test
   void inArrivalOrderAHealedPartitionHasNoSides() throws Exception {
     try (var cluster = start(DeliveryOrder.ARRIVAL, 3)) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")), "");
+      cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
       cluster.operate("n3", 1).join();
 
       cluster.steps().healAll();
@@ -115,7 +115,7 @@ class OperationClusterTest {
     try (var cluster = start(order, 4)) {
       cluster
           .steps()
-          .setFaults(cluster.links().stream().collect(Collectors.toMap(it -> it, _ -> faults)), "");
+          .setFaults(cluster.links().stream().collect(Collectors.toMap(it -> it, _ -> faults)));
       long total = 0;
       for (int i = 1; i <= 120; i++) {
         int amount = 1 + random.nextInt(9);

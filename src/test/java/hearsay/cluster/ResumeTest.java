@@ -96,11 +96,10 @@ class ResumeTest {
   @EnumSource(names = {"PN", "VERSIONED"})
   void startsAsTheMomentWasAndThenConverges(Rule rule) throws IOException {
     var source = started(4, rule);
-    source.steps().partition(List.of(Set.of("n1", "n2")), "Cut");
+    source.steps().partition(List.of(Set.of("n1", "n2")));
     source
         .steps()
-        .setFaults(
-            Map.of(new Link("n1", "n2"), new LinkFaults(false, 5, 6, 0.5, 0.25, 0.125)), "Rough");
+        .setFaults(Map.of(new Link("n1", "n2"), new LinkFaults(false, 5, 6, 0.5, 0.25, 0.125)));
     click(source, "n1", 3);
     click(source, "n3", 2);
     eventually().until(() -> value(source, "n2") == 3 && value(source, "n4") == 2);
@@ -130,7 +129,7 @@ class ResumeTest {
   void theLastWriterBeforeAResumeStillWins() throws IOException {
     var source =
         started(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1).withBug(InjectedBug.CLOCK));
-    source.steps().sever(source.links(), "Cut");
+    source.steps().sever(source.links());
     for (var number : List.of(5, 1, 4, 2, 3)) {
       click(source, "n" + number, number);
     }
@@ -161,7 +160,7 @@ class ResumeTest {
   @Test
   void theJournalKeepsThePastAndAddsNothingThatAViewShows() throws IOException {
     var source = started(ClusterSettings.of(3).withLog(true));
-    source.steps().partition(List.of(Set.of("n1")), "Cut");
+    source.steps().partition(List.of(Set.of("n1")));
     click(source, "n2", 1);
     source.crash("n3");
     source.time().pause();
@@ -263,7 +262,7 @@ class ResumeTest {
     var read = isLinearizable ? ConsistencyLevel.LINEARIZABLE : ConsistencyLevel.MAJORITY;
     var levels = new Consistency(ConsistencyLevel.MAJORITY, read);
     var source = started(ClusterSettings.of(5).withConsistency(levels));
-    source.steps().partition(List.of(Set.of("n1", "n2")), "Cut");
+    source.steps().partition(List.of(Set.of("n1", "n2")));
     StepRunner.perform(
         source, isWrite ? new Step.Operate("n1", Operation.of(1), null) : new Step.Read("n1"));
     eventually()
@@ -285,7 +284,7 @@ class ResumeTest {
         resumed(
             source.journal(), progress.position() + 1, source.settings().withHopNanos(5 * SECOND));
     next.crash("n2");
-    next.steps().heal(both("n1", "n3"), "Heal");
+    next.steps().heal(both("n1", "n3"));
     next.time().pause();
     eventually()
         .until(
@@ -378,7 +377,7 @@ class ResumeTest {
   @EnumSource(names = {"PN", "VERSIONED"})
   void aPartitionStays(Rule rule) throws IOException {
     var source = started(3, rule);
-    source.steps().partition(List.of(Set.of("n1")), "Cut");
+    source.steps().partition(List.of(Set.of("n1")));
     click(source, "n1", 2);
 
     var next = resumed(source);
@@ -395,7 +394,7 @@ class ResumeTest {
   void aCrashedNodeIsCrashedAndComesBackWithWhatItsLogHolds(Rule rule, boolean isLogged)
       throws IOException {
     var source = started(new ClusterSettings(3, rule, Topology.MESH, 0, 1).withLog(isLogged));
-    source.steps().partition(List.of(Set.of("n2")), "Cut");
+    source.steps().partition(List.of(Set.of("n2")));
     click(source, "n2", 4);
     source.crash("n2");
     var moment = source.journal().latest();
@@ -448,8 +447,8 @@ class ResumeTest {
     click(source, "n1", 3);
     awaitConverged(source, 3);
     source.setAmnesia(true);
-    source.steps().sever(Set.copyOf(both("n1", "n2")), "Cut");
-    source.steps().sever(Set.copyOf(both("n1", "n3")), "Cut");
+    source.steps().sever(Set.copyOf(both("n1", "n2")));
+    source.steps().sever(Set.copyOf(both("n1", "n3")));
     source.crash("n1");
     source.restart("n1");
     click(source, "n1", 1);

@@ -12,6 +12,7 @@ import hearsay.cluster.observe.ExternalNodes;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.FrameId;
+import hearsay.engine.net.transport.HeldFrame;
 import hearsay.engine.net.transport.Transport;
 import hearsay.engine.node.Event;
 import hearsay.engine.protocol.PeerAddress;
@@ -239,12 +240,11 @@ public final class LinkControl implements LinkTable {
   }
 
   @Override
-  public Optional<FrameHandle> held(FrameId id) {
+  public Optional<HeldFrame> held(FrameId id) {
     for (var member : members.all()) {
       var held = member.transport().held(id);
       if (held.isPresent()) {
-        var from = members.nameOf(held.get().frame().sender());
-        return Optional.of(new FrameHandle(held.get(), new Link(from, member.name())));
+        return held;
       }
     }
     return Optional.empty();

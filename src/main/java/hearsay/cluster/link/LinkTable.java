@@ -3,6 +3,7 @@ package hearsay.cluster.link;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.FrameId;
+import hearsay.engine.net.transport.HeldFrame;
 import hearsay.journal.event.Link;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ public interface LinkTable {
   void requireNode(String name);
 
   /// Finds a delayed message that is still in flight.
-  default Optional<FrameHandle> held(FrameId frame) {
+  default Optional<HeldFrame> held(FrameId frame) {
     return Optional.empty();
   }
 

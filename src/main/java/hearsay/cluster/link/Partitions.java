@@ -3,6 +3,7 @@ package hearsay.cluster.link;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Pure functions that select the links to cut for common network partitions, so that the UI can
 /// preview a partition before applying it.
@@ -28,23 +30,30 @@ public final class Partitions {
   private Partitions() {}
 
   /// A named set of links to cut, with the predicate that selected them.
-  public record Cut(Set<Link> links, String caption, Predicate<Link> rule) {
+  ///
+  /// @param partition the step that cuts these links in any topology, if there is one
+  public record Cut(
+      Set<Link> links, String caption, Predicate<Link> rule, @Nullable Step partition) {
     public Cut {
       links = Set.copyOf(links);
     }
 
-    public Cut(Set<Link> links, String caption) {
-      this(links, caption, Set.copyOf(links)::contains);
+    public Cut among(Collection<Link> others) {
+      return cut(others, rule, caption, partition);
     }
 
-    public Cut among(Collection<Link> others) {
-      return cut(others, rule, caption);
+    public Step step() {
+      return partition == null ? new Step.Cut(links) : partition;
     }
   }
 
-  private static Cut cut(Collection<Link> links, Predicate<Link> rule, String caption) {
+  private static Cut cut(
+      Collection<Link> links, Predicate<Link> rule, String caption, @Nullable Step partition) {
     return new Cut(
-        links.stream().filter(rule).collect(Collectors.toUnmodifiableSet()), caption, rule);
+        links.stream().filter(rule).collect(Collectors.toUnmodifiableSet()),
+        caption,
+        rule,
+        partition);
   }
 
   /// Separates the nodes on the left of the screen from those on the right. If the number of nodes
@@ -57,7 +66,7 @@ public final class Partitions {
   }
 
   private static Cut halved(List<String> nodes, Collection<Link> links) {
-    return cut(links, crossing(List.of(left(nodes, links))), TEXTS.get("cut.halves"));
+    return between(List.of(left(nodes, links)), links, TEXTS.get("cut.halves"));
   }
 
   private static boolean isChain(Collection<Link> links) {
@@ -84,15 +93,19 @@ public final class Partitions {
   }
 
   public static Cut isolate(String node, Collection<Link> links) {
-    return cut(links, link -> touches(link, node), TEXTS.get("cut.isolated", node));
+    return cut(
+        links,
+        link -> touches(link, node),
+        TEXTS.get("cut.isolated", node),
+        new Step.Isolate(node));
   }
 
   public static Cut mute(String node, Collection<Link> links) {
-    return cut(links, link -> link.from().equals(node), TEXTS.get("cut.muted", node));
+    return cut(links, link -> link.from().equals(node), TEXTS.get("cut.muted", node), null);
   }
 
   public static Cut deafen(String node, Collection<Link> links) {
-    return cut(links, link -> link.to().equals(node), TEXTS.get("cut.deafened", node));
+    return cut(links, link -> link.to().equals(node), TEXTS.get("cut.deafened", node), null);
   }
 
   /// Cuts only the links from the right half of the screen to the left half.
@@ -101,7 +114,8 @@ public final class Partitions {
     return cut(
         links,
         link -> !left.contains(link.from()) && left.contains(link.to()),
-        TEXTS.get("cut.one_way"));
+        TEXTS.get("cut.one_way"),
+        null);
   }
 
   /// Splits the nodes into two or three random, non-empty groups that are contiguous on screen.
@@ -122,17 +136,22 @@ public final class Partitions {
         groups.add(Set.copyOf(around.subList(first, next)));
       }
     }
-    return cut(links, crossing(groups), TEXTS.get("cut.random"));
+    return between(groups, links, TEXTS.get("cut.random"));
   }
 
   /// Selects the links between groups. Nodes that are not in `groups` form one additional group.
   ///
   /// @throws IllegalArgumentException if a node is in two groups
   public static Cut between(List<Set<String>> groups, Collection<Link> links, String caption) {
-    return cut(links, crossing(groups), caption);
+    var rest = links.stream().map(Link::from).collect(Collectors.toCollection(HashSet::new));
+    groups.forEach(rest::removeAll);
+    var sides = new ArrayList<>(groups);
+    sides.add(rest);
+    sides.removeIf(Set::isEmpty);
+    return cut(links, crossing(groups), caption, new Step.Split(sides));
   }
 
-  private static Predicate<Link> crossing(List<Set<String>> groups) {
+  static Predicate<Link> crossing(List<Set<String>> groups) {
     Map<String, Integer> groupOf = new LinkedHashMap<>();
     for (var i = 0; i < groups.size(); i++) {
       for (var node : groups.get(i)) {

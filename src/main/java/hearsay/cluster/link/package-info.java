@@ -1,2 +1,2 @@
-/// Link faults, network partitions and their undo history. Start with [LinkEditor].
+/// Link faults and network partitions. Start with [LinkEditor].
 package hearsay.cluster.link;

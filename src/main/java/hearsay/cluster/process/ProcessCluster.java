@@ -70,7 +70,7 @@ final class ProcessCluster implements Engine {
   private final Map<String, NodeProcess> running = new ConcurrentHashMap<>();
 
   private final ProcessLinks links = new ProcessLinks(running, journal, journaler);
-  private final LinkEditor steps = new LinkEditor(links, journal);
+  private final LinkEditor steps = new LinkEditor(links);
   private volatile List<String> names = List.of();
   private int lastNumber;
   private boolean isClosed;

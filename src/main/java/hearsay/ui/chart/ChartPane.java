@@ -2,7 +2,6 @@ package hearsay.ui.chart;
 
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
-import hearsay.journal.analysis.StepSize;
 import hearsay.journal.analysis.TimeSeries;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -82,8 +81,8 @@ final class ChartPane extends Pane {
 
   private void onKeyPressed(KeyEvent event) {
     switch (event.getCode()) {
-      case LEFT -> timeline.stepBack(StepSize.STATE);
-      case RIGHT -> timeline.stepForward(StepSize.STATE);
+      case LEFT -> timeline.nudge(false);
+      case RIGHT -> timeline.nudge(true);
       case UP -> selectNode(-1);
       case DOWN -> selectNode(1);
       default -> {

@@ -42,8 +42,6 @@ public final class FaultsPane extends VBox {
   @FXML private VBox faultFields;
   @FXML private Button faultsApply;
   @FXML private Button faultsReset;
-  @FXML private Button faultsUndo;
-  @FXML private Button faultsRedo;
   @FXML private Label faultsPreview;
   @FXML private Label faultsTime;
   @FXML private Label faultyLinksTitle;
@@ -99,7 +97,7 @@ public final class FaultsPane extends VBox {
         faultsHint.textProperty(),
         () -> TEXTS.get(model.linkProperty().get() == null ? "hint" : "hint.other"),
         model.linkProperty());
-    // Presets are easy to undo, so they are applied without confirmation.
+    // Back takes a preset back, so it is applied without confirmation.
     for (var preset : FaultPreset.values()) {
       var button = button(preset::title, "preset-" + preset, () -> model.apply(preset));
       Tooltips.install(button, preset::tip);
@@ -113,19 +111,8 @@ public final class FaultsPane extends VBox {
     faultsApply.disableProperty().bind(model.applicableProperty().not());
     faultsApply.setOnAction(_ -> model.apply());
     faultsReset.setOnAction(_ -> model.reset());
-    faultsUndo.setOnAction(_ -> model.undo());
-    faultsRedo.setOnAction(_ -> model.redo());
-    explain(faultsUndo, "undo.step", model.undoableProperty());
-    explain(faultsRedo, "redo.step", model.redoableProperty());
     bindOrHide(faultsPreview, model.previewProperty());
     bindOrHide(faultsTime, model.timeProperty());
-  }
-
-  private static void explain(Button button, String key, ObservableValue<String> step) {
-    var tip = Tooltips.create();
-    LocalizedBindings.bind(tip.textProperty(), () -> TEXTS.get(key, step.getValue()), step);
-    button.setTooltip(tip);
-    button.disableProperty().bind(step.map(String::isEmpty));
   }
 
   private void bindPickedFrame() {

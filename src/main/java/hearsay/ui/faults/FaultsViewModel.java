@@ -70,7 +70,7 @@ public final class FaultsViewModel {
     halves = () -> partitions.halves().cut();
     obstacle = gate.obstacleProperty();
     selection = selectionState.selectionProperty();
-    frame = new PickedFrame(commands);
+    frame = new PickedFrame(commands.messages());
     now = snapshot.get();
     refresh();
     selection.subscribe(this::follow);
@@ -117,14 +117,6 @@ public final class FaultsViewModel {
     return applicable.getReadOnlyProperty();
   }
 
-  ReadOnlyStringProperty undoableProperty() {
-    return commands.undoableProperty();
-  }
-
-  ReadOnlyStringProperty redoableProperty() {
-    return commands.redoableProperty();
-  }
-
   /// The links that have faults, in natural order.
   ObservableList<FaultyLinkRow> faultyLinks() {
     return faultyLinks;
@@ -166,16 +158,6 @@ public final class FaultsViewModel {
       var text = FaultText.of(preset.faults(), now.clockRate());
       commands.applyFaults(change, title + TEXTS.get("preset.between", text));
     }
-  }
-
-  void undo() {
-    form.reset();
-    commands.undo();
-  }
-
-  void redo() {
-    form.reset();
-    commands.redo();
   }
 
   void select(Link chosen) {

@@ -3,7 +3,7 @@ package hearsay.ui.faults;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.ui.model.command.LinkCommands;
+import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.selection.Selection;
 import java.util.Locale;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class PickedFrame {
   private static final Texts TEXTS = Texts.of(PickedFrame.class);
 
-  private final LinkCommands commands;
+  private final MessageCommands commands;
   private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
   private final ReadOnlyBooleanWrapper inFlight = new ReadOnlyBooleanWrapper();
   private Selection.@Nullable Frame picked;
+  private @Nullable InFlightMessage flight;
   private String name = "";
 
-  PickedFrame(LinkCommands commands) {
+  PickedFrame(MessageCommands commands) {
     this.commands = commands;
   }
 
@@ -44,20 +45,21 @@ final class PickedFrame {
 
   void onFrame(ClusterSnapshot now) {
     if (picked == null) {
+      flight = null;
       inFlight.set(false);
       text.set("");
       return;
     }
-    var flight = now.flights().get(picked.key());
+    flight = now.flights().get(picked.key());
     if (flight != null) {
       var kind = flight.message().kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
       name = kind + " " + flight.link();
     }
-    inFlight.set(flight != null && !flight.isExternal());
-    text.set(text(flight));
+    inFlight.set(flight != null && commands.canControl(flight));
+    text.set(text());
   }
 
-  private String text(@Nullable InFlightMessage flight) {
+  private String text() {
     if (flight == null) {
       return TEXTS.get("frame.landed", name);
     }
@@ -66,14 +68,14 @@ final class PickedFrame {
   }
 
   void drop() {
-    if (picked != null) {
-      commands.dropFrame(picked.key(), name);
+    if (flight != null) {
+      commands.drop(flight);
     }
   }
 
   void duplicate() {
-    if (picked != null) {
-      commands.duplicateFrame(picked.key(), name);
+    if (flight != null) {
+      commands.duplicate(flight);
     }
   }
 }

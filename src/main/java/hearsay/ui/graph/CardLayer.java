@@ -122,7 +122,7 @@ final class CardLayer {
             model.operations().refusals(),
             model.selection().selectedNodeProperty().get(),
             model.appearance().levelProperty().get() != DetailLevel.LECTURE,
-            !now.isLive(),
+            !model.gate().canAct(),
             model.question().isStateHidden()
                 ? CardMarks.STATE_HIDDEN
                 : CardMarks.of(

@@ -31,7 +31,6 @@ import hearsay.ui.graph.style.Styles;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
@@ -97,7 +96,7 @@ public final class GraphView extends Region {
     now = new ShownMoment(first, first, List.of(), true, true, first.atNanos(), 0);
     var linkMenu =
         new LinkMenu(snapshots, model.links(), model.gate(), model.engine(), selectionState);
-    var messageCommands = new MessageCommands(model.gate(), model.captions(), model.links());
+    var messageCommands = model.links().messages();
     var messageMenu = new MessageMenu(snapshots, messageCommands, selectionState);
     waiting = new WaitingLayer(messageCommands, messageMenu);
     camera = new Camera(appearance);
@@ -357,7 +356,10 @@ public final class GraphView extends Region {
   private void paintMessages() {
     var isTimePassing =
         now.isLive() || (model.timeline().playingProperty().get() && !treeDisplay.isSlowMotion());
-    waiting.show(now, isTimePassing && !model.appearance().reducedMotionProperty().get());
+    waiting.show(
+        now,
+        model.gate().canAct(),
+        isTimePassing && !model.appearance().reducedMotionProperty().get());
     var taken =
         Stream.of(sides.labelBounds(), server.taken(), waiting.boxes())
             .<Box>flatMap(Collection::stream)
@@ -397,13 +399,13 @@ public final class GraphView extends Region {
     }
 
     @Override
-    public boolean isPast() {
-      return !now.isLive();
+    public boolean isReadOnly() {
+      return !model.gate().canAct();
     }
 
     @Override
     public boolean isStill() {
-      return isPast() || now.snapshot().isPaused();
+      return !now.isLive() || now.snapshot().isPaused();
     }
 
     @Override

@@ -52,7 +52,7 @@ final class LinkGestures {
     ///   [hearsay.ui.graph.flight.MessageHits#near]
     Optional<MessageHit> dotNear(Point point, boolean isCutting);
 
-    boolean isPast();
+    boolean isReadOnly();
 
     boolean isStill();
 
@@ -179,7 +179,7 @@ final class LinkGestures {
       return new Target.LinkHit(same.findAny().orElse(handled), ClickAction.CUT);
     }
     return linkTarget(
-        mouse, isLecture() && !hitTester.isPast() ? ClickAction.CUT : ClickAction.INSPECT);
+        mouse, isLecture() && !hitTester.isReadOnly() ? ClickAction.CUT : ClickAction.INSPECT);
   }
 
   private Target linkTarget(Point mouse, ClickAction action) {
@@ -214,7 +214,7 @@ final class LinkGestures {
               case INSPECT -> LinkTooltips.onInspect(direction);
               case ANSWER -> NodeNames.undirected(line.pair());
             };
-        var hasHandle = action != ClickAction.ANSWER && !isLecture() && !hitTester.isPast();
+        var hasHandle = action != ClickAction.ANSWER && !isLecture() && !hitTester.isReadOnly();
         feedback.showHover(line, hasHandle, text, mouse);
       }
     }
@@ -329,7 +329,7 @@ final class LinkGestures {
         var direction = line.leavingNearer(mouse);
         if (action == ClickAction.ANSWER) {
           answer.choose(line.pair());
-        } else if (isShiftDown && !hitTester.isPast()) {
+        } else if (isShiftDown && !hitTester.isReadOnly()) {
           links.toggleDirection(direction);
         } else if (action == ClickAction.CUT) {
           links.toggle(line.pair());

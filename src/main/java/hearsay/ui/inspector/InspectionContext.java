@@ -11,9 +11,9 @@ import hearsay.ui.model.pulse.ShownMoment;
 
 /// The displayed point in time, with the journal data needed to describe it.
 ///
-/// @param isRunning true for the running cluster, false for a recording
+/// @param canAct whether a step can be taken at the moment shown
 record InspectionContext(
-    ShownMoment showing, JournalTimes times, StartTimeIndex startTimes, boolean isRunning) {
+    ShownMoment showing, JournalTimes times, StartTimeIndex startTimes, boolean canAct) {
   private static final Texts TEXTS = Texts.of(InspectionContext.class);
 
   private static final long MILLI_NANOS = 1_000_000;
@@ -45,11 +45,6 @@ record InspectionContext(
     return TimeFormat.tenths((long) (nanos / snapshot().clockRate()));
   }
 
-  /// Whether commands can be applied, which is the case only while the live cluster is shown.
-  boolean canAct() {
-    return isRunning && showing.isLive();
-  }
-
   /// Returns the journal position after the last entry included in the snapshot.
   long end() {
     return snapshot().position();
@@ -59,10 +54,10 @@ record InspectionContext(
   String cutText(Link link) {
     var since = startTimes.severedSince(link, end());
     if (since.isEmpty()) {
-      return TEXTS.get(isRunning ? "severed.you" : "severed");
+      return TEXTS.get(canAct ? "severed.you" : "severed");
     }
     var ago =
         TimeFormat.since(Math.max(0, showing.wallNanos() / MILLI_NANOS - since.getAsLong()), 1_000);
-    return TEXTS.get(isRunning ? "severed.you.since" : "severed.since", ago);
+    return TEXTS.get(canAct ? "severed.you.since" : "severed.since", ago);
   }
 }

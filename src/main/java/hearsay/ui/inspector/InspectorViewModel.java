@@ -128,8 +128,7 @@ public final class InspectorViewModel implements PulseListener {
     if (needsRefresh(key, showing)) {
       shownKey = key;
       refreshedAtNanos = showing.wallNanos();
-      var context =
-          new InspectionContext(showing, timeline.times(), startTimes, !timeline.isRecording());
+      var context = new InspectionContext(showing, timeline.times(), startTimes, nodes.canAct());
       var now = withOverlays(inspect(context, selection), context);
       if (!now.equals(inspection.get())) {
         inspection.set(now);

@@ -87,7 +87,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
       case TRACED -> TEXTS.get("node.traced");
       case RUNNING -> {
         var running = context.snapshot().isPaused() ? "node.paused" : "node.running";
-        yield TEXTS.get(context.canAct() ? running : "node.ran");
+        yield TEXTS.get(context.showing().isLive() ? running : "node.ran");
       }
       case CRASHED -> TEXTS.get("node.crashed");
       case FAILED -> TEXTS.get("node.failed");

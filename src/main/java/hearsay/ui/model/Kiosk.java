@@ -6,7 +6,6 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.PartitionOffers;
-import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
@@ -33,7 +32,7 @@ public final class Kiosk {
   private final PartitionOffers partitions;
   private final Captions captions;
   private final BooleanSupplier isBusy;
-  private final BooleanSupplier startFresh;
+  private final Predicate<String> startFresh;
   private final List<DemoStep> steps;
   private final ReadOnlyBooleanWrapper unattended = new ReadOnlyBooleanWrapper();
   private boolean needsFreshCluster;
@@ -44,14 +43,15 @@ public final class Kiosk {
 
   /// Starts the demo, which [#onFrame] advances.
   ///
-  /// @param startFresh starts a fresh cluster, and returns false if it must be tried again later
+  /// @param startFresh starts a fresh cluster with a caption, and returns false if it must be tried
+  ///   again later
   Kiosk(
       OperationCommands operations,
       LinkCommands links,
       PartitionOffers partitions,
       Captions captions,
       BooleanSupplier isBusy,
-      BooleanSupplier startFresh) {
+      Predicate<String> startFresh) {
     this.operations = operations;
     this.links = links;
     this.partitions = partitions;
@@ -90,7 +90,7 @@ public final class Kiosk {
   void onFrame(ShownMoment showing) {
     nowNanos = showing.wallNanos();
     if (needsFreshCluster) {
-      needsFreshCluster = !startFresh.getAsBoolean();
+      needsFreshCluster = !startFresh.test(TEXTS.get("kiosk.greeting"));
     } else if (unattended.get()) {
       play(showing.snapshot());
     } else if (nowNanos - lastInputNanos >= IDLE_TIMEOUT_NANOS) {
@@ -101,12 +101,11 @@ public final class Kiosk {
     }
   }
 
-  /// Shows a greeting until the visitor first increments the counter. The greeting replaces any
-  /// offer to restore an earlier run.
+  /// Shows a greeting until the visitor first increments the counter.
   private void greet(ClusterSnapshot now) {
     var caption = captions.currentProperty().get();
     var isUntouched = now.operations().increments().signum() == 0;
-    if ((isUntouched && !caption.isShown()) || caption.action() instanceof Caption.RestoreRun) {
+    if (isUntouched && !caption.isShown()) {
       captions.showText(TEXTS.phrase("kiosk.greeting"));
     }
   }

@@ -9,7 +9,6 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.command.Amnesia;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.EndedRun;
 import hearsay.ui.model.command.LessonPermissions;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
@@ -48,12 +47,13 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
+import hearsay.ui.model.steps.Continuation;
 import hearsay.ui.model.steps.DeliveryMode;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
@@ -91,6 +91,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Twin twin;
   private final StartChoice start;
   private final DeliveryMode delivery;
+  private final Continuation continuation;
   private final StoryPlayer storyPlayer;
   private final Steps steps;
   private final RuleFiles rules;
@@ -110,9 +111,6 @@ public final class LabViewModel implements AutoCloseable {
   private LabViewModel lessonOwner = this;
 
   private boolean isMerging;
-
-  /// Whether the unread entries repeat earlier steps, and must not be animated or spoken again.
-  private boolean isReplayed;
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
   public LabViewModel(Engine cluster, LabSettings settings) {
@@ -141,18 +139,10 @@ public final class LabViewModel implements AutoCloseable {
     twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
     var savedRule = settings.start().cluster().rule();
     choice =
-        new ClusterChoice(
-            running,
-            twin,
-            twin.launcher(),
-            gate,
-            captions,
-            notices,
-            pace,
-            savedRule,
-            timeline::journal);
+        new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule);
     delivery = new DeliveryMode(running, gate, captions);
-    storyPlayer = new StoryPlayer(running, choice, gate, delivery, captions);
+    continuation = new Continuation(running, timeline, choice, notices);
+    storyPlayer = new StoryPlayer(running, timeline, choice, gate, continuation, captions);
     rules = new RuleFiles(running, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(running, choice, notices);
@@ -163,7 +153,7 @@ public final class LabViewModel implements AutoCloseable {
     externalReports = new ExternalReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(running.latest());
     partitions = new PartitionOffers(snapshot::get, running.settings().seed());
-    captionActions = new CaptionActions(links, nodes, discovery, sessions, positions, timeline);
+    captionActions = new CaptionActions(nodes, discovery, positions, timeline);
     notes = new TeacherNotes(settings.notes());
     lessons =
         new Lessons(
@@ -173,16 +163,7 @@ public final class LabViewModel implements AutoCloseable {
             captions,
             notices,
             activity);
-    steps =
-        new Steps(
-            running,
-            twin.launcher(),
-            gate,
-            timeline,
-            pace,
-            storyPlayer,
-            captions,
-            lessons::isPlaying);
+    steps = new Steps(running, timeline, gate, pace, continuation, storyPlayer, lessons, captions);
     var current = new CurrentSetup(appearance, choice, pace);
     var presets = new Presets(current, panes, lessons, captions, notices);
     pulses.add(_ -> presets.onFrame());
@@ -220,8 +201,13 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void resetWindow() {
-    discovery.resetShown();
+    resetView();
     appearance.reset();
+  }
+
+  private void resetView() {
+    discovery.resetShown();
+    appearance.levelProperty().set(DetailLevel.LECTURE);
     panes.reset();
     positions.clear();
   }
@@ -232,11 +218,11 @@ public final class LabViewModel implements AutoCloseable {
     // At this level a touch cuts a link, as the greeting promises.
     appearance.levelProperty().set(DetailLevel.LECTURE);
     var cluster = new CurrentSetup(appearance, choice, pace).nodes();
-    BooleanSupplier startFresh =
-        () -> {
+    Predicate<String> startFresh =
+        greeting -> {
           positions.clear();
           verdict.whyShownProperty().set(false);
-          return choice.start(cluster);
+          return choice.start(cluster) && choice.reportStart(true, greeting);
         };
     var kiosk = new Kiosk(operations, links, partitions, captions, this::isBusy, startFresh);
     pulses.add(kiosk::onFrame);
@@ -404,7 +390,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   public RunCommands run() {
-    return new RunCommands(gate, choice, lessons, rules, sessions, this::isBusy);
+    return new RunCommands(gate, choice, lessons, rules, sessions, this::isBusy, this::resetView);
   }
 
   public CaptionActions captionActions() {
@@ -448,7 +434,7 @@ public final class LabViewModel implements AutoCloseable {
   /// 3. Update the view models that follow the running cluster even while history is shown,
   ///    including the lesson, which decides what step 6 hides.
   /// 4. Let the timeline choose the moment to show: live, past or recorded.
-  /// 5. Open or close `CommandGate`.
+  /// 5. Open or close `CommandGate`, and follow the state from which a step would start.
   /// 6. Update the view models that describe the displayed moment.
   /// 7. Notify the views, now that their view models are up to date.
   /// 8. Update the comparison view, which follows the moment displayed in the main view.
@@ -457,15 +443,19 @@ public final class LabViewModel implements AutoCloseable {
   /// @param realNanos the time of the frame, on the scale of [System#nanoTime]
   public void pulse(long realNanos) {
     collectBackgroundWork();
+    steps.beforeFrame();
     var reading = running.read();
     updateLiveParts(reading, realNanos);
     var clusterNow = running.find().map(Engine::nowNanos).orElse(0L);
     var showing = timeline.onFrame(reading, clusterNow, WallClock.nanosAt(realNanos), realNanos);
-    gate.onFrame(showing.isLive(), timeline.isRecording());
-    steps.onFrame(showing);
+    gate.onFrame(showing.snapshot());
+    var basis = gate.canAct() ? showing.snapshot() : reading.snapshot();
+    choice.onFrame(basis);
+    amnesia.onFrame(basis, reading.fresh());
+    links.onFrame(showing);
+    steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
     updateShownParts(showing);
-    pulses.dispatch(isReplayed ? showing.withoutEntries() : showing);
-    isReplayed = false;
+    pulses.dispatch(showing);
     twin.onFrame(showing, realNanos);
     var isActive = isBusy() || timeline.playingProperty().get();
     rate.onFrame(showing, isActive, discovery.shownProperty().get(), realNanos);
@@ -488,16 +478,11 @@ public final class LabViewModel implements AutoCloseable {
       operations.onEvent(entry.event());
       notices.onEvent(entry.event());
     }
-    if (!isReplayed) {
-      announcer.onFrame(reading.fresh(), lessons.isHunt(), question.isStatusHidden());
-    }
+    announcer.onFrame(reading.fresh(), lessons.isHunt(), question.isStatusHidden());
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
     }
-    amnesia.onFrame(now, reading.fresh());
     discovery.onFrame(now, reading.fresh());
-    links.onFrame(reading);
-    choice.onFrame(now);
     pace.onFrame(now);
     lessons.onFrame(realNanos);
     notes.onFrame(realNanos, lessons.viewProperty().get());
@@ -549,37 +534,21 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void onClusterReplaced() {
-    var isResumed = running.ended().filter(EndedRun::isResumed).isPresent();
-
-    operations.clear(isResumed);
+    var isContinued = running.isContinued();
+    operations.clear(isContinued);
     notices.clear();
     story.clusterChanged();
     discovery.clear();
-
-    // An undone step continues the same run, so there is no earlier one to keep.
-    var isRewound = running.isRewound();
-    if (!isRewound || !timeline.runningBookmarks().isEmpty()) {
-      sessions.clusterChanged(running.ended(), running.cluster().journal().isFork());
-    }
-    timeline.clusterChanged();
-    selection.clusterChanged(isResumed);
     choice.clusterChanged();
-    twin.clusterChanged(captions, operations);
-    storyPlayer.clusterChanged(isRewound);
-    isReplayed = isRewound;
-    Optional.ofNullable(twin.shownProperty().get())
-        .ifPresent(other -> other.isReplayed = isRewound);
-    if (!isRewound) {
+    steps.clusterChanged();
+    selection.clusterChanged(isContinued);
+    twin.clusterChanged(continuation, operations);
+    externalReports.clusterChanged();
+    if (!isContinued) {
       verdict.whyShownProperty().set(false);
       pace.clusterChanged(running.settings().hopNanos());
       rules.clusterChanged();
-    }
-    externalReports.clusterChanged();
-    lessons.clusterChanged();
-    // The usual caption of a new cluster names its rule.
-    if (question.setupHiddenProperty().get()
-        && captions.currentProperty().get().action() instanceof Caption.RestoreRun action) {
-      captions.offer(OpenQuestion.message("cluster.new"), action);
+      lessons.clusterChanged();
     }
   }
 

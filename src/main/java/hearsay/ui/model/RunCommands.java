@@ -1,7 +1,6 @@
 package hearsay.ui.model;
 
 import hearsay.base.text.Texts;
-import hearsay.cluster.Engine;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.rule.RuleFiles;
@@ -9,16 +8,19 @@ import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.function.BooleanSupplier;
 
-/// The commands that end the current run: starting over and quitting. Application thread only.
+/// The commands that end the current run: starting over, resetting and quitting. Application thread
+/// only.
 ///
 /// @param isBusy whether a command is still running
+/// @param resetView restores the view and layout of the first screen
 public record RunCommands(
     CommandGate gate,
     ClusterChoice choice,
     Lessons lessons,
     RuleFiles rules,
     Sessions sessions,
-    BooleanSupplier isBusy) {
+    BooleanSupplier isBusy,
+    Runnable resetView) {
   private static final Texts TEXTS = Texts.of(RunCommands.class);
 
   /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead.
@@ -38,13 +40,21 @@ public record RunCommands(
     }
   }
 
+  /// Returns to the first screen: five PN-counter nodes, without a lesson or a comparison. The
+  /// user's preferences stay.
+  public void resetAll() {
+    lessons.abandon();
+    resetView.run();
+    choice.startDefault();
+  }
+
   /// Returns whether the window may close immediately. If the result is false, `quit` runs once
   /// pending files are written and the user has agreed to lose any unsaved bookmarks.
   public boolean mayQuit(Runnable quit) {
     if (sessions.deferQuit(() -> tryAgain(quit))) {
       return false;
     }
-    if (!sessions.hasUnsavedBookmarks(gate.find().map(Engine::journal))) {
+    if (!sessions.hasUnsavedBookmarks()) {
       return true;
     }
     gate.confirmation().ask(TEXTS.phrase("quit"), TEXTS.phrase("quit.yes"), quit);

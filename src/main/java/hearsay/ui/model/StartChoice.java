@@ -65,9 +65,9 @@ public final class StartChoice {
         matchesCurrent(size) ? TEXTS.phrase(asNow, rule) : TEXTS.phrase("start.as_first"));
   }
 
+  /// Restores the default preferences. The run goes on.
   public void resetToDefaults() {
     chosen.set(LabSettings.DEFAULT.start());
     resetWindow.run();
-    current.choice().startDefault();
   }
 }

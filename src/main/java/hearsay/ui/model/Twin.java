@@ -9,13 +9,16 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.model.command.History;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.history.Playback;
+import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
-import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.Appearance;
@@ -23,10 +26,12 @@ import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.Comparison;
 import hearsay.ui.model.setup.TwinLauncher;
 import hearsay.ui.model.setup.TwinVariant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
@@ -69,7 +74,9 @@ public final class Twin implements Comparison, AutoCloseable {
   private Supplier<String> otherTitle = () -> "";
 
   private @Nullable RunningCluster other;
-  private ReplayedMoves replayed = ReplayedMoves.NONE;
+
+  /// The other side's runs since this comparison began.
+  private final Set<Run> ownRuns = Collections.newSetFromMap(new WeakHashMap<>());
 
   /// Ends the sharing of view settings with the shown view model.
   private Subscription shared = Subscription.EMPTY;
@@ -105,7 +112,7 @@ public final class Twin implements Comparison, AutoCloseable {
         : Optional.empty();
   }
 
-  /// Whether the comparison view is visible; false while an unrelated recording is shown.
+  /// Whether the comparison view is visible; false while an unrelated run is shown.
   public ReadOnlyBooleanProperty visibleProperty() {
     return visible.getReadOnlyProperty();
   }
@@ -157,7 +164,7 @@ public final class Twin implements Comparison, AutoCloseable {
 
   /// Pairs a new main cluster with its comparison cluster. Ends the comparison if no comparison
   /// cluster was started.
-  void clusterChanged(Captions captions, OperationCommands operations) {
+  void clusterChanged(History history, OperationCommands operations) {
     var started = launcher.takeStarted();
     if (started == null) {
       end();
@@ -168,10 +175,11 @@ public final class Twin implements Comparison, AutoCloseable {
     var variant = started.variant();
     var paired = new RunningCluster(beside);
     var own = running.cluster();
-    replayed = new ReplayedMoves(own.journal(), beside.journal());
     var model = new LabViewModel(paired, LabSettings.DEFAULT);
-    running.pair(paired, captions);
-    paired.pair(running, model.captions());
+    running.pair(paired);
+    model.gate().follow(history);
+    ownRuns.add(model.timeline().liveRun());
+    timeline.liveRun().setCounterpart(model.timeline().liveRun());
     model.operations().shareArmedWith(operations);
     show(
         paired,
@@ -245,6 +253,7 @@ public final class Twin implements Comparison, AutoCloseable {
   @Override
   public void end() {
     launcher.cancel();
+    ownRuns.clear();
     detach();
   }
 
@@ -267,10 +276,10 @@ public final class Twin implements Comparison, AutoCloseable {
   void onFrame(ShownMoment showing, long realNanos) {
     var model = shown.get();
     if (model != null) {
-      var areBothRunning = !timeline.isRecording() && !model.timeline().isRecording();
-      visible.set(areBothRunning || timeline.isLive() || isBesidePast);
-      if (areBothRunning) {
-        alignRunning(model.timeline(), showing);
+      var isPaired = ownRuns.contains(timeline.run().counterpart());
+      visible.set(isPaired || timeline.isLive() || isBesidePast);
+      if (isPaired) {
+        align(model.timeline(), showing);
       }
       model.pulse(realNanos);
       differing.set(
@@ -311,27 +320,58 @@ public final class Twin implements Comparison, AutoCloseable {
     launcher.close();
   }
 
-  /// Moves the comparison cluster's timeline to the time or replayed move that the main view shows.
-  private void alignRunning(Timeline beside, ShownMoment showing) {
+  @Override
+  public Optional<Run.Place> counterpart(Run.Place moment) {
+    var run = moment.run();
+    long wallMillis =
+        run.journal().find(moment.position() - 1).map(JournalEntry::wallMillis).orElse(0L);
+    return counterpart(moment, wallMillis);
+  }
+
+  private Optional<Run.Place> counterpart(Run.Place moment, long wallMillis) {
+    return Optional.ofNullable(moment.run().counterpart())
+        .filter(ownRuns::contains)
+        .map(
+            beside -> {
+              long byTime = new JournalTimes(beside.journal()).positionAt(wallMillis);
+              return new Run.Place(
+                  beside, moment.run().positionIn(beside, moment.position(), byTime));
+            });
+  }
+
+  /// Moves the comparison cluster's timeline to the step and the time that the main view shows.
+  private void align(Timeline beside, ShownMoment showing) {
     if (showing.isLive()) {
       beside.backToLive();
       return;
     }
-    var byMove = replayed.otherPosition(showing.snapshot().position());
-    long to = byMove.orElseGet(() -> beside.positionAt(showing.wallNanos() / 1_000_000));
+    var place = timeline.place();
+    var to = counterpart(place, showing.wallNanos() / 1_000_000).orElseThrow();
+    if (timeline.isPlayingStep()) {
+      int taken = to.run().stepsBefore(to.position());
+      if (showing.isJump() && taken > 0) {
+        beside.show(to);
+        beside.playStep(taken - 1);
+      }
+      return;
+    }
     beside.playback().setHoldTime(showing.wallNanos());
-    var at = beside.positionProperty().get();
+    var at = beside.place();
     // The twin has different changes, so playing them one by one would drift apart.
     var isPlaying =
-        byMove.isEmpty()
-            && timeline.playingProperty().get()
-            && timeline.speedProperty().get() != Playback.ONE_BY_ONE;
-    // During playback the twin may be one frame ahead.
-    if (beside.isLive() || to > at || (to < at && (showing.isJump() || !isPlaying))) {
-      beside.seek(to);
+        timeline.playingProperty().get() && timeline.speedProperty().get() != Playback.ONE_BY_ONE;
+    if (beside.isLive()
+        || beside.isPlayingStep()
+        || !at.run().equals(to.run())
+        || (showing.isJump() && showing.fresh().isEmpty())) {
+      beside.show(to);
+    } else if (to.position() > at.position()
+        // During playback the twin may be one frame ahead.
+        || (to.position() < at.position() && (showing.isJump() || !isPlaying))) {
+      beside.seek(to.position());
     }
     beside.speedProperty().set(timeline.speedProperty().get());
-    if (isPlaying && beside.positionProperty().get() < beside.journal().end()) {
+    if (isPlaying && !beside.isAtEnd()) {
       beside.play();
     } else {
       beside.stopPlaying();

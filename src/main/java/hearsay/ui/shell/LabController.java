@@ -72,12 +72,7 @@ public final class LabController {
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));
     engine.visibleProperty().bind(banner.visibleProperty().not());
     middle.setTop(new VBox(new ClassroomBanner(viewModel.discovery().network()), engine));
-    var isPaused =
-        viewModel
-            .pace()
-            .pausedProperty()
-            .and(viewModel.gate().obstacleProperty().isEmpty())
-            .and(banner.visibleProperty().not());
+    var isPaused = viewModel.pace().pausedProperty().and(banner.visibleProperty().not());
     // A narrow graph or a side-by-side comparison only has room for the short text.
     var em = viewModel.appearance().textSize();
     var isWide =
@@ -98,7 +93,7 @@ public final class LabController {
     graphArea.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     framed.setMinSize(0, 0);
     body.setCenter(withPanes(framed));
-    addStripsWhenNeeded();
+    addStrips();
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());
     new LessonPaneHost(
@@ -112,8 +107,8 @@ public final class LabController {
     bindAnnouncements();
   }
 
-  /// Creates each strip when it is first needed, so that it costs the counter nothing.
-  private void addStripsWhenNeeded() {
+  /// Creates a rule file's strip when it is first needed, so that it costs the counter nothing.
+  private void addStrips() {
     var strips = new BorderPane();
     strips.setMinWidth(0);
     body.setTop(strips);
@@ -126,18 +121,12 @@ public final class LabController {
                 strips.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
               }
             });
-    var steps = viewModel.steps();
-    var player = viewModel.storyPlayer();
-    Runnable addSteps =
-        () -> {
-          var isNeeded = steps.listProperty().get().isManual() || player.enteringProperty().get();
-          if (isNeeded && strips.getBottom() == null) {
-            strips.setBottom(
-                StepStrip.create(steps, player, viewModel.lessons(), viewModel.pulses()));
-          }
-        };
-    steps.listProperty().subscribe(_ -> addSteps.run());
-    player.enteringProperty().subscribe(_ -> addSteps.run());
+    var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons());
+    strips.setBottom(steps);
+    viewModel
+        .appearance()
+        .hiddenProperty()
+        .subscribe(it -> Visibility.set(steps, !it.contains("step")));
   }
 
   private void onRecordingChanged(String recording) {

@@ -79,6 +79,7 @@ public final class LabWindow {
     files =
         new FileMenu(
             viewModel.sessions(),
+            viewModel.storyPlayer(),
             viewModel.lessons(),
             viewModel.question(),
             viewModel.timeline(),
@@ -240,8 +241,7 @@ public final class LabWindow {
         () -> new VerdictController(viewModel),
         QuestionController.class,
         () ->
-            new QuestionController(
-                viewModel.sessions(), viewModel.gate(), viewModel.appearance(), files),
+            new QuestionController(viewModel.sessions(), viewModel.gate(), viewModel.appearance()),
         WhyController.class,
         () ->
             new WhyController(

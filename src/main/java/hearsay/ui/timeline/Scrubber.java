@@ -265,12 +265,8 @@ final class Scrubber extends Region {
 
   private void step(KeyEvent event) {
     switch (event.getCode()) {
-      case LEFT -> timeline.stepBack();
-      case RIGHT -> {
-        if (!timeline.isLive()) {
-          timeline.stepForward();
-        }
-      }
+      case LEFT -> timeline.nudge(false);
+      case RIGHT -> timeline.nudge(true);
       default -> {
         return;
       }

@@ -4,8 +4,6 @@ import static hearsay.ui.control.MenuItems.item;
 import static hearsay.ui.control.MenuItems.menu;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.StepSize;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.FoldingBar;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
@@ -13,11 +11,8 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMoment;
-import hearsay.ui.model.setup.ClusterChoice;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -39,35 +34,22 @@ final class TimeBar extends FoldingBar {
   private static final PseudoClass PLAYING = PseudoClass.getPseudoClass("playing");
   private static final double[] SPEEDS = {0.25, 1, 4, Playback.ONE_BY_ONE};
 
-  private final ReadOnlyObjectProperty<ClusterSnapshot> snapshot;
-  private final ClusterChoice choice;
   private final Timeline timeline;
   private final Label clock = new Label();
-  private final Button back;
-  private final Button play;
-  private final Button forward;
-  private final MenuButton stepSize = new MenuButton();
+  private final Button play = new Button();
   private final MenuButton speed = new MenuButton();
   private final BookmarkMenu bookmarks;
-  private final Button fork;
   private final Button liveButton = new Button();
   private final Text ruler = new Text();
   private String time = "";
   private String timeAndEvent = "";
 
-  TimeBar(
-      Timeline timeline,
-      ReadOnlyObjectProperty<ClusterSnapshot> snapshot,
-      ClusterChoice choice,
-      HBox tabs) {
-    this.snapshot = snapshot;
-    this.choice = choice;
+  TimeBar(Timeline timeline, HBox tabs) {
     this.timeline = timeline;
     bookmarks = new BookmarkMenu(timeline);
-    back = button("stepBack", "back-icon", timeline::stepBack);
-    play = button("playPast", "play-icon", timeline::togglePlaying);
-    forward = button("stepForward", "forward-icon", timeline::stepForward);
-    fork = FormControls.button(() -> TEXTS.get("fork"), "fork", this::fork);
+    play.setId("playPast");
+    play.setGraphic(FormControls.icon("play-icon"));
+    play.setOnAction(_ -> timeline.togglePlaying());
     getStyleClass().add("time-bar");
     clock.setId("clock");
     clock.getStyleClass().add("quiet");
@@ -84,42 +66,23 @@ final class TimeBar extends FoldingBar {
     more.getStyleClass().addAll("flat", "no-arrow");
     LocalizedBindings.bind(more.accessibleTextProperty(), () -> TEXTS.get("more"));
     setOverflowMenu(more);
-    getChildren()
-        .addAll(
-            tabs,
-            gap,
-            clock,
-            back,
-            play,
-            forward,
-            stepSize,
-            speed,
-            bookmarks.button(),
-            fork,
-            more,
-            liveButton);
+    getChildren().addAll(tabs, gap, clock, play, speed, bookmarks.button(), more, liveButton);
     configureOverflow(tabs);
   }
 
   private void bindButtons() {
     var live = timeline.liveProperty();
     play.disableProperty().bind(live);
-    forward.disableProperty().bind(live);
     speed.disableProperty().bind(live);
     timeline
         .playingProperty()
         .addListener(
             (property, before, now) -> play.getGraphic().pseudoClassStateChanged(PLAYING, now));
-    Tooltips.install(back, () -> TEXTS.get("back.tip"));
-    LocalizedBindings.bind(back.accessibleTextProperty(), () -> TEXTS.get("back.tip"));
     Tooltips.install(play, () -> TEXTS.get("play.tip"));
     LocalizedBindings.bind(
         play.accessibleTextProperty(),
         () -> TEXTS.get(timeline.playingProperty().get() ? "play.stop" : "play.past"),
         timeline.playingProperty());
-    Tooltips.install(forward, () -> TEXTS.get("forward.tip"));
-    LocalizedBindings.bind(forward.accessibleTextProperty(), () -> TEXTS.get("forward.tip"));
-    Tooltips.describe(fork, () -> TEXTS.get("fork.tip"));
     liveButton.setId("livePill");
     liveButton.getStyleClass().add("live-pill");
 
@@ -131,28 +94,12 @@ final class TimeBar extends FoldingBar {
   }
 
   private void configureMenus() {
-    LocalizedBindings.bindAccessibleText(stepSize);
     LocalizedBindings.bindAccessibleText(speed);
-    stepSize.setId("stride");
-    var present = timeline.stepSizeProperty();
-    LocalizedBindings.bind(stepSize.textProperty(), () -> name(present.get()), present);
-    LocalizedBindings.onLanguageChange(
-        stepSize, () -> stepSize.getItems().setAll(stepSizeChoices()));
-    Tooltips.describe(stepSize, () -> TEXTS.get("step.tip"));
     speed.setId("speed");
     var chosen = timeline.speedProperty();
     LocalizedBindings.bind(speed.textProperty(), () -> name(chosen.get()), chosen);
     LocalizedBindings.onLanguageChange(speed, () -> speed.getItems().setAll(speedChoices()));
     Tooltips.describe(speed, () -> TEXTS.get("speed.tip"));
-  }
-
-  private List<MenuItem> stepSizeChoices() {
-    var items = new ArrayList<MenuItem>();
-    for (var choice : StepSize.values()) {
-      items.add(
-          item(TEXTS.get("step.by", name(choice)), () -> timeline.stepSizeProperty().set(choice)));
-    }
-    return items;
   }
 
   private List<MenuItem> speedChoices() {
@@ -165,17 +112,9 @@ final class TimeBar extends FoldingBar {
 
   private void configureOverflow(HBox tabs) {
     addFoldable(speed, () -> true, () -> menu(TEXTS.get("speed"), speedChoices()));
-    addFoldable(
-        fork, () -> !snapshot.get().isTraced(), () -> item(TEXTS.get("fork.here"), this::fork));
     addFoldable(bookmarks.button(), () -> true, bookmarks::asMenu);
     addFoldable(clock, () -> true, () -> item(timeAndEvent, () -> {}));
-    addFoldable(
-        stepSize,
-        () -> true,
-        () -> menu(TEXTS.get("step.size", stepSize.getText()), stepSizeChoices()));
-    addFoldable(forward, () -> true, () -> item(TEXTS.get("forward"), timeline::stepForward));
     addFoldable(play, () -> true, () -> item(TEXTS.get("play"), timeline::togglePlaying));
-    addFoldable(back, () -> true, () -> item(TEXTS.get("back"), timeline::stepBack));
     addFoldable(liveButton, () -> true, () -> item(liveButton.getText(), timeline::backToLive));
     addFoldable(tabs, () -> true, () -> menu(TEXTS.get("more"), tabChoices(tabs)));
     liveButton.textProperty().addListener(changed -> refold());
@@ -189,11 +128,6 @@ final class TimeBar extends FoldingBar {
             tab ->
                 item(tab.getText().isEmpty() ? tab.getAccessibleText() : tab.getText(), tab::fire))
         .toList();
-  }
-
-  private void fork() {
-    var moment = snapshot.get();
-    choice.askForFork(moment, timeline.timeText());
   }
 
   void onFrame(ShownMoment showing) {
@@ -232,22 +166,10 @@ final class TimeBar extends FoldingBar {
     return TEXTS.get(isLive ? "live" : timeline.isRecording() ? "live.end" : "live.back");
   }
 
-  private static String name(StepSize stepSize) {
-    return TEXTS.get("step." + stepSize.name().toLowerCase(Locale.ROOT));
-  }
-
   private static String name(double speed) {
     if (speed == Playback.ONE_BY_ONE) {
       return TEXTS.get("speed.changes");
     }
     return speed < 1 ? "¼×" : "%.0f×".formatted(speed);
-  }
-
-  private static Button button(String id, String icon, Runnable action) {
-    var button = new Button();
-    button.setId(id);
-    button.setGraphic(FormControls.icon(icon));
-    button.setOnAction(event -> action.run());
-    return button;
   }
 }

@@ -1,6 +1,5 @@
 package hearsay.ui.timeline;
 
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.control.TimeScaleEvent;
 import hearsay.ui.control.Visibility;
@@ -8,11 +7,9 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.setup.ClusterChoice;
 import java.util.List;
 import java.util.function.Function;
 import javafx.application.Platform;
-import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Priority;
@@ -34,8 +31,6 @@ public final class TimelinePane extends VBox {
 
   public TimelinePane(
       Timeline timeline,
-      ReadOnlyObjectProperty<ClusterSnapshot> snapshot,
-      ClusterChoice choice,
       Appearance appearance,
       PulseListeners pulses,
       PaneTabs tabs,
@@ -43,7 +38,7 @@ public final class TimelinePane extends VBox {
     this.tabs = tabs;
     setId("timeline");
     getStyleClass().add("timeline");
-    bar = new TimeBar(timeline, snapshot, choice, tabs.header());
+    bar = new TimeBar(timeline, tabs.header());
     scrubber = new Scrubber(timeline, appearance, menu);
     Visibility.set(tabs.content(), false);
     setVgrow(tabs.content(), Priority.ALWAYS);

@@ -7,7 +7,6 @@ import hearsay.ui.graph.GraphView;
 import hearsay.ui.inspector.view.InspectorPane;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.SpaceTimeView;
-import hearsay.ui.timeline.TimelinePane;
 import java.util.Collection;
 import javafx.scene.input.KeyCode;
 
@@ -76,8 +75,6 @@ final class HistoryChapter {
   }
 
   private void goBack() {
-    var timeline = Texts.of(TimelinePane.class);
-    driver.robot().choose("stride", timeline.get("step.by", timeline.get("step.operation")));
     driver.robot().type(KeyCode.PAGE_UP);
     driver.robot().type(KeyCode.PAGE_UP);
     driver.checkAndCapture(

@@ -123,15 +123,6 @@ final class TourDriver {
         () -> !viewModel().isBusy() && expected.test(viewModel().snapshotProperty().get()));
   }
 
-  /// Confirms a change of the cluster, unless the cluster was empty and has changed already.
-  void confirm(Predicate<ClusterSnapshot> changed) {
-    var question = viewModel().gate().confirmation().questionProperty();
-    until("the change is offered or made", now -> !question.get().isEmpty() || changed.test(now));
-    if (!FxThread.get(question::get).isEmpty()) {
-      robot.click("restart");
-    }
-  }
-
   /// Waits until all links are connected and their opening animation has finished.
   void untilOpen() {
     until(

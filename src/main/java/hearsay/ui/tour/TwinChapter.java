@@ -18,7 +18,7 @@ record TwinChapter(TourDriver driver, LabViewModel viewModel) {
           viewModel.appearance().levelProperty().set(DetailLevel.LECTURE);
           viewModel.choice().askFor(TwinVariant.of(Rule.VERSIONED));
         });
-    driver.confirm(_ -> twin() != null);
+    driver.until("the new cluster runs", _ -> twin() != null);
     driver.until(
         "both clusters have started", now -> TourDriver.isConverged(now, 0) && twin() != null);
     driver.robot().type(KeyCode.SPACE);

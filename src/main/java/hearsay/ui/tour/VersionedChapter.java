@@ -22,7 +22,7 @@ record VersionedChapter(TourDriver driver) {
     if (!driver.isRule(Rule.VERSIONED)) {
       var name = ClusterChoice.name(Rule.VERSIONED);
       driver.robot().choose("rule", Texts.of(LabWindow.class).get("rule.versioned", name));
-      driver.confirm(now -> TourDriver.runs(now, Rule.VERSIONED));
+      driver.until("the new cluster runs", now -> TourDriver.runs(now, Rule.VERSIONED));
     }
     driver.until(
         "the new cluster uses the versioned counter",

@@ -156,7 +156,7 @@ class ForeignNodeJoinsTest {
     assertThat(cluster.openSockets(from("n1"))).isPositive();
     assertThat(cluster.openSockets(to("n1"))).isPositive();
 
-    cluster.steps().sever(Set.of(from("n1"), to("n1")), "Cut");
+    cluster.steps().sever(Set.of(from("n1"), to("n1")));
 
     assertThat(link(from("n1")).isPassable()).isFalse();
     assertThat(cluster.openSockets(from("n1"))).isZero();
@@ -176,7 +176,7 @@ class ForeignNodeJoinsTest {
   void partitionsAndTopologiesCopeWithIt() throws IOException, InterruptedException {
     join();
 
-    cluster.steps().partition(List.of(Set.of("n1", stranger.name()), Set.of("n2", "n3")), "Cut");
+    cluster.steps().partition(List.of(Set.of("n1", stranger.name()), Set.of("n2", "n3")));
     assertThat(cluster.faults(from("n1")).isSevered()).isFalse();
     assertThat(cluster.faults(from("n2")).isSevered()).isTrue();
     cluster.setTopology(Topology.LINE);
@@ -187,7 +187,7 @@ class ForeignNodeJoinsTest {
     stranger.say(cluster.address("n3"), counted(2));
     awaitConverged(cluster, 2);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> cluster.steps().partition(List.of(Set.of("127.0.0.1:1")), "Cut"))
+        .isThrownBy(() -> cluster.steps().partition(List.of(Set.of("127.0.0.1:1"))))
         .withMessageContaining("127.0.0.1:1");
   }
 
@@ -195,7 +195,7 @@ class ForeignNodeJoinsTest {
   @Tag("long")
   void aNodeThatRestartsFindsTheLinkAsItWasLeft() throws IOException, InterruptedException {
     join();
-    cluster.steps().sever(Set.of(to("n1")), "Deaf");
+    cluster.steps().sever(Set.of(to("n1")));
     cluster.crash("n1");
     long heardBefore = stranger.bytesHeard();
 
@@ -229,7 +229,7 @@ class ForeignNodeJoinsTest {
     assertThat(FaultsPreview.of(now(), wanted).lines().getLast())
         .contains(CLUSTER.text("effect.foreign"));
 
-    cluster.steps().setFaults(wanted, "lossy");
+    cluster.steps().setFaults(wanted);
 
     assertThat(link(from("n1")).faults()).isEqualTo(LinkFaults.NONE);
     assertThat(link(to("n1")).faults()).isEqualTo(lossy);
@@ -240,7 +240,7 @@ class ForeignNodeJoinsTest {
   void itsCutsOutliveAResumeAndCanBeHealedThere() throws IOException, InterruptedException {
     join();
     var cut = Set.of(from("n1"), to("n1"));
-    cluster.steps().sever(cut, "cut");
+    cluster.steps().sever(cut);
 
     try (var old = cluster) {
       cluster = Clusters.resume(old.journal(), old.settings());

@@ -61,7 +61,7 @@ class PartitionRewiringTest {
 
   private static Cluster partitioned(String topology) throws IOException {
     var cluster = Cluster.start(new ClusterSettings(5, Rule.PN, Topology.parse(topology), 0, 1));
-    cluster.steps().partition(List.of(Set.of("n1", "n2")), "Halves");
+    cluster.steps().partition(List.of(Set.of("n1", "n2")));
     return cluster;
   }
 

@@ -40,8 +40,8 @@ class ClusterCommandsTest {
           Thread.startVirtualThread(
               () -> {
                 for (var i = 0; i < 300; i++) {
-                  cluster.steps().sever(halves.links(), halves.caption());
-                  cluster.steps().heal(halves.links(), "Healed");
+                  cluster.steps().sever(halves.links());
+                  cluster.steps().heal(halves.links());
                 }
               });
       var answers = new ArrayList<CompletableFuture<Void>>();

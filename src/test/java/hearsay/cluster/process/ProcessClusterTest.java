@@ -60,7 +60,7 @@ class ProcessClusterTest {
 
   @Test
   void cutNodesCountApartAndMeetOnceHealed() {
-    cluster.steps().partition(List.of(Set.of("n3")), "Isolated n3");
+    cluster.steps().partition(List.of(Set.of("n3")));
     cluster.operate("n3", 5).join();
     assertThat(value("n3")).isNotEqualTo(value("n1"));
 
@@ -106,8 +106,7 @@ class ProcessClusterTest {
   void whatItCannotDoIsRefusedByName() {
     var oneWay = Map.of(new Link("n1", "n2"), LinkFaults.SEVERED);
 
-    assertThatThrownBy(() -> cluster.steps().setFaults(oneWay, "Cut"))
-        .hasMessage(PROCESS.text("cut"));
+    assertThatThrownBy(() -> cluster.steps().setFaults(oneWay)).hasMessage(PROCESS.text("cut"));
     assertThat(cluster.steps().undoable()).isNotEqualTo(Optional.of("Cut"));
     assertThatThrownBy(() -> cluster.asCluster().time())
         .hasMessage(CLUSTER.text("refused.engine", "Tiny 1"));

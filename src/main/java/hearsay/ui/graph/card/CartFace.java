@@ -109,7 +109,7 @@ final class CartFace implements CardFace {
     basis.setVisible(!model.isDown() && model.custom() == null);
     printed.setVisible(model.custom() != null);
     down.setVisible(model.isDown());
-    restart.setDisable(model.isPast());
+    restart.setDisable(model.isReadOnly());
     place(model, cart, metrics);
   }
 
@@ -136,7 +136,7 @@ final class CartFace implements CardFace {
     var top = head.bottom() + gap;
     for (var i = 0; i < tiles.size(); i++) {
       var box = new Box(inner.x() + i * step, top, step - gap, foot.y() - gap - top).snapped();
-      tiles.get(i).show(cart.slots().get(i), box, em, !model.isDown(), model.isPast());
+      tiles.get(i).show(cart.slots().get(i), box, em, !model.isDown(), model.isReadOnly());
     }
   }
 }

@@ -160,10 +160,10 @@ final class FullFace implements CardFace {
     Visibility.set(entries, !model.isDown() && StateRow.hasContent(model));
     // A node without a version comes from an imported trace and cannot be restarted.
     restart.setVisible(model.isDown() && !model.version().isEmpty());
-    restart.setDisable(model.isPast());
-    minus.setDisable(model.isPast());
-    plus.setDisable(model.isPast());
-    read.setDisable(model.isPast());
+    restart.setDisable(model.isReadOnly());
+    minus.setDisable(model.isReadOnly());
+    plus.setDisable(model.isReadOnly());
+    read.setDisable(model.isReadOnly());
     Visibility.set(
         read, nodes.canRead() && model.buffer() == null && hasRoomForRead(model, metrics));
   }

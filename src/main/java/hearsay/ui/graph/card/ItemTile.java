@@ -49,15 +49,15 @@ final class ItemTile extends Pane {
     setManaged(false);
   }
 
-  void show(CartContent.Slot slot, Box box, double em, boolean isRunning, boolean isPast) {
+  void show(CartContent.Slot slot, Box box, double em, boolean isRunning, boolean isReadOnly) {
     resizeRelocate(box.x(), box.y(), box.width(), box.height());
     if (remove.isFocused() && !slot.isInCart()) {
       add.requestFocus();
     }
     add.setVisible(isRunning);
     remove.setVisible(isRunning && slot.isInCart());
-    add.setDisable(isPast);
-    remove.setDisable(isPast);
+    add.setDisable(isReadOnly);
+    remove.setDisable(isReadOnly);
     var look = new Look(slot, box.width(), box.height(), em);
     if (look.equals(shown)) {
       return;

@@ -202,7 +202,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "foreign", next.isExternal());
     Styles.toggle(this, "gone", next.isGone());
     Styles.toggle(this, "paused", next.isPaused());
-    setFocusTraversable((next.isExternal() || next.isPast()) && size.size() != CardSize.DOT);
+    setFocusTraversable((next.isExternal() || next.isReadOnly()) && size.size() != CardSize.DOT);
     Styles.toggle(this, "selected", next.isSelected());
     Styles.toggle(this, "armed", next.armed() != null);
     Styles.toggle(this, "lost", next.hasLost());

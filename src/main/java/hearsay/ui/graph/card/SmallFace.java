@@ -89,7 +89,7 @@ final class SmallFace implements CardFace {
     Visibility.set(
         buttons, model.lifecycle() != Lifecycle.TRACED && !model.isExternal() && !model.isDown());
     Visibility.set(restart, model.isDown());
-    restart.setDisable(model.isPast() || model.version().isEmpty());
-    buttons.setDisable(model.isPast());
+    restart.setDisable(model.isReadOnly() || model.version().isEmpty());
+    buttons.setDisable(model.isReadOnly());
   }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param group the index of the node's side of a partition; -1 if there is no partition
 /// @param armed the queued update, if any
 /// @param lost the node's lost updates, without those that were never confirmed
-/// @param isPast whether the card shows history, which disables its buttons
+/// @param isReadOnly whether no step can be taken, which disables the buttons
 public record CardModel(
     String name,
     String title,
@@ -53,7 +53,7 @@ public record CardModel(
     @Nullable Operation armed,
     Tally lost,
     boolean isSelected,
-    boolean isPast,
+    boolean isReadOnly,
     CardHighlight highlight) {
   private static final Texts TEXTS = Texts.of(CardModel.class);
   private static final Texts CART = Texts.of(CardModel.class, "cart");
@@ -113,7 +113,7 @@ public record CardModel(
         armed,
         hasConclusions ? lost : Tally.ZERO,
         isSelected,
-        isPast,
+        isReadOnly,
         highlight);
   }
 

@@ -54,13 +54,13 @@ public final class CardModels {
   /// @param selected the name of the selected node; empty for none
   /// @param badges the request to show below each card
   /// @param showsCountdown whether cards show the time until their next round as text
-  /// @param isPast whether history is shown, which hides queued updates and rejections
+  /// @param isReadOnly whether no step can be taken, which hides queued updates and rejections
   public record UiState(
       Map<String, Operation> armed,
       Map<String, Detail> refusals,
       String selected,
       boolean showsCountdown,
-      boolean isPast,
+      boolean isReadOnly,
       CardMarks marks,
       Map<String, Badge> badges) {
     public UiState(
@@ -68,20 +68,20 @@ public final class CardModels {
         Map<String, Detail> refusals,
         String selected,
         boolean showsCountdown,
-        boolean isPast) {
-      this(armed, refusals, selected, showsCountdown, isPast, CardMarks.NONE, Map.of());
+        boolean isReadOnly) {
+      this(armed, refusals, selected, showsCountdown, isReadOnly, CardMarks.NONE, Map.of());
     }
 
-    static UiState none(boolean showsCountdown, boolean isPast) {
-      return new UiState(Map.of(), Map.of(), "", showsCountdown, isPast);
+    static UiState none(boolean showsCountdown, boolean isReadOnly) {
+      return new UiState(Map.of(), Map.of(), "", showsCountdown, isReadOnly);
     }
 
     @Nullable Operation armed(String node) {
-      return isPast ? null : armed.get(node);
+      return isReadOnly ? null : armed.get(node);
     }
 
     @Nullable Detail refusal(String node) {
-      return isPast ? null : refusals.get(node);
+      return isReadOnly ? null : refusals.get(node);
     }
   }
 
@@ -108,7 +108,7 @@ public final class CardModels {
     if (!collapsed.members().isEmpty()) {
       models.put(
           CollapsedNodes.NAME,
-          collapsed.model(uiState.selected().equals(CollapsedNodes.NAME), uiState.isPast()));
+          collapsed.model(uiState.selected().equals(CollapsedNodes.NAME), uiState.isReadOnly()));
     }
     var replicas = Replicas.of(snapshot);
     var custom = custom(snapshot, uiState.marks());
@@ -150,7 +150,7 @@ public final class CardModels {
               uiState.armed(node.name()),
               Unconfirmed.confirmedLoss(snapshot, node),
               node.name().equals(uiState.selected()),
-              uiState.isPast(),
+              uiState.isReadOnly(),
               highlights.of(node.name())));
     }
     return models;

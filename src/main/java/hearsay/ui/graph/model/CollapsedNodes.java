@@ -86,7 +86,7 @@ public record CollapsedNodes(Set<String> members) {
         .toList();
   }
 
-  CardModel model(boolean isSelected, boolean isPast) {
+  CardModel model(boolean isSelected, boolean isReadOnly) {
     return new CardModel(
         NAME,
         NAME,
@@ -108,7 +108,7 @@ public record CollapsedNodes(Set<String> members) {
         null,
         Tally.ZERO,
         isSelected,
-        isPast,
+        isReadOnly,
         CardHighlight.NONE);
   }
 }

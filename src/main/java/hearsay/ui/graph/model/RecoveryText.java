@@ -40,7 +40,7 @@ final class RecoveryText {
     }
     return switch (node.state()) {
       case PnCounter counter -> {
-        // Include earlier incarnations, because a fork starts new ones.
+        // Include earlier incarnations, because a fork in an older recording started new ones.
         var own =
             PnOperations.byNode(PnOperations.missing(PnCounter.empty(), counter))
                 .getOrDefault(node.actor().name(), Tally.ZERO);

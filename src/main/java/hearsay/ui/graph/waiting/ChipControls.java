@@ -41,7 +41,7 @@ final class ChipControls extends Pane {
   private final Label hint = Styles.styled(new Label(), "waiting-hint");
   private final HBox bar = Styles.styled(new HBox(), "waiting-actions");
   private Box area = new Box(0, 0, 0, 0);
-  private boolean isLive;
+  private boolean canAct;
   private @Nullable ChipButton active;
   private @Nullable ContextMenu opened;
 
@@ -83,7 +83,7 @@ final class ChipControls extends Pane {
     return box;
   }
 
-  void show(List<Chip> chips, ChipPlan.Room room, boolean isLive, long nanos) {
+  void show(List<Chip> chips, ChipPlan.Room room, boolean canAct, long nanos) {
     area = room.area();
     var gone = new LinkedHashMap<>(buttons);
     buttons.clear();
@@ -105,7 +105,7 @@ final class ChipControls extends Pane {
         activate(null);
       }
       getChildren().remove(button);
-      if (isLive) {
+      if (canAct) {
         guard(button.chip.box(), nanos);
       }
     }
@@ -119,9 +119,9 @@ final class ChipControls extends Pane {
     guards.put(guard, nanos);
   }
 
-  void onFrame(boolean isLive, long nanos) {
-    this.isLive = isLive;
-    if (!isLive) {
+  void onFrame(boolean canAct, long nanos) {
+    this.canAct = canAct;
+    if (!canAct) {
       hint.setVisible(false);
       activate(null);
     }
@@ -135,7 +135,7 @@ final class ChipControls extends Pane {
   /// Shows the bar beside a message, where it hides the least of the others; null hides it.
   private void activate(@Nullable ChipButton button) {
     active = button;
-    bar.setVisible(button != null && isLive && !commands.isLocked());
+    bar.setVisible(button != null && canAct && !commands.isLocked());
     if (button == null || !bar.isVisible()) {
       return;
     }

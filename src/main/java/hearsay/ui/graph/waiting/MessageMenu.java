@@ -71,8 +71,8 @@ public final class MessageMenu {
                 .map(Link::to)
                 .toList());
     var items = new ArrayList<MenuItem>();
-    items.add(item(TEXTS.get("send.all"), () -> commands.send(node, neighbours)));
-    neighbours.forEach(to -> items.add(item(to, () -> commands.send(node, List.of(to)))));
+    items.add(item(TEXTS.get("send.all"), () -> commands.send(node, null)));
+    neighbours.forEach(to -> items.add(item(to, () -> commands.send(node, to))));
     var menu = MenuItems.menu(TEXTS.get("send"), items);
     menu.setDisable(neighbours.isEmpty() || commands.isLocked());
     return menu;

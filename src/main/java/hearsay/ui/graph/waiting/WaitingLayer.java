@@ -63,7 +63,7 @@ public final class WaitingLayer {
 
   /// Follows the journal. If `isAnimated` is false, messages are at their places at once.
   @SuppressWarnings("ReferenceEquality") // snapshots share unchanged parts; equals is too slow
-  public void show(ShownMoment now, boolean isAnimated) {
+  public void show(ShownMoment now, boolean canAct, boolean isAnimated) {
     var nanos = now.wallNanos();
     var isStill = !isAnimated || now.isJump();
     var snapshot = now.snapshot();
@@ -71,21 +71,21 @@ public final class WaitingLayer {
       var waiting = snapshot.waiting();
       if (!waiting.isEmpty() || !plan.chips().isEmpty()) {
         var before = plan;
-        plan = replan(waiting, snapshot, now.isLive());
+        plan = replan(waiting, snapshot, canAct);
         animate(before, now);
-        controls.show(plan.chips(), room, now.isLive(), nanos);
+        controls.show(plan.chips(), room, canAct, nanos);
       }
       isRoomNew = false;
     }
     shown = snapshot;
     arriving.values().removeIf(it -> isStill || it.isOver(nanos));
     leaving.removeIf(it -> isStill || it.isOver(nanos));
-    controls.onFrame(now.isLive(), nanos);
+    controls.onFrame(canAct, nanos);
   }
 
-  private ChipPlan replan(List<InFlightMessage> waiting, ClusterSnapshot snapshot, boolean isLive) {
+  private ChipPlan replan(List<InFlightMessage> waiting, ClusterSnapshot snapshot, boolean canAct) {
     var labels = new ArrayList<>(room.labels());
-    labels.add(controls.placeHint(room, isLive && !waiting.isEmpty()));
+    labels.add(controls.placeHint(room, canAct && !waiting.isEmpty()));
     var free =
         new ChipPlan.Room(room.cards(), labels, room.area(), room.em(), room.isContentHidden());
     // A new room may allow a larger size.

@@ -3,6 +3,7 @@ package hearsay.ui.model.command;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
@@ -38,9 +39,7 @@ public final class Amnesia {
 
   public void toggle() {
     if (on.get() || obstacle.get().isEmpty()) {
-      var wanted = !on.get();
-      gate.command(
-          TEXTS.get("amnesia.changing"), cluster -> cluster.asCluster().setAmnesia(wanted));
+      gate.take(new Step.Amnesia(!on.get()));
     }
   }
 

@@ -4,6 +4,8 @@ import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capability;
+import hearsay.journal.analysis.StepText;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
@@ -11,23 +13,22 @@ import hearsay.ui.model.message.Confirmation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import org.jspecify.annotations.Nullable;
 
-/// The guard through which user commands reach the running cluster. Commands are refused while
-/// history or a recording is shown, since their effect would be invisible. A lesson can also lock
-/// individual commands. Application thread only.
+/// The guard through which user commands reach the running cluster. A step in history or in a
+/// recording continues the run from there, and other commands are refused then. A lesson can also
+/// lock individual commands. Application thread only.
 public final class CommandGate {
   private static final Texts TEXTS = Texts.of(CommandGate.class);
 
-  /// What a cluster's gates share, above all the reason, if any, why all commands are refused.
-  private static final class Obstacle {
-    final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
-    Optional<Phrase> reason = Optional.empty();
-    boolean isRecording;
+  /// What a cluster's gates share.
+  private static final class Shared {
+    final ReadOnlyStringWrapper obstacle = new ReadOnlyStringWrapper("");
+    final Confirmation confirmation = new Confirmation();
+    @Nullable History history;
   }
 
   private final RunningCluster running;
@@ -38,12 +39,11 @@ public final class CommandGate {
   /// the set is empty, lessons never lock this gate.
   private final Set<Control> controls;
 
-  private final Obstacle obstacle;
-  private final Confirmation confirmation;
+  private final Shared shared;
 
-  /// Creates a gate for commands that lessons never lock, such as pause and step.
+  /// Creates a gate for commands that lessons never lock, such as pause.
   public CommandGate(RunningCluster running, Captions captions, LessonPermissions permissions) {
-    this(running, captions, permissions, Set.of(), new Obstacle(), new Confirmation());
+    this(running, captions, permissions, Set.of(), new Shared());
   }
 
   private CommandGate(
@@ -51,14 +51,17 @@ public final class CommandGate {
       Captions captions,
       LessonPermissions permissions,
       Set<Control> controls,
-      Obstacle obstacle,
-      Confirmation confirmation) {
+      Shared shared) {
     this.running = running;
     this.captions = captions;
     this.permissions = permissions;
     this.controls = controls;
-    this.obstacle = obstacle;
-    this.confirmation = confirmation;
+    this.shared = shared;
+  }
+
+  /// Sets the history of the main view. Without one, the present is always shown.
+  public void follow(History history) {
+    shared.history = history;
   }
 
   boolean can(Capability ability) {
@@ -67,12 +70,12 @@ public final class CommandGate {
 
   /// Returns a gate that allows commands only if the current lesson has unlocked one of `anyOf`.
   public CommandGate requiring(Control... anyOf) {
-    return new CommandGate(running, captions, permissions, Set.of(anyOf), obstacle, confirmation);
+    return new CommandGate(running, captions, permissions, Set.of(anyOf), shared);
   }
 
-  /// Whether the window shows a recording, and not the running cluster or its history.
-  public boolean isRecording() {
-    return obstacle.isRecording;
+  /// Whether the window shows the running cluster's present.
+  public boolean isLive() {
+    return shared.history == null || shared.history.isLive();
   }
 
   /// The message to show if the lesson locks this gate; otherwise empty.
@@ -80,9 +83,18 @@ public final class CommandGate {
     return permissions.refusal(controls).map(Phrase::toString).orElse("");
   }
 
-  /// The message to show if all commands are refused; otherwise empty.
+  /// Why no step can be taken at the moment shown; empty if one can.
   public ReadOnlyStringProperty obstacleProperty() {
-    return obstacle.text.getReadOnlyProperty();
+    return shared.obstacle.getReadOnlyProperty();
+  }
+
+  /// Whether a step can be taken at the moment shown.
+  public boolean canAct() {
+    return shared.obstacle.get().isEmpty();
+  }
+
+  private Optional<String> obstacle() {
+    return shared.history == null ? Optional.empty() : shared.history.obstacle();
   }
 
   public ReadOnlyStringProperty progressProperty() {
@@ -90,22 +102,22 @@ public final class CommandGate {
   }
 
   public Confirmation confirmation() {
-    return confirmation;
+    return shared.confirmation;
   }
 
-  /// Returns whether commands are allowed. If they are not, shows the reason as a caption.
+  /// Returns whether steps are allowed. If they are not, shows the reason as a caption.
   public boolean isOpen() {
-    var reason = obstacle.reason.or(() -> permissions.refusal(controls));
-    reason.ifPresent(captions::showText);
-    boolean isOpen = reason.isEmpty() && running.find().isPresent();
+    var reason = obstacle().orElseGet(this::refusal);
+    captions.showText(reason);
+    boolean isOpen = reason.isEmpty() && (!isLive() || running.find().isPresent());
     if (isOpen) {
       // Continuing to use the cluster declines any pending confirmation.
-      confirmation.dismiss();
+      confirmation().dismiss();
     }
     return isOpen;
   }
 
-  /// Whether commands are allowed and the node exists. A shortcut key may refer to an absent node.
+  /// Whether steps are allowed and the node exists. A shortcut key may refer to an absent node.
   boolean isOpenFor(String node) {
     if (!isOpen()) {
       return false;
@@ -117,14 +129,63 @@ public final class CommandGate {
     return !isAbsent;
   }
 
-  /// Submits a command through [RunningCluster#command]. Any failure is shown as a caption.
+  /// Returns whether a command that is no step is allowed, which also needs the present.
+  public boolean isOpenNow() {
+    if (!isLive()) {
+      captions.showText(TEXTS.phrase("gate.past"));
+    }
+    return isLive() && isOpen();
+  }
+
+  /// Returns whether steps are allowed, and if so makes the moment shown the present.
+  private boolean enter() {
+    return isOpen() && (shared.history == null || shared.history.continueHere());
+  }
+
+  /// Takes one step. A failure is shown as a caption.
+  public void take(Step step) {
+    take(step, () -> {});
+  }
+
+  public void take(Step step, Runnable done) {
+    act(
+        StepText.of(step) + " …",
+        sides -> sides.take(step),
+        _ -> {
+          captions.withdrawOutdated();
+          done.run();
+        });
+  }
+
+  /// Submits an action that takes steps. A failure is shown as a caption.
+  public <T> void act(String words, RunningCluster.Action<T> action, Consumer<T> done) {
+    act(words, action, done, captions::showText);
+  }
+
+  public <T> void act(
+      String words, RunningCluster.Action<T> action, Consumer<T> done, Consumer<String> failed) {
+    if (enter()) {
+      running.act(words, action, done, failed);
+    }
+  }
+
+  /// Takes an update or a read, which is not queued behind a stuck command.
+  void operate(Step step) {
+    if (enter()) {
+      captions.withdrawOutdated();
+      running.operate(step, captions::showText);
+    }
+  }
+
+  /// Submits a command that is no step through [RunningCluster#command]. A failure is shown as a
+  /// caption.
   public <T> void command(String words, RunningCluster.Command<T> command, Consumer<T> done) {
     command(words, command, done, captions::showText);
   }
 
   public <T> void command(
       String words, RunningCluster.Command<T> command, Consumer<T> done, Consumer<String> failed) {
-    if (isOpen()) {
+    if (isOpenNow()) {
       running.command(words, command, done, failed);
     }
   }
@@ -140,31 +201,19 @@ public final class CommandGate {
         cluster -> {});
   }
 
-  /// Submits an update, which is not queued behind a stuck command. Any failure is shown as a
-  /// caption.
-  public void operate(Function<Engine, CompletableFuture<?>> operation) {
-    if (isOpen()) {
-      running.operate(operation, captions::showText);
-    }
-  }
-
   /// Shows a failure that came after its command had returned. Any thread may call this method.
   void reportLater(Engine source, Throwable failure) {
     running.reportLater(source, failure, captions::showText);
   }
 
-  /// The running cluster's current state, even while the window shows an earlier one.
+  /// The state from which a step would start.
   public ClusterSnapshot latest() {
-    return running.latest();
+    return running.basis();
   }
 
-  /// The live states of this cluster and, if there is one, its comparison cluster.
+  /// [#latest] of this cluster and, if there is one, its comparison cluster.
   public List<ClusterSnapshot> snapshots() {
     return running.snapshots();
-  }
-
-  List<Engine> engines() {
-    return running.engines();
   }
 
   /// The running cluster, for reading state that is not in the journal.
@@ -172,16 +221,12 @@ public final class CommandGate {
     return running.find();
   }
 
-  public void onFrame(boolean isLive, boolean isRecording) {
-    obstacle.isRecording = isRecording;
-    Optional<Phrase> now =
-        isLive
-            ? Optional.empty()
-            : Optional.of(TEXTS.phrase(isRecording ? "gate.recording" : "gate.past"));
-    if (!now.equals(obstacle.reason)) {
-      captions.withdraw(obstacle.text.get());
-      obstacle.reason = now;
+  public void onFrame(ClusterSnapshot shown) {
+    var now = obstacle().orElse("");
+    if (!now.equals(shared.obstacle.get())) {
+      captions.withdraw(shared.obstacle.get());
+      shared.obstacle.set(now);
     }
-    obstacle.text.set(now.map(Phrase::toString).orElse(""));
+    running.setBasis(isLive() || !now.isEmpty() ? null : shown);
   }
 }

@@ -2,26 +2,24 @@ package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
-import hearsay.cluster.link.LinkEditor;
-import hearsay.cluster.link.LinkEditor.Since;
 import hearsay.cluster.link.Partitions;
 import hearsay.cluster.link.Partitions.Cut;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Page.Control;
-import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.command.RunningCluster.Action;
 import hearsay.ui.model.message.Captions;
-import hearsay.ui.model.pulse.JournalReader;
+import hearsay.ui.model.pulse.ShownMoment;
+import java.io.IOException;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Optional;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,39 +29,38 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
 
-/// Undoable commands that cut, heal and degrade links. Application thread only.
+/// Commands that cut, heal and degrade links. Application thread only.
 public final class LinkCommands {
   private static final Texts TEXTS = Texts.of(LinkCommands.class);
-  private static final Texts COMMANDS = Texts.of(LinkCommands.class, "commands");
-  private static final String REWIND = "rewind";
 
-  private final CommandGate gate;
   private final CommandGate cuts;
   private final CommandGate heals;
   private final CommandGate partitions;
 
-  /// The gate for undo and redo. It allows them if the lesson has unlocked any link command.
+  /// The gate for a click on a link, which is open if the lesson has unlocked any link command.
   private final CommandGate links;
 
   private final CommandGate faultGate;
+  private final MessageCommands messages;
   private final Captions captions;
   private final ReadOnlyBooleanWrapper somethingToHeal = new ReadOnlyBooleanWrapper();
-  private final ReadOnlyStringWrapper undoable = new ReadOnlyStringWrapper("");
-  private final ReadOnlyStringWrapper redoable = new ReadOnlyStringWrapper("");
   private final ReadOnlyObjectWrapper<Set<Link>> preview = new ReadOnlyObjectWrapper<>(Set.of());
   private int linksSeen;
 
   public LinkCommands(CommandGate gate, Captions captions) {
-    this.gate = gate;
     cuts = gate.requiring(Control.CUT);
     heals = gate.requiring(Control.HEAL);
     partitions = gate.requiring(Control.PARTITION);
     links = gate.requiring(Control.CUT, Control.HEAL, Control.PARTITION);
     faultGate = gate.requiring(Control.EVERYTHING);
+    messages = new MessageCommands(gate, captions);
     this.captions = captions;
+  }
+
+  /// The commands for the messages on these links.
+  public MessageCommands messages() {
+    return messages;
   }
 
   /// Whether any link is cut or has another fault.
@@ -79,16 +76,6 @@ public final class LinkCommands {
   /// The message to show if the current lesson forbids healing links; otherwise empty.
   public String healRefusal() {
     return heals.refusal();
-  }
-
-  /// A description of the link change that Undo would revert; empty if there is none.
-  public ReadOnlyStringProperty undoableProperty() {
-    return undoable.getReadOnlyProperty();
-  }
-
-  /// A description of the link change that Redo would repeat; empty if there is none.
-  public ReadOnlyStringProperty redoableProperty() {
-    return redoable.getReadOnlyProperty();
   }
 
   /// The directed links that the previewed partition would cut. The set can be huge, so it is
@@ -107,7 +94,7 @@ public final class LinkCommands {
 
   public void apply(Cut cut) {
     clearPreview();
-    command(partitions, cut.caption(), cluster -> sever(cluster, cut));
+    act(partitions, cut.caption(), sides -> sever(sides, cut));
   }
 
   public void isolate(String node) {
@@ -125,7 +112,7 @@ public final class LinkCommands {
   }
 
   private void partition(String words, Function<Set<Link>, Cut> cut) {
-    command(partitions, words, cluster -> sever(cluster, cut.apply(links(cluster))));
+    act(partitions, words, sides -> sever(sides, cut.apply(links(sides.main()))));
   }
 
   /// Cuts both directions of a link, or heals both if both are already cut. If the current lesson
@@ -139,226 +126,104 @@ public final class LinkCommands {
           var isBackCut = isSevered(cluster, link.reversed());
           return onlyHeals ? isCut || isBackCut : isCut && isBackCut;
         },
-        cluster -> heal(cluster, Set.of(link)),
-        cluster -> cut(cluster, Set.of(link)));
+        sides -> heal(sides, Set.of(link)),
+        sides -> cut(sides, Set.of(link)));
   }
 
   public void toggleDirection(Link link) {
     change(
         TEXTS.get("links.changing", link.toString()),
         cluster -> isSevered(cluster, link),
-        cluster -> heal(cluster, Set.of(link), TEXTS.get("links.healed", link.toString())),
-        cluster ->
-            sever(cluster, new Cut(Set.of(link), TEXTS.get("links.cut.one_way", link.toString()))));
+        sides ->
+            take(sides, new Step.Heal(Set.of(link)), TEXTS.get("links.healed", link.toString())),
+        sides ->
+            take(
+                sides,
+                new Step.Cut(Set.of(link)),
+                TEXTS.get("links.cut.one_way", link.toString())));
   }
 
   private void change(
-      String words,
-      Predicate<Engine> isCut,
-      Function<Engine, Caption> heal,
-      Function<Engine, Caption> cut) {
+      String words, Predicate<Engine> isCut, Action<String> heal, Action<String> cut) {
     var healing = heals.refusal();
     var cutting = cuts.refusal();
-    command(
+    act(
         links,
         words,
-        cluster -> {
-          var isHealed = isCut.test(cluster);
+        sides -> {
+          var isHealed = isCut.test(sides.main());
           var refusal = isHealed ? healing : cutting;
-          return refusal.isEmpty() ? (isHealed ? heal : cut).apply(cluster) : Caption.of(refusal);
+          return refusal.isEmpty() ? (isHealed ? heal : cut).run(sides) : refusal;
         });
   }
 
   /// Cuts both directions of each link.
   public void cut(Set<Link> links) {
-    command(cuts, TEXTS.get("links.cutting"), cluster -> cut(cluster, links));
+    act(cuts, TEXTS.get("links.cutting"), sides -> cut(sides, links));
   }
 
   /// Heals both directions of each link.
   public void heal(Collection<Link> links) {
-    command(heals, TEXTS.get("links.healing"), cluster -> heal(cluster, links));
+    act(heals, TEXTS.get("links.healing"), sides -> heal(sides, links));
   }
 
-  /// Changes the faults of all directed links as one undo step. `change` runs on another thread.
+  /// Changes the faults of all directed links as one step. `change` runs on another thread.
   public void applyFaults(BiFunction<Link, LinkFaults, LinkFaults> change, String caption) {
-    command(
+    act(
         faultGate,
         caption,
-        cluster -> {
-          var faults = new LinkedHashMap<Link, LinkFaults>();
-          cluster
-              .journal()
-              .latest()
-              .links()
-              .forEach((link, now) -> faults.put(link, change.apply(link, now.faults())));
-          cluster.steps().setFaults(faults, caption);
-          return undoable(caption);
+        sides -> {
+          if (sides.all().stream().allMatch(side -> changed(side, change).isEmpty())) {
+            return "";
+          }
+          sides.takeEach(side -> faultsStep(changed(side, change), links(side)));
+          return titled(caption, sides);
         });
   }
 
-  /// Drops an in-flight message. `words` describes the dropped message to the user.
-  public void dropFrame(FrameKey frame, String words) {
-    var picked = TwinnedFrame.of(frame, faultGate);
-    command(
-        faultGate,
-        TEXTS.get("frame.dropping"),
-        cluster ->
-            ofFrame(
-                picked,
-                picked.in(cluster).filter(cluster.asCluster().manual()::drop).isPresent(),
-                TEXTS.get("frame.dropped", words)));
-  }
-
-  /// Duplicates an in-flight message. `words` describes the duplicated message to the user.
-  public void duplicateFrame(FrameKey frame, String words) {
-    var picked = TwinnedFrame.of(frame, faultGate);
-    command(
-        faultGate,
-        TEXTS.get("frame.duplicating"),
-        cluster ->
-            ofFrame(
-                picked,
-                picked.in(cluster).filter(cluster.asCluster().manual()::duplicate).isPresent(),
-                TEXTS.get("frame.duplicated", words)));
-  }
-
-  private static Caption ofFrame(TwinnedFrame frame, boolean isDone, String caption) {
-    if (!isDone) {
-      return Caption.of(TEXTS.phrase("frame.late"));
+  private static Map<Link, LinkFaults> changed(
+      Engine cluster, BiFunction<Link, LinkFaults, LinkFaults> change) {
+    var faults = new HashMap<Link, LinkFaults>();
+    for (var now : cluster.journal().latest().links().values()) {
+      var wanted = change.apply(now.link(), now.faults());
+      if (!wanted.equals(now.faults())) {
+        faults.put(now.link(), wanted);
+      }
     }
-    return frame.waits() ? Caption.of(caption) : undoable(caption);
+    return faults;
+  }
+
+  private static Step faultsStep(Map<Link, LinkFaults> faults, Set<Link> all) {
+    var step = Step.SetFaults.of(faults);
+    return step.groups().size() == 1 && faults.size() == all.size()
+        ? new Step.SetFaults(
+            List.of(new Step.SetFaults.Group(Set.of(), step.groups().getFirst().faults())))
+        : step;
   }
 
   public void healAll() {
-    command(
+    act(
         heals,
         TEXTS.get("links.healing"),
-        cluster -> {
-          if (!hasFaults(cluster.journal().latest())) {
-            return Caption.NONE;
-          }
-          cluster.steps().healAll();
-          return undoable(TEXTS.get("links.healed.all"));
-        });
+        sides ->
+            sides.all().stream().anyMatch(side -> hasFaults(side.journal().latest()))
+                ? take(sides, new Step.Heal(Set.of()), TEXTS.get("links.healed.all"))
+                : "");
   }
 
-  /// Names what [#undoLatest] would do; empty if it would do nothing. Under a lesson's lock, the
-  /// step is not named, because it may be a fault that the student must find.
-  public String undoText() {
-    if (!links.refusal().isEmpty()) {
-      return "";
+  /// Runs a link change and shows the caption that it returns.
+  private void act(CommandGate gate, String words, Action<String> change) {
+    gate.act(words + " …", change, captions::showText);
+  }
+
+  public void onFrame(ShownMoment showing) {
+    var now = showing.snapshot();
+    if (showing.isJump()
+        || now.links().size() != linksSeen
+        || showing.fresh().stream().anyMatch(entry -> changesFaults(entry.event()))) {
+      somethingToHeal.set(hasFaults(now));
     }
-    if (gate.find().filter(its -> its.steps().sinceUndoable() == Since.UPDATE).isPresent()) {
-      return COMMANDS.get("undo.update");
-    }
-    return undoable.get().isEmpty() ? "" : COMMANDS.get("undo", undoable.get());
-  }
-
-  /// Names what [#redo] would do; empty if it would do nothing.
-  public String redoText() {
-    return redoable.get().isEmpty() || !links.refusal().isEmpty()
-        ? ""
-        : COMMANDS.get("redo", redoable.get());
-  }
-
-  /// Like [#undo], but offers to rewind instead if the user's latest action was an update.
-  public void undoLatest(Runnable rewind) {
-    undo(Optional.of(new Caption.Run(COMMANDS.phrase(REWIND), rewind)));
-  }
-
-  /// Undoes the latest link change. Asks first if the cluster has changed in another way since.
-  public void undo() {
-    undo(Optional.empty());
-  }
-
-  private void undo(Optional<Caption.Action> rewind) {
-    replay(
-        TEXTS.get("undoing"),
-        LinkEditor::sinceUndoable,
-        steps -> steps.undo().map(LinkCommands::undone),
-        (since, force) -> {
-          if (since == Since.UPDATE && rewind.isPresent()) {
-            captions.offer(COMMANDS.get("undo.rewind"), rewind.get());
-          } else {
-            ask("undo", undoable.get(), force);
-          }
-        });
-  }
-
-  /// Undoes or redoes a step if nothing else has happened since. Otherwise, `outdated` receives the
-  /// command that does so anyway. The check runs on the command thread, so that it sees the effect
-  /// of the previous key press, and one result applies to both clusters of a comparison.
-  private void replay(
-      String words,
-      Function<LinkEditor, Since> check,
-      Function<LinkEditor, Optional<Caption>> step,
-      BiConsumer<Since, Runnable> outdated) {
-    RunningCluster.Command<Caption> run = its -> step.apply(its.steps()).orElse(Caption.NONE);
-    var since = new CompletableFuture<Since>();
-    links.command(
-        words + " …",
-        cluster -> {
-          since.complete(check.apply(cluster.steps()));
-          return since.join() == Since.NOTHING ? run.run(cluster) : Caption.NONE;
-        },
-        caption -> {
-          captions.show(caption);
-          if (since.join() != Since.NOTHING) {
-            readSteps();
-            outdated.accept(since.join(), () -> links.command(words + " …", run, captions::show));
-          }
-        });
-  }
-
-  private void ask(String key, String step, Runnable whenYes) {
-    gate.confirmation()
-        .ask(() -> COMMANDS.get(key + ".ask", step), () -> COMMANDS.get(key + ".yes"), whenYes);
-  }
-
-  private static Caption undone(LinkEditor.UndoResult step) {
-    return Caption.of(
-        step.isTooLate()
-            ? TEXTS.phrase("undo.late", step.caption())
-            : TEXTS.phrase("undone", step.caption()));
-  }
-
-  /// Repeats the link change that was undone last. Asks first if the cluster has changed since.
-  public void redo() {
-    replay(
-        TEXTS.get("redoing"),
-        LinkEditor::sinceRedoable,
-        steps -> steps.redo().map(LinkCommands::redone),
-        (_, force) -> ask("redo", redoable.get(), force));
-  }
-
-  private static Caption redone(LinkEditor.UndoResult step) {
-    return step.isTooLate()
-        ? Caption.of(TEXTS.phrase("redo.late", step.caption()))
-        : undoable(TEXTS.get("redone", step.caption()));
-  }
-
-  /// Runs a link change and shows its caption. While two clusters are compared, both record an undo
-  /// step, even if the links of only one cluster change.
-  private void command(CommandGate commandGate, String words, Function<Engine, Caption> step) {
-    var isTwinned = gate.snapshots().size() > 1;
-    commandGate.command(
-        words + " …",
-        cluster ->
-            isTwinned
-                ? cluster.steps().asOneStep(words, () -> step.apply(cluster))
-                : step.apply(cluster),
-        captions::show);
-  }
-
-  public void onFrame(JournalReader.Reading reading) {
-    var links = reading.snapshot().links().size();
-    if (reading.isJump()
-        || links != linksSeen
-        || reading.fresh().stream().anyMatch(entry -> changesFaults(entry.event()))) {
-      somethingToHeal.set(hasFaults(reading.snapshot()));
-    }
-    linksSeen = links;
-    readSteps();
+    linksSeen = now.links().size();
   }
 
   /// Whether an event can change link faults, and so requires a new scan of all links.
@@ -369,59 +234,48 @@ public final class LinkCommands {
         || event instanceof JournalEvent.ClusterStarted;
   }
 
-  private void readSteps() {
-    undoable.set(gate.find().flatMap(cluster -> cluster.steps().undoable()).orElse(""));
-    redoable.set(gate.find().flatMap(cluster -> cluster.steps().redoable()).orElse(""));
-  }
-
   // The methods below run on the command thread, where they see the previous command's effect.
 
-  private static Caption cut(Engine cluster, Set<Link> links) {
-    return sever(
-        cluster,
-        new Cut(bothWays(cluster, links), TEXTS.get("links.cut", NodeNames.list(names(links)))));
+  private static String take(StepTargets sides, Step step, String caption) throws IOException {
+    sides.take(step);
+    return titled(caption, sides);
   }
 
-  private static Caption sever(Engine cluster, Cut cut) {
-    // The twin may have a different topology.
-    var severed = cut.among(links(cluster)).links();
-    if (severed.isEmpty()) {
-      return Caption.of(TEXTS.phrase("links.nothing"));
+  private static String cut(StepTargets sides, Set<Link> links) throws IOException {
+    var present = bothWays(sides, links);
+    return present.isEmpty()
+        ? TEXTS.get("links.nothing")
+        : take(sides, new Step.Cut(present), TEXTS.get("links.cut", NodeNames.list(names(links))));
+  }
+
+  private static String sever(StepTargets sides, Cut cut) throws IOException {
+    // The sides of a comparison may have different topologies.
+    if (sides.all().stream().anyMatch(side -> cut.among(links(side)).links().isEmpty())) {
+      return TEXTS.get("links.nothing");
     }
-    var caption = titled(cut.caption(), cluster);
-    cluster.steps().sever(new Cut(severed, caption, cut.rule()));
-    return undoable(caption);
+    sides.takeEach(side -> cut.among(links(side)).step());
+    return titled(cut.caption(), sides);
   }
 
-  private static String titled(String caption, Engine cluster) {
+  private static String titled(String caption, StepTargets sides) {
     return Stream.of(caption.split(" "))
-        .map(
-            word -> NodeNames.isAddress(word) ? cluster.journal().latest().displayName(word) : word)
+        .map(word -> NodeNames.isAddress(word) ? sides.latest().displayName(word) : word)
         .collect(Collectors.joining(" "));
   }
 
-  private static Caption heal(Engine cluster, Collection<Link> links) {
-    return heal(
-        cluster, bothWays(cluster, links), TEXTS.get("links.healed", NodeNames.list(names(links))));
+  private static String heal(StepTargets sides, Collection<Link> links) throws IOException {
+    var present = bothWays(sides, links);
+    return present.isEmpty()
+        ? ""
+        : take(
+            sides, new Step.Heal(present), TEXTS.get("links.healed", NodeNames.list(names(links))));
   }
 
-  private static Caption heal(Engine cluster, Set<Link> links, String caption) {
-    if (links.isEmpty() || !links(cluster).containsAll(links)) {
-      return Caption.NONE;
-    }
-    cluster.steps().heal(links, caption);
-    return undoable(caption);
-  }
-
-  private static Caption undoable(String text) {
-    return new Caption(text, new Caption.Undo());
-  }
-
-  private static Set<Link> bothWays(Engine cluster, Collection<Link> links) {
-    var present = links(cluster);
+  private static Set<Link> bothWays(StepTargets sides, Collection<Link> links) {
+    var present = sides.all().stream().map(LinkCommands::links).toList();
     return links.stream()
         .flatMap(link -> Stream.of(link, link.reversed()))
-        .filter(present::contains)
+        .filter(link -> present.stream().anyMatch(side -> side.contains(link)))
         .collect(Collectors.toUnmodifiableSet());
   }
 

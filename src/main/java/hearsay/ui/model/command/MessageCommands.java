@@ -1,17 +1,22 @@
 package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
-import hearsay.cluster.ManualDelivery;
+import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capability;
+import hearsay.journal.analysis.StepText;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Step.Intercept.Action;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
-/// Commands that hold, deliver, drop, duplicate and send single messages. Like all commands, they
-/// also reach a comparison cluster. Application thread only.
+/// Commands that hold, deliver, drop, duplicate and send single messages. Application thread only.
 public final class MessageCommands {
   /// The control that a lesson must unlock before the user can act on messages.
   public static final Control CONTROL = Control.MESSAGES;
@@ -22,13 +27,11 @@ public final class MessageCommands {
   private final CommandGate timeGate;
   private final CommandGate gate;
   private final Captions captions;
-  private final LinkCommands links;
 
-  public MessageCommands(CommandGate gate, Captions captions, LinkCommands links) {
+  public MessageCommands(CommandGate gate, Captions captions) {
     timeGate = gate;
     this.gate = gate.requiring(CONTROL);
     this.captions = captions;
-    this.links = links;
   }
 
   /// Whether the current lesson forbids these commands.
@@ -36,80 +39,103 @@ public final class MessageCommands {
     return !gate.refusal().isEmpty();
   }
 
-  /// Whether the engine can act on a message. One for an external node has left the process.
+  /// Whether the engine can act on a message. One for an external node has left the process, and
+  /// one that was moving in the past does not survive when the run continues from there.
   public boolean canControl(InFlightMessage message) {
-    return gate.can(Capability.FAULTS) && !message.isExternal();
+    return gate.can(Capability.FAULTS)
+        && !message.isExternal()
+        && (message.waits() || gate.isLive());
   }
 
   public void hold(InFlightMessage message) {
-    act(MESSAGES.get("holding"), message, ManualDelivery::hold);
+    intercept(Action.HOLD, message);
   }
 
   public void deliver(InFlightMessage message) {
-    act(MESSAGES.get("delivering"), message, ManualDelivery::deliver);
+    act(message, Action.RECEIVE, Step.Deliver::new);
   }
 
   public void drop(InFlightMessage message) {
-    if (message.waits()) {
-      act(TEXTS.get("frame.dropping"), message, ManualDelivery::drop);
-    } else {
-      links.dropFrame(message.frame(), MESSAGES.get("moving", message.link()));
-    }
+    act(message, Action.DROP, Step.Drop::new);
   }
 
   public void duplicate(InFlightMessage message) {
-    if (message.waits()) {
-      act(TEXTS.get("frame.duplicating"), message, ManualDelivery::duplicate);
-    } else {
-      links.duplicateFrame(message.frame(), MESSAGES.get("moving", message.link()));
-    }
+    act(message, Action.DUPLICATE, Step.Duplicate::new);
   }
 
-  /// Makes a node send its whole state to some of its neighbours, during manual delivery. If either
-  /// compared cluster sends only operations, neither moves.
-  public void send(String node, List<String> to) {
-    if (gate.snapshots().stream().anyMatch(side -> side.rule().isOperationBased())) {
-      captions.showText(TEXTS.phrase("sending.operations"));
-      return;
-    }
-    gate.command(
+  /// Makes a node send its whole state in manual mode: to one neighbour, or to all if `to` is null.
+  public void send(String node, @Nullable String to) {
+    gate.act(
         MESSAGES.get("sending", node),
-        cluster -> cluster.asCluster().manual().send(node, to),
+        sides ->
+            sides.take(
+                new Step.Send(node, sides.nextMessageName(), to == null ? null : List.of(to))),
         _ -> captions.withdrawOutdated());
   }
 
   /// Pauses a running cluster, so that a message does not arrive while the user chooses what to do
   /// with it. Returns the action that undoes this.
   public Runnable freeze() {
-    if (isLocked()
-        || !gate.obstacleProperty().get().isEmpty()
-        || !gate.can(Capability.TIME)
-        || gate.latest().isPaused()) {
+    if (isLocked() || !gate.isLive() || !gate.can(Capability.TIME) || gate.latest().isPaused()) {
       return () -> {};
     }
-    timeGate.command(MESSAGES.get("holding"), cluster -> cluster.asCluster().time().pause());
+    timeGate.command(TEXTS.get("pace.pausing"), cluster -> cluster.asCluster().time().pause());
     return () ->
         timeGate.command(
-            MESSAGES.get("delivering"), cluster -> cluster.asCluster().time().resume());
+            TEXTS.get("pace.stepping"), cluster -> cluster.asCluster().time().resume());
   }
 
   /// A success has no caption, which would hide the message bar's account of it.
   private void act(
-      String words, InFlightMessage message, BiPredicate<ManualDelivery, FrameKey> action) {
-    var picked = TwinnedFrame.of(message.frame(), gate);
-    gate.command(
-        words + " …",
-        cluster ->
-            picked
-                .in(cluster)
-                .filter(it -> action.test(cluster.asCluster().manual(), it))
-                .isPresent(),
-        isDone -> {
-          if (isDone) {
-            captions.withdrawOutdated();
-          } else if (!message.waits()) { // a waiting message was merely clicked twice
-            captions.showText(TEXTS.phrase("frame.late"));
-          }
-        });
+      InFlightMessage message, Action ifMoving, BiFunction<String, String, Step> ifWaiting) {
+    var name = message.name();
+    if (name == null) {
+      intercept(ifMoving, message);
+      return;
+    }
+    var to = message.link().to();
+    var step = ifWaiting.apply(name, to);
+    gate.act(
+        StepText.of(step) + " …",
+        sides ->
+            // Otherwise the message was merely clicked twice.
+            sides.all().stream()
+                    .anyMatch(
+                        it -> StepTargets.waiting(it.journal().latest(), name, to).isPresent())
+                ? sides.take(step)
+                : Optional.empty(),
+        _ -> captions.withdrawOutdated());
+  }
+
+  private void intercept(Action action, InFlightMessage message) {
+    if (gate.isOpenNow()) {
+      gate.act(
+          StepText.of(new Step.Intercept(action, message.link(), null)) + " …",
+          sides -> {
+            sides.takeEach(
+                side -> new Step.Intercept(action, message.link(), like(message, side, sides)));
+            return action;
+          },
+          _ -> captions.withdrawOutdated());
+    }
+  }
+
+  /// Finds a moving message on one side. On the other side of a comparison, it is the oldest one of
+  /// the same kind on the same link.
+  private static FrameKey like(InFlightMessage message, Engine side, StepTargets sides) {
+    var flights = side.journal().latest().flights();
+    if (flights.containsKey(message.frame())) {
+      return message.frame();
+    }
+    if (sides.all().stream()
+        .noneMatch(it -> it.journal().latest().flights().containsKey(message.frame()))) {
+      throw new IllegalArgumentException(TEXTS.get("frame.late"));
+    }
+    return flights.values().stream()
+        .filter(it -> !it.waits() && it.link().equals(message.link()))
+        .filter(it -> it.message().kind() == message.message().kind())
+        .min(Comparator.comparingLong(InFlightMessage::sentAtNanos))
+        .orElseThrow(() -> StepTargets.refusal("sides.moving"))
+        .frame();
   }
 }

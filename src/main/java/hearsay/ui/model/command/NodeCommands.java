@@ -2,6 +2,7 @@ package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.UpdatesAtRisk.Durability;
 import hearsay.ui.model.format.ConsistencyText;
@@ -40,6 +41,11 @@ public final class NodeCommands {
     return !gate.requiring(control).refusal().isEmpty();
   }
 
+  /// Whether a step can be taken at the moment shown.
+  public boolean canAct() {
+    return gate.canAct();
+  }
+
   public boolean canRead() {
     return gate.can(Capability.QUORUMS)
         && gate.snapshots().stream().allMatch(side -> side.rule().isStateBasedCounter());
@@ -48,21 +54,16 @@ public final class NodeCommands {
   /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.
   public void read(String node) {
     if (canRead() && gate.requiring(Control.PLUS_MINUS).isOpenFor(node)) {
-      captions.withdrawOutdated();
-      gate.operate(cluster -> cluster.read(node));
+      gate.operate(new Step.Read(node));
     }
   }
 
   /// Sets by how much a node's clock is fast, or slow if `offsetMillis` is negative.
   public void setClockOffset(String node, long offsetMillis) {
     gate.requiring(CLOCK_CONTROL)
-        .command(
-            TEXTS.get("clock.setting", node),
-            cluster -> {
-              cluster.setClockOffset(node, offsetMillis);
-              return TEXTS.phrase("clock.set", node, clockName(offsetMillis));
-            },
-            captions::showText);
+        .take(
+            new Step.SetClock(node, offsetMillis),
+            () -> captions.showText(TEXTS.phrase("clock.set", node, clockName(offsetMillis))));
   }
 
   /// Returns "10 s slow", "correct" or "12 h fast".
@@ -77,8 +78,7 @@ public final class NodeCommands {
   }
 
   public void crash(String node) {
-    gate.requiring(Control.CRASH)
-        .command(TEXTS.get("crashing", node), cluster -> cluster.crash(node));
+    gate.requiring(Control.CRASH).take(new Step.Crash(node));
   }
 
   /// Crashes a node. If the crash could lose updates, asks the user for confirmation first.
@@ -100,13 +100,10 @@ public final class NodeCommands {
 
   public void restart(String node) {
     gate.requiring(Control.CRASH)
-        .command(
+        .act(
             TEXTS.get("restarting", node),
-            cluster -> {
-              cluster.restart(node);
-              return node;
-            },
-            restarted -> {},
+            sides -> sides.take(new Step.Restart(node)),
+            _ -> captions.withdrawOutdated(),
             reason ->
                 notices.add(
                     new Notice(
@@ -117,13 +114,12 @@ public final class NodeCommands {
 
   public void remove(String node) {
     gate.requiring(Control.NODES)
-        .command(
+        .act(
             TEXTS.get("removing", node),
-            cluster -> {
-              var before = cluster.journal().latest();
-              cluster.removeNode(node);
-              return ConsistencyText.withEffect(
-                  TEXTS.get("removed", node), before, cluster.journal().latest());
+            sides -> {
+              var before = sides.latest();
+              sides.take(new Step.Leave(node));
+              return ConsistencyText.withEffect(TEXTS.get("removed", node), before, sides.latest());
             },
             captions::showText);
   }
@@ -164,20 +160,17 @@ public final class NodeCommands {
 
   /// Starts an anti-entropy round on a node, or on all running nodes if the name is empty.
   public void runRound(String node) {
-    gate.requiring(Control.EVERYTHING)
-        .command(
-            TEXTS.get("round.starting"),
-            cluster -> {
-              var now = cluster.journal().latest();
-              if (!now.rule().hasAntiEntropy()) {
-                return TEXTS.phrase("round.none");
-              } else if (now.isManual()) {
-                return TEXTS.phrase("round.manual");
-              }
-              (node.isEmpty() ? cluster.nodes() : List.of(node))
-                  .forEach(cluster.asCluster()::runRound);
-              return node.isEmpty() ? TEXTS.phrase("round.all") : TEXTS.phrase("round", node);
-            },
-            captions::showText);
+    var rounds = gate.requiring(Control.EVERYTHING);
+    if (!rounds.isOpen()) {
+      return;
+    }
+    if (!gate.snapshots().stream().allMatch(side -> side.rule().hasAntiEntropy())) {
+      captions.showText(TEXTS.phrase("round.none"));
+    } else if (gate.latest().isManual()) {
+      captions.showText(TEXTS.phrase("round.manual"));
+    } else {
+      var done = node.isEmpty() ? TEXTS.phrase("round.all") : TEXTS.phrase("round", node);
+      rounds.take(new Step.Round(node.isEmpty() ? null : node), () -> captions.showText(done));
+    }
   }
 }

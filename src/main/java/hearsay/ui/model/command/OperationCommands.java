@@ -2,13 +2,13 @@ package hearsay.ui.model.command;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
-import hearsay.cluster.Engine;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
@@ -35,9 +35,6 @@ public final class OperationCommands {
 
   /// The index of the [Item] that the digit keys add and remove.
   private int keyItemIndex;
-
-  /// The cluster time of the latest update.
-  private long sharedMillis;
 
   public OperationCommands(CommandGate gate, Captions captions) {
     this.captions = captions;
@@ -103,9 +100,7 @@ public final class OperationCommands {
   public void operate(String node, Operation update) {
     refusals.remove(node);
     if (gate.isOpenFor(node)) {
-      captions.withdrawOutdated();
-      var time = sharedTime();
-      gate.operate(cluster -> cluster.operate(node, update, time));
+      gate.operate(new Step.Operate(node, update));
     }
   }
 
@@ -144,18 +139,8 @@ public final class OperationCommands {
     var taken = armed.take();
     taken.keySet().forEach(refusals::remove);
     if (!taken.isEmpty()) {
-      captions.withdrawOutdated();
-      var time = sharedTime();
-      gate.operate(cluster -> cluster.operateConcurrently(taken, time));
+      gate.operate(new Step.Together(taken));
     }
-  }
-
-  /// Chooses the cluster time of an update once, so that compared clusters give it the same
-  /// timestamp. It is later than that of the previous update, which may not have been applied yet.
-  private long sharedTime() {
-    var next = gate.engines().stream().mapToLong(Engine::nextClockMillis).max().orElse(0);
-    sharedMillis = Math.max(sharedMillis + 1, next);
-    return sharedMillis;
   }
 
   /// Applies the queued updates concurrently. If fewer than two are queued, first queues updates on
@@ -205,7 +190,6 @@ public final class OperationCommands {
   /// cluster resumes the old state.
   public void clear(boolean isResumed) {
     if (!isResumed) {
-      sharedMillis = 0;
       keyItemIndex = 0;
       armed.clear();
     }

@@ -18,7 +18,7 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 
-/// View model of the message delay slider and the pause and step buttons. Application thread only.
+/// View model of the message delay slider and the pause button. Application thread only.
 public final class PaceControl {
   private static final Texts TEXTS = Texts.of(PaceControl.class);
 
@@ -81,25 +81,23 @@ public final class PaceControl {
   /// Runs the cluster until a node's state changes, then pauses. A comparison cluster advances by
   /// the same amount of time.
   public void step() {
-    var clusters = gate.engines();
-    var together = new Lockstep(clusters);
-    gate.command(
+    gate.act(
         TEXTS.get("pace.stepping"),
-        cluster -> {
-          var time = cluster.asCluster().time();
-          Consumer<ClusterTimeout> report = timeout -> gate.reportLater(cluster, timeout);
-          return clusters.size() > 1 ? time.step(together, report) : time.step(report);
+        sides -> {
+          var together = new Lockstep(sides.all());
+          boolean hasRun = false;
+          for (var side : sides.all()) {
+            var time = side.asCluster().time();
+            Consumer<ClusterTimeout> report = timeout -> gate.reportLater(side, timeout);
+            hasRun = sides.all().size() > 1 ? time.step(together, report) : time.step(report);
+          }
+          return hasRun;
         },
-        isInFlight -> {
-          if (!isInFlight) {
+        hasRun -> {
+          if (!hasRun) {
             captions.showText(TEXTS.phrase("pace.nothing"));
           }
         });
-  }
-
-  /// Delivers one message and pauses. If no message is in flight, the next timer fires instead.
-  public void stepFrame() {
-    gate.command(TEXTS.get("pace.stepping"), cluster -> cluster.asCluster().time().stepFrame());
   }
 
   public void clusterChanged(long present) {

@@ -8,8 +8,8 @@ import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.JournalReader;
 import hearsay.ui.model.task.PendingCommand;
 import java.util.ArrayDeque;
@@ -26,8 +26,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -48,6 +46,9 @@ public final class RunningCluster implements AutoCloseable {
   /// The shutdown timeout. It is more than enough to stop 100 nodes.
   private static final long CLOSE_LIMIT_SECONDS = 5;
 
+  /// How long later presses wait for a node to answer an update.
+  private static final long OUTCOME_LIMIT_SECONDS = 5;
+
   /// The most key presses that may wait. Further ones are ignored.
   private static final int MAX_PRESSES = 64;
 
@@ -63,34 +64,48 @@ public final class RunningCluster implements AutoCloseable {
   /// Reports of failures that came after their command had returned. Any thread may add one.
   private final Queue<Runnable> lateFailures = new ConcurrentLinkedQueue<>();
 
+  /// These complete when the latest update has been submitted, and when its node has answered.
   private Future<?> lastOperation = CompletableFuture.completedFuture(0);
+
+  private Future<?> lastOutcome = lastOperation;
   private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
   private final ClusterSettings defaults;
   private final JournalReader reader = new JournalReader();
   private @Nullable Engine cluster;
 
-  private @Nullable EndedRun ended;
-
   /// The replacement cluster while it is starting.
   private @Nullable CompletableFuture<Engine> successor;
 
-  /// Whether the replacement cluster resumes the current cluster's state.
-  private boolean isRestarting;
+  /// How the latest replacement, finished or not, relates to the cluster before it.
+  private Succession succession = Succession.FRESH;
 
-  /// Commands deferred until a restart ends. If they ran on the old cluster, they would be lost.
+  /// The past state that is shown, if a step would continue from there.
+  private @Nullable ClusterSnapshot basis;
+
+  /// Commands for the replacement cluster. If they ran on the old one, they would be lost.
   private final Deque<Runnable> deferred = new ArrayDeque<>();
-
-  /// Whether the latest replacement, finished or not, takes back a step.
-  private boolean isRewind;
 
   /// Key presses that wait for [#whenIdle].
   private final Deque<Runnable> presses = new ArrayDeque<>();
 
-  /// The comparison cluster, which receives a copy of every command.
+  /// The other cluster of a comparison.
   private @Nullable RunningCluster twin;
 
-  /// The captions that report failures of commands forwarded from the comparison cluster.
-  private Captions captions = new Captions();
+  /// The one of two compared clusters that runs the commands of both, in one order.
+  private RunningCluster leader = this;
+
+  public enum Succession {
+    FRESH,
+    /// A fresh cluster that has repeated the steps so far.
+    REPLAYED,
+    /// A cluster whose journal begins with an earlier one.
+    CONTINUED
+  }
+
+  /// Takes steps on a command thread.
+  public interface Action<T> {
+    T run(StepTargets sides) throws Exception;
+  }
 
   public interface Command<T> {
     T run(Engine cluster) throws Exception;
@@ -121,10 +136,6 @@ public final class RunningCluster implements AutoCloseable {
         .toList();
   }
 
-  public Optional<EndedRun> ended() {
-    return Optional.ofNullable(ended);
-  }
-
   /// The features supported by both this cluster and its comparison cluster, if any.
   public Capabilities abilities() {
     var own = cluster == null ? Capabilities.BUILT_IN : cluster.capabilities();
@@ -141,8 +152,17 @@ public final class RunningCluster implements AutoCloseable {
     return cluster == null ? ClusterSnapshot.EMPTY : cluster.journal().latest();
   }
 
+  /// The state from which a step would start: the past one that is shown, or else the live one.
+  public ClusterSnapshot basis() {
+    return basis == null ? latest() : basis;
+  }
+
+  void setBasis(@Nullable ClusterSnapshot past) {
+    basis = past;
+  }
+
   List<ClusterSnapshot> snapshots() {
-    return twin == null ? List.of(latest()) : List.of(latest(), twin.latest());
+    return twin == null ? List.of(basis()) : List.of(basis(), twin.basis());
   }
 
   /// The progress text of a slow command; empty if no slow command is running.
@@ -150,38 +170,51 @@ public final class RunningCluster implements AutoCloseable {
     return progress.getReadOnlyProperty();
   }
 
-  /// Queues a command for this cluster and any comparison cluster. `progressText` is shown if the
-  /// command is slow. On a later UI frame, either `done` receives the result or `failed` receives
-  /// the error message.
+  /// Queues a command that is no step, for this cluster and any comparison cluster.
   public <T> void command(
       String progressText, Command<T> command, Consumer<T> done, Consumer<String> failed) {
-    var restarting = restarting();
-    if (restarting != null) {
-      restarting.deferred.add(() -> restarting.command(progressText, command, done, failed));
-      return;
-    }
-    var present = cluster;
-    if (present != null) {
-      var _ = submit(progressText, SLOW_COMMAND_NANOS, () -> command.run(present), done, failed);
-    }
-    if (twin != null && twin.cluster != null) {
-      var other = twin.cluster;
-      var there = twin.captions;
-      var _ =
-          twin.submit(
-              progressText,
-              SLOW_COMMAND_NANOS,
-              () -> command.run(other),
-              _ -> there.withdrawOutdated(),
-              there::showText);
+    act(
+        progressText,
+        sides -> {
+          var result = command.run(sides.main());
+          if (sides.all().size() > 1) {
+            var _ = command.run(sides.all().getLast());
+          }
+          return result;
+        },
+        done,
+        failed);
+  }
+
+  /// Queues an action. `progressText` is shown if it is slow. On a later UI frame, either `done`
+  /// receives the result or `failed` receives the error message.
+  public <T> void act(
+      String progressText, Action<T> action, Consumer<T> done, Consumer<String> failed) {
+    leader.withSides(
+        sides -> {
+          var _ =
+              leader.submit(
+                  progressText, SLOW_COMMAND_NANOS, () -> action.run(sides), done, failed);
+        });
+  }
+
+  /// Passes on the clusters that are running, or the ones that are about to continue their run.
+  private void withSides(Consumer<StepTargets> use) {
+    if (successor != null && succession != Succession.FRESH) {
+      deferred.add(() -> withSides(use));
+    } else if (cluster != null) {
+      use.accept(new StepTargets(engines()));
     }
   }
 
-  /// Forwards all further commands to `other`. Failures of commands forwarded from `other` appear
-  /// in `captions`.
-  public void pair(RunningCluster other, Captions captions) {
+  /// Makes every further command of either cluster apply to both.
+  public void pair(RunningCluster other) {
     twin = other;
-    this.captions = captions;
+    other.twin = this;
+    other.leader = this;
+    if (succession != Succession.FRESH) {
+      other.reader.skip(other.cluster().journal());
+    }
   }
 
   public void unpair() {
@@ -195,49 +228,46 @@ public final class RunningCluster implements AutoCloseable {
       Consumer<T> done,
       Consumer<String> failed) {
     var dueNanos = System.nanoTime() + progressDelayNanos;
-    var answer = commands.submit(task);
+    var earlierUpdate = lastOperation;
+    var answer =
+        commands.submit(
+            () -> {
+              earlierUpdate.get();
+              return task.call();
+            });
     pending.add(new PendingCommand<>(progressText, dueNanos, answer, done, failed));
     showProgress();
     return answer;
   }
 
-  /// Submits an update, which waits for the preceding command unless that command is stuck. In that
-  /// case, or if the update fails, `failed` receives a message on a later UI frame.
-  void operate(Function<Engine, CompletableFuture<?>> operation, Consumer<String> failed) {
-    var restarting = restarting();
-    if (restarting != null) {
-      restarting.deferred.add(() -> restarting.operate(operation, failed));
-      return;
-    }
-    submitOperation(operation, failed);
-    if (twin != null) {
-      twin.submitOperation(operation, twin.captions::showText);
-    }
+  /// Submits an update or a read, which waits for the preceding command unless that command is
+  /// stuck. In that case, or if the step fails, `failed` receives a message on a later UI frame.
+  void operate(Step step, Consumer<String> failed) {
+    leader.withSides(sides -> leader.operate(sides, step, failed));
   }
 
-  private void submitOperation(
-      Function<Engine, CompletableFuture<?>> operation, Consumer<String> failed) {
-    var present = cluster;
+  private void operate(StepTargets sides, Step step, Consumer<String> failed) {
     var before = pending.peekLast();
-    if (present != null) {
-      lastOperation =
-          operations.submit(
-              () -> {
-                if (before != null && !before.await()) {
-                  reportLater(present, new TimeoutException(MESSAGES.get("overtook")), failed);
-                }
-                var _ =
-                    CompletableFuture.completedFuture(present)
-                        .thenCompose(operation::apply)
-                        .whenComplete(
-                            (_, failure) -> {
-                              if (failure != null) {
-                                reportLater(present, failure, failed);
-                              }
-                            });
-                return present;
-              });
-    }
+    var submitted =
+        operations.submit(
+            () -> {
+              if (before != null && !before.await()) {
+                reportLater(sides.main(), new TimeoutException(MESSAGES.get("overtook")), failed);
+              }
+              return sides.start(step);
+            });
+    lastOperation = submitted.handle((_, _) -> step);
+    lastOutcome =
+        submitted
+            .thenCompose(outcome -> outcome)
+            .handle(
+                (_, failure) -> {
+                  if (failure != null) {
+                    reportLater(sides.main(), failure, failed);
+                  }
+                  return step;
+                })
+            .completeOnTimeout(step, OUTCOME_LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   /// Passes a failure's message to `failed` on a later UI frame, unless its cluster has been
@@ -252,16 +282,15 @@ public final class RunningCluster implements AutoCloseable {
   }
 
   public boolean isBusy() {
-    return hasCommands() || !presses.isEmpty() || !lateFailures.isEmpty();
+    return isWorking() || !presses.isEmpty() || !lateFailures.isEmpty();
   }
 
-  private boolean hasCommands() {
-    return !pending.isEmpty() || !lastOperation.isDone();
-  }
-
-  /// Whether this cluster or its comparison cluster has an unfinished command.
+  /// Whether a command for this cluster or its comparison cluster is unfinished.
   public boolean isWorking() {
-    return hasCommands() || (twin != null && twin.hasCommands());
+    return !leader.pending.isEmpty()
+        || !leader.deferred.isEmpty()
+        || !leader.lastOperation.isDone()
+        || !leader.lastOutcome.isDone();
   }
 
   /// Runs a press once all earlier commands have ended, because it depends on their results.
@@ -290,74 +319,41 @@ public final class RunningCluster implements AutoCloseable {
 
   /// Replaces the cluster with the result of `starting`, and shows the progress text meanwhile.
   public boolean replace(String progressText, Callable<Engine> starting, Consumer<String> failed) {
-    return replace(progressText, false, starting, failed);
+    return replace(progressText, Succession.FRESH, starting, failed);
   }
 
-  /// Replaces the cluster with one that is a step earlier in the same run. Commands wait for it.
-  public void rewind(String progressText, Callable<Engine> starting, Consumer<String> failed) {
-    isRestarting |= replace(progressText, true, starting, failed);
-  }
-
-  /// Whether the cluster that has just arrived came from [#rewind].
-  public boolean isRewound() {
-    return isRewind;
-  }
-
-  private boolean replace(
-      String progressText, boolean rewinds, Callable<Engine> starting, Consumer<String> failed) {
+  /// Like [#replace(String, Callable, Consumer)]. Unless the cluster is a fresh one, commands wait
+  /// for it, and are dropped if it cannot be started.
+  public boolean replace(
+      String progressText, Succession kind, Callable<Engine> starting, Consumer<String> failed) {
     if (successor != null) {
       return false;
     }
-    isRewind = rewinds;
-    var replacement = new ClusterReplacement(engines());
+    succession = kind;
+    var old = engines();
     successor =
         submit(
             progressText,
-            rewinds ? SLOW_COMMAND_NANOS : 0,
-            () -> replacement.start(starting),
-            next -> adopt(next, replacement),
+            kind == Succession.FRESH ? 0 : SLOW_COMMAND_NANOS,
+            () -> ClusterReplacement.start(old, starting),
+            this::adopt,
             reason -> {
               successor = null;
-              isRestarting = false;
+              deferred.clear();
               failed.accept(reason);
             });
     return true;
   }
 
-  /// Restarts the nodes with new settings, keeping their state. Commands wait for the restart.
-  ///
-  /// @param wrapper wraps the cluster factory, for example to start a comparison cluster too
-  public boolean restart(
-      ClusterSettings settings, UnaryOperator<ClusterFactory> wrapper, Consumer<String> failed) {
-    var past = cluster().journal();
-    ClusterFactory resuming =
-        next -> Cluster.resume(past, past.end(), next.withHopNanos(past.latest().hopNanos()));
-    var clicked = lastOperation;
-    var clickedBeside = twin == null ? clicked : twin.lastOperation;
-    var isBegun =
-        replace(
-            TEXTS.get("restarting.all"),
-            () -> {
-              clicked.get();
-              clickedBeside.get();
-              return wrapper.apply(resuming).start(settings);
-            },
-            failed);
-    isRestarting |= isBegun;
-    return isBegun;
+  /// Whether the cluster that has just arrived continues an earlier run.
+  public boolean isContinued() {
+    return succession == Succession.CONTINUED;
   }
 
-  private @Nullable RunningCluster restarting() {
-    if (isRestarting) {
-      return this;
-    }
-    return twin != null && twin.isRestarting ? twin : null;
-  }
-
-  /// Submits the commands that were deferred during a restart, and the waiting presses. Must be
+  /// Submits the commands that were deferred for a new cluster, and the waiting presses. Must be
   /// called after the comparison cluster has been paired again.
   public void runDeferred() {
-    while (!isRestarting && !deferred.isEmpty()) {
+    while (successor == null && !deferred.isEmpty()) {
       deferred.remove().run();
     }
     while (!isWorking() && !presses.isEmpty()) {
@@ -365,21 +361,22 @@ public final class RunningCluster implements AutoCloseable {
     }
   }
 
-  private void adopt(Engine next, ClusterReplacement replacement) {
+  private void adopt(Engine next) {
     if (cluster != null) {
-      ended =
-          new EndedRun(
-              cluster.journal(), replacement.finalSnapshot(reader.lastRead()), isRestarting);
       var _ = end(cluster);
     }
     successor = null;
-    isRestarting = false;
+    basis = null;
     cluster = next;
+    if (succession != Succession.FRESH) {
+      reader.skip(next.journal());
+    }
     reader.makeDue();
   }
 
   /// Closes a cluster on a separate thread, so that no command waits for the shutdown.
   private static Future<?> end(Engine cluster) {
+    cluster.journal().seal();
     try (var thread = new SerialExecutor("hearsay-end")) {
       return thread.submit(
           () -> {

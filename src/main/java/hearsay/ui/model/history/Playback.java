@@ -61,11 +61,18 @@ public final class Playback {
     var first = journal.read(journal.begin(), MAX_ENTRIES_PER_PULSE);
     return first.stream()
         .takeWhile(entry -> entry.wallMillis() - first.getFirst().wallMillis() < START_MILLIS)
-        .takeWhile(entry -> !RecordedStory.isAction(entry))
+        .takeWhile(entry -> !isAction(entry.event()))
         .filter(entry -> isStartupEvent(entry.event()))
         .mapToLong(entry -> entry.position() + 1)
         .max()
         .orElse(journal.begin());
+  }
+
+  private static boolean isAction(JournalEvent event) {
+    return event instanceof JournalEvent.Moved
+        || event instanceof JournalEvent.Stepped
+        || event instanceof JournalEvent.OperationClicked
+        || event instanceof JournalEvent.NodeCrashed;
   }
 
   private static boolean isStartupEvent(JournalEvent event) {
@@ -121,13 +128,23 @@ public final class Playback {
   /// Advances playback and returns the journal entries played. `speed` is a multiple of real time,
   /// or [#ONE_BY_ONE].
   List<JournalEntry> advance(Journal journal, double elapsedNanos, double speed) {
-    var ahead = journal.read(snapshot.position(), MAX_ENTRIES_PER_PULSE);
-    if (!ahead.isEmpty() && ahead.getFirst().position() != snapshot.position()) {
-      return List.of(); // the next entries have just been compacted
-    }
+    var ahead = ahead(journal);
     return speed == ONE_BY_ONE && !ahead.isEmpty()
         ? towardChange(ahead, elapsedNanos)
-        : byClock(ahead, elapsedNanos * speed);
+        : byClock(ahead, elapsedNanos * speed, Long.MAX_VALUE);
+  }
+
+  /// Advances playback in real time, but plays no entry from the position `limit` on.
+  List<JournalEntry> advanceUpTo(long limit, Journal journal, double elapsedNanos) {
+    return byClock(ahead(journal), elapsedNanos, limit);
+  }
+
+  /// Returns the next entries, or none if they have just been compacted.
+  private List<JournalEntry> ahead(Journal journal) {
+    var ahead = journal.read(snapshot.position(), MAX_ENTRIES_PER_PULSE);
+    return ahead.isEmpty() || ahead.getFirst().position() == snapshot.position()
+        ? ahead
+        : List.of();
   }
 
   private List<JournalEntry> towardChange(List<JournalEntry> ahead, double elapsedNanos) {
@@ -185,10 +202,15 @@ public final class Playback {
             && !(next.event() instanceof JournalEvent.LinkFaultsChanged));
   }
 
-  private List<JournalEntry> byClock(List<JournalEntry> ahead, double elapsedNanos) {
+  private List<JournalEntry> byClock(List<JournalEntry> ahead, double elapsedNanos, long limit) {
     wallNanos += elapsedNanos;
-    skipPause(ahead);
-    var fresh = ahead.stream().takeWhile(entry -> entry.wallMillis() * 1e6 <= wallNanos).toList();
+    if (snapshot.position() < limit) {
+      skipPause(ahead);
+    }
+    var fresh =
+        ahead.stream()
+            .takeWhile(entry -> entry.position() < limit && entry.wallMillis() * 1e6 <= wallNanos)
+            .toList();
     var passed = snapshot.isPaused() ? 0 : elapsedNanos * snapshot.clockRate();
     if (!fresh.isEmpty()) {
       snapshot = snapshot.with(fresh);

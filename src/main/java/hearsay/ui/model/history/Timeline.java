@@ -5,12 +5,8 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.analysis.StepSize;
-import hearsay.journal.analysis.VisibleSteps;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.format.JournalTimes;
@@ -20,24 +16,24 @@ import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.property.DoubleProperty;
-import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleDoubleProperty;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
-/// The view model that navigates the displayed journal. The view is either live, stopped at a past
+/// The view model that navigates the displayed run. The view is either live, stopped at a past
 /// position, or replaying. The cluster keeps running while history is shown. Seeking is cheap,
 /// because the snapshot is not computed until the next [#onFrame]. Application thread only.
 public final class Timeline {
   private static final Texts TEXTS = Texts.of(Timeline.class);
 
   /// The length of history replayed after a seek, enough to cover the longest fade animation.
-  private static final long FADE_MILLIS = 2_500;
+  static final long FADE_MILLIS = 2_500;
 
   /// Maximum number of journal entries replayed after a seek to restore fade animations.
   public static final int MAX_FADE_ENTRIES = 2_000;
@@ -49,16 +45,25 @@ public final class Timeline {
   private final ReadOnlyLongWrapper position = new ReadOnlyLongWrapper();
   private final ReadOnlyLongWrapper begin = new ReadOnlyLongWrapper();
   private final ReadOnlyLongWrapper end = new ReadOnlyLongWrapper();
-  private final ObjectProperty<StepSize> stepSize = new SimpleObjectProperty<>(StepSize.VISIBLE);
   private final DoubleProperty speed = new SimpleDoubleProperty(1);
   private final Bookmarks bookmarkModel;
 
-  /// The running cluster's bookmarks, stored while a recording is shown.
-  private List<Bookmark> ownBookmarks = List.of();
-
   private final Playback playback = new Playback();
-  private @Nullable Journal recording;
-  private @Nullable RecordedStory story;
+
+  /// The running cluster's run, or an empty one.
+  private Run liveRun;
+
+  private final ReadOnlyObjectWrapper<Run> run = new ReadOnlyObjectWrapper<>();
+
+  /// The bookmarks that only mark the steps of a recorded story.
+  private List<Bookmark> storyBookmarks = List.of();
+
+  /// The step that *Next* is playing.
+  private @Nullable StepPlayback step;
+
+  /// Whether the next jump shows no fade animation, which would stay frozen.
+  private boolean isStill;
+
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
   private boolean isJumping;
 
@@ -75,17 +80,35 @@ public final class Timeline {
     this.captions = captions;
     bookmarkModel = new Bookmarks(captions);
     live.set(running.find().isPresent());
+    liveRun = Run.of(running.find().map(Engine::journal).orElseGet(() -> new Journal(() -> 0)));
+    run.set(liveRun);
+    bookmarkModel.all().subscribe(() -> run.get().setBookmarks(bookmarkModel.all()));
   }
 
-  /// Returns the journal of the open recording, if any, or else that of the running cluster. If
-  /// neither exists, the result is an empty journal.
+  public ReadOnlyObjectProperty<Run> runProperty() {
+    return run.getReadOnlyProperty();
+  }
+
+  /// The displayed run.
+  public Run run() {
+    return run.get();
+  }
+
+  public Run liveRun() {
+    return liveRun;
+  }
+
+  /// The displayed moment. A step that is being played counts as over.
+  public Run.Place place() {
+    long shownPosition =
+        live.get() ? Long.MAX_VALUE : step == null ? position.get() : step.target();
+    return new Run.Place(run(), Math.min(shownPosition, journal().end()));
+  }
+
+  /// Returns the displayed run's journal, which is empty if there is no cluster and no recording.
   public Journal journal() {
-    return recording != null
-        ? recording
-        : running.find().map(Engine::journal).orElse(EMPTY_JOURNAL);
+    return run().journal();
   }
-
-  private static final Journal EMPTY_JOURNAL = new Journal(() -> 0);
 
   public ReadOnlyBooleanProperty liveProperty() {
     return live.getReadOnlyProperty();
@@ -96,12 +119,12 @@ public final class Timeline {
   }
 
   public boolean isRecording() {
-    return recording != null;
+    return run().title().isPresent();
   }
 
   /// Whether the open recording is that of a story.
   public boolean isStory() {
-    return story != null;
+    return !storyBookmarks.isEmpty();
   }
 
   public ReadOnlyBooleanProperty playingProperty() {
@@ -121,10 +144,6 @@ public final class Timeline {
   /// The position after the newest journal entry, updated once per frame.
   public ReadOnlyLongProperty endProperty() {
     return end.getReadOnlyProperty();
-  }
-
-  public ObjectProperty<StepSize> stepSizeProperty() {
-    return stepSize;
   }
 
   /// The playback speed as a multiple of real time, or [Playback#ONE_BY_ONE].
@@ -172,7 +191,7 @@ public final class Timeline {
     if (live.get()) {
       captions.clear(); // the caption describes the live state
     }
-    playing.set(false);
+    stopPlaying();
     live.set(false);
     position.set(Math.clamp(to, source.begin(), source.end()));
     isJumping = true;
@@ -186,70 +205,94 @@ public final class Timeline {
     seek(entry.position() + 1);
   }
 
-  public long positionAt(long wallMillis) {
-    return times().positionAt(wallMillis);
+  /// Shows a moment between two steps.
+  public void show(Run.Place place) {
+    switchTo(place.run());
+    seek(place.position());
+    journal().find(place.position()).ifPresent(next -> playback.setSeekTime(next.wallMillis()));
+    isStill = true;
   }
 
-  /// Steps forward. The running cluster's last visible step leads back to the live view, because a
-  /// presentation remote has no other key for that.
-  public void stepForward(StepSize wanted) {
-    var isVisible = wanted == StepSize.VISIBLE;
-    var to =
-        isVisible && story != null
-            ? story.after(position.get())
-            : wanted.after(journal(), position.get());
-    if (isVisible && recording == null && VisibleSteps.after(journal(), to).isEmpty()) {
-      backToLive();
+  /// Shows a run before its first step.
+  public void showStart(Run other) {
+    switchTo(other);
+    if (other.steps().isEmpty()) {
+      toEnd();
     } else {
-      seek(to);
+      show(new Run.Place(other, other.steps().getFirst().begin()));
     }
   }
 
-  /// Steps back, but not beyond the cluster's start, because the graph is empty before that point.
-  public void stepBack(StepSize wanted) {
-    var isVisible = wanted == StepSize.VISIBLE;
-    var to =
-        isVisible && story != null
-            ? story.before(position.get())
-            : wanted.before(journal(), position.get());
-    var isBeforeStart = to <= (isVisible ? start() : journal().begin());
-    seek(isBeforeStart ? Math.min(position.get(), start()) : to);
+  private void switchTo(Run other) {
+    if (!other.equals(run())) {
+      var marks = other.bookmarks();
+      storyBookmarks = other.storyBookmarks();
+      run.set(other);
+      bookmarkModel.setAll(marks);
+    }
   }
 
-  private long start() {
-    return story != null ? story.start() : Playback.start(journal());
+  /// Plays one of the run's steps at its recorded pace, until its consequences are over. The moment
+  /// before the next step follows, or else the end.
+  public void playStep(int index) {
+    var steps = run().steps();
+    show(new Run.Place(run(), steps.get(index).begin()));
+    long target = index + 1 < steps.size() ? steps.get(index + 1).begin() : Long.MAX_VALUE;
+    play(new StepPlayback(steps.get(index).end(), target));
   }
 
-  public void stepForward() {
-    stepForward(stepSize.get());
+  /// Plays the consequences of the last step from the moment shown.
+  public void playRest() {
+    play(new StepPlayback(position.get(), Long.MAX_VALUE));
   }
 
-  public void stepBack() {
-    stepBack(stepSize.get());
+  private void play(StepPlayback next) {
+    step = next;
+    playing.set(true);
   }
 
-  /// Shows the state before the latest update up to the displayed time, or else the start. Updates
-  /// that were made together count as one.
-  public void rewind() {
-    var updates = shown.operations().recentRequests();
-    updates.stream()
-        .filter(update -> update.batch() == updates.getLast().batch())
-        // A fork inherits updates whose positions belong to another journal.
-        .flatMap(update -> journal().find(update.position()).stream())
-        .filter(entry -> entry.event() instanceof JournalEvent.OperationClicked)
-        .filter(entry -> entry.position() < position.get())
-        .findFirst()
-        .ifPresentOrElse(entry -> seek(beforeMove(entry.position())), this::toStart);
+  public boolean isPlayingStep() {
+    return step != null;
   }
 
-  /// A manual move is journaled before its update, and would be listed as a step already made.
-  private long beforeMove(long update) {
-    return ManualRun.of(journal(), shown).stream()
-        .flatMap(run -> run.moves().stream())
-        .filter(made -> made.move() instanceof Step.Update && made.position() < update)
-        .mapToLong(ManualRun.Made::position)
-        .max()
-        .orElse(update);
+  /// Skips to where the step that is being played leads.
+  public void finishStep() {
+    if (step == null) {
+      return;
+    }
+    if (step.target() == Long.MAX_VALUE) {
+      toEnd();
+    } else {
+      show(place());
+    }
+  }
+
+  public boolean isAtEnd() {
+    return live.get() || position.get() >= journal().end();
+  }
+
+  /// Shows the end of the displayed run, which for the running cluster is the live view.
+  public void toEnd() {
+    if (!run().equals(liveRun)) {
+      show(new Run.Place(run(), journal().end()));
+    } else if (!live.get()) {
+      lastViewedPosition = position.get();
+      showNow();
+    }
+  }
+
+  /// Moves to the next or the previous change of a node, for scrubbing by keyboard.
+  public void nudge(boolean isForward) {
+    if (isForward && !live.get()) {
+      seek(StepSize.STATE.after(journal(), position.get()));
+    } else if (!isForward) {
+      long start = Math.min(position.get(), run().start());
+      seek(Math.max(start, StepSize.STATE.before(journal(), position.get())));
+    }
+  }
+
+  public long positionAt(long wallMillis) {
+    return times().positionAt(wallMillis);
   }
 
   /// Starts playback, rewinding first if the journal's end is shown. Does nothing in the live view.
@@ -264,12 +307,8 @@ public final class Timeline {
   }
 
   public void stopPlaying() {
+    step = null;
     playing.set(false);
-  }
-
-  /// The running cluster's bookmarks, even while a recording is shown.
-  public List<Bookmark> runningBookmarks() {
-    return recording == null ? List.copyOf(bookmarkModel.all()) : ownBookmarks;
   }
 
   public void togglePlaying() {
@@ -282,16 +321,15 @@ public final class Timeline {
 
   /// Returns to the live view, or jumps to the end of a recording.
   public void backToLive() {
-    if (recording != null) {
-      seek(recording.end());
-    } else if (!live.get() && running.find().isPresent()) {
-      lastViewedPosition = position.get();
+    if (isRecording() || run().equals(liveRun)) {
+      toEnd();
+    } else {
       showNow();
     }
   }
 
   public void toStart() {
-    seek(start());
+    seek(run().start());
   }
 
   public void toBookmark(boolean isNext) {
@@ -303,13 +341,13 @@ public final class Timeline {
   }
 
   public boolean isStoppedAtStart() {
-    return recording != null && !playing.get() && position.get() <= start();
+    return isRecording() && !playing.get() && position.get() <= run().start();
   }
 
   /// Switches between the live view and the past state that the user last viewed, provided that the
   /// journal still contains that state.
   public void toggleLive() {
-    if (recording != null) {
+    if (!run().equals(liveRun)) {
       return;
     }
     if (!live.get()) {
@@ -320,43 +358,27 @@ public final class Timeline {
   }
 
   /// Shows a recording while the cluster keeps running in the background.
-  public void open(Journal recorded, List<Bookmark> marks) {
-    if (recording == null) {
-      ownBookmarks = List.copyOf(bookmarkModel.all());
-    }
-    recording = recorded;
-    bookmarkModel.setAll(marks);
-    story = RecordedStory.of(recorded, marks).orElse(null);
-    if (story == null && marks.stream().anyMatch(mark -> mark.position() == recorded.end())) {
-      backToLive(); // a bookmark at the end is meant to be seen first
+  public void open(Run recording) {
+    switchTo(recording);
+    if (!isStory() && bookmarkModel.at(journal().end()).isPresent()) {
+      toEnd(); // a bookmark at the end is meant to be seen first
     } else {
       toStart();
     }
   }
 
-  public void closeRecording() {
-    if (recording != null) {
-      recording = null;
-      story = null;
-      bookmarkModel.setAll(ownBookmarks);
-    }
-    showNow();
-  }
-
-  /// Discards the previous cluster's bookmarks and closes any open recording.
-  public void clusterChanged() {
-    var wasPast = !live.get() && recording == null && position.get() > 0;
-    ownBookmarks = List.of();
+  /// Shows the run of a cluster that has just started.
+  public void setLiveRun(Run next) {
+    liveRun = next;
     lastViewedPosition = 0;
-    bookmarkModel.setAll(List.of());
-    closeRecording();
-    if (wasPast) {
-      captions.showText(TEXTS.phrase("time.another"));
-    }
+    showNow();
+    isStill = true;
   }
 
-  private void showNow() {
-    playing.set(false);
+  /// Shows the running cluster's present, and so closes a recording.
+  public void showNow() {
+    switchTo(liveRun);
+    stopPlaying();
     live.set(running.find().isPresent());
     position.set(journal().end());
     isJumping = true;
@@ -365,6 +387,9 @@ public final class Timeline {
   /// Computes the state to display in this frame. `wallNow` is in nanoseconds since the epoch.
   public ShownMoment onFrame(
       JournalReader.Reading reading, long clusterNow, long wallNow, long realNanos) {
+    if (step != null && step.isOver()) {
+      finishStep();
+    }
     var source = journal();
     begin.set(source.begin());
     end.set(source.end());
@@ -374,13 +399,11 @@ public final class Timeline {
     var showing = live.get() ? now(reading, clusterNow, wallNow) : past(realNanos - lastRealNanos);
     shown = showing.snapshot();
     isJumping = false;
+    isStill = false;
     lastRealNanos = realNanos;
     position.set(shown.position());
     bookmarkModel.onFrame(
-        live.get() ? -1 : position.get(),
-        playing.get(),
-        realNanos,
-        story == null ? List.of() : story.steps());
+        live.get() ? -1 : position.get(), playing.get(), realNanos, storyBookmarks);
     return showing;
   }
 
@@ -405,7 +428,7 @@ public final class Timeline {
       playback.hold(journal());
     }
     var fresh = playing.get() ? advance((double) elapsedNanos) : List.<JournalEntry>of();
-    playing.set(playing.get() && !playback.isAtEnd(journal()));
+    playing.set(step != null || (playing.get() && !playback.isAtEnd(journal())));
     return new ShownMoment(
         shown,
         playback.snapshot(),
@@ -418,7 +441,11 @@ public final class Timeline {
 
   /// A story is recorded without pauses, so it would be over at once in real time.
   private List<JournalEntry> advance(double elapsedNanos) {
-    return story != null && speed.get() != Playback.ONE_BY_ONE
+    if (step != null) {
+      double rate = speed.get() == Playback.ONE_BY_ONE ? 1 : speed.get();
+      return step.advance(playback, journal(), elapsedNanos * rate);
+    }
+    return isStory() && speed.get() != Playback.ONE_BY_ONE
         ? playback.advance(journal(), elapsedNanos * speed.get(), Playback.ONE_BY_ONE)
         : playback.advance(journal(), elapsedNanos, speed.get());
   }
@@ -426,15 +453,15 @@ public final class Timeline {
   /// Stops playback because journal compaction has discarded the displayed position.
   private void onCompacted(long oldest) {
     begin.set(oldest);
-    playing.set(false);
+    stopPlaying();
     captions.showText(TEXTS.phrase("time.forgotten", timeTextAt(oldest + 1)));
   }
 
   private ShownMoment jumped(ClusterSnapshot snapshot, boolean isNow, long cluster, long wall) {
     var to = snapshot.position();
     // Time stops at the end of a recording, so fade animations there would never finish.
-    var isEnd = recording != null && to == recording.end();
-    var from = isEnd ? to : Math.max(journal().begin(), to - MAX_FADE_ENTRIES);
+    var isEnd = !run().equals(liveRun) && to == journal().end();
+    var from = isStill || isEnd ? to : Math.max(journal().begin(), to - MAX_FADE_ENTRIES);
     var since = wall / 1_000_000 - FADE_MILLIS;
     var fading =
         journal().read(from, (int) Math.max(0, to - from)).stream()

@@ -32,10 +32,6 @@ final class LessonStage implements LessonCluster {
   private final Captions captions;
   private String trouble = "";
 
-  private boolean isLessonCluster;
-
-  private boolean wasLessonCluster;
-
   /// The journal position from which to check whether the user has used a locked control.
   private long unwatchedFrom;
 
@@ -143,28 +139,24 @@ final class LessonStage implements LessonCluster {
   boolean clusterChanged() {
     var wasAsked = isStartingOver;
     if (wasAsked) {
-      // Restoring the previous run would end the lesson, so that offer is withdrawn.
       captions.clear();
       captions.showText(restartCaption);
     }
     isStartingOver = false;
-    wasLessonCluster = isLessonCluster;
-    isLessonCluster = wasAsked;
     markUnwatched();
     return wasAsked;
   }
 
   void onLessonStarted() {
-    isLessonCluster = true;
     trouble = "";
   }
 
   /// Shows a caption if the user's changes forced the lesson to restart. Otherwise this method
-  /// clears the current caption, unless that caption offers to restore the user's previous run.
+  /// clears the current caption.
   void announce() {
     if (isInvalidated) {
       captions.showText(TEXTS.phrase("lesson.meddled"));
-    } else if (wasLessonCluster || running.ended().filter(run -> !run.isBlank()).isEmpty()) {
+    } else {
       captions.clear();
     }
     isInvalidated = false;

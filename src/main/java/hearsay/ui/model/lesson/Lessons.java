@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -257,6 +258,18 @@ public final class Lessons {
     previous.restore();
   }
 
+  /// Like [#close], for a caller that chooses the next cluster itself.
+  public void abandon() {
+    previous.forget();
+    leave(new View.Closed());
+  }
+
+  /// Returns the journal position from which the student's moves on the open task can be taken
+  /// back; empty if no task is waiting for them.
+  public OptionalLong takeBackFrom() {
+    return player == null ? OptionalLong.empty() : player.takeBackFrom();
+  }
+
   /// Whether the user has hidden the pane during an unfinished lesson.
   public boolean isHidden() {
     return isHidden;
@@ -310,8 +323,7 @@ public final class Lessons {
       stage.announce();
       play(wanted);
     } else if (player != null && !wasAsked) {
-      previous.forget(); // the user has chosen another setup
-      leave(new View.Closed());
+      abandon(); // the user has chosen another setup
     }
   }
 

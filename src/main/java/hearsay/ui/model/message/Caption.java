@@ -18,14 +18,9 @@ public record Caption(Object content, Action action) {
 
   public record Nothing() implements Action {}
 
-  public record Undo() implements Action {}
-
   public record Restart(String node) implements Action {}
 
   public record StartDiscovery() implements Action {}
-
-  /// The action that reopens the run that has just ended.
-  public record RestoreRun() implements Action {}
 
   public record Copy(String text) implements Action {}
 
@@ -63,10 +58,9 @@ public record Caption(Object content, Action action) {
   public String actionText() {
     return switch (action) {
       case Nothing _ -> "";
-      case Undo _, RestoreBookmark _ -> TEXTS.get("undo");
+      case RestoreBookmark _ -> TEXTS.get("undo");
       case Restart(var node) -> TEXTS.get("restart", node);
       case StartDiscovery _ -> TEXTS.get("start");
-      case RestoreRun _ -> TEXTS.get("bring_back");
       case Copy _ -> TEXTS.get("copy");
       case Arrange _ -> TEXTS.get("arrange");
       case ShowFile _ -> TEXTS.get("show");

@@ -38,13 +38,6 @@ public final class Captions {
     show(new Caption(text, action));
   }
 
-  /// Shows a low-priority caption, unless it would replace the offer to restore a run.
-  public void showLowPriority(Caption caption) {
-    if (!(current.get().action() instanceof Caption.RestoreRun)) {
-      show(caption);
-    }
-  }
-
   public void withdraw(String text) {
     if (current.get().text().equals(text)) {
       clear();
@@ -52,11 +45,9 @@ public final class Captions {
   }
 
   /// Clears feedback on an earlier action, because the user has acted again. It would hide what the
-  /// new action does, and an old Undo button would seem to undo it. Other offers stay.
+  /// new action does. Offers stay.
   public void withdrawOutdated() {
-    var action = current.get().action();
-    var isFeedback = action instanceof Caption.Nothing || action instanceof Caption.RestoreRun;
-    if (action instanceof Caption.Undo || (isFeedback && !isNew)) {
+    if (!current.get().hasAction() && !isNew) {
       clear();
     }
   }

@@ -40,6 +40,13 @@ public final class Confirmation {
     wanted.run();
   }
 
+  /// Dismisses the prompt if it has this text.
+  public void dismiss(String prompt) {
+    if (questionProperty().get().equals(prompt)) {
+      dismiss();
+    }
+  }
+
   public void dismiss() {
     onConfirm = () -> {};
     question.clear();

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Explains a cart from its view and the updates that it has seen. The explanation does not depend
-/// on the order of deliveries, so it lasts as long as the cart does, even in a fork.
+/// on the order of deliveries, so it lasts as long as the cart does, even in a continued run.
 final class CartOutcome {
   /// The order of timestamps, in which the writer breaks a tie.
   private static final Comparator<Update> BY_TIMESTAMP =

@@ -58,7 +58,7 @@ public final class ExternalReports {
       var rule = TEXTS.get("rule.versioned");
       captions.showText(TEXTS.phrase("foreign.rule", joined.firstEntry().getValue(), rule));
     } else {
-      captions.showLowPriority(
+      captions.show(
           Caption.of(
               TEXTS.phrase("foreign.joined", joined.size(), joined.firstEntry().getValue())));
     }

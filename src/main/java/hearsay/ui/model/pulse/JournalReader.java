@@ -80,13 +80,20 @@ public final class JournalReader implements AutoCloseable {
     }
   }
 
+  /// Passes over the entries that a journal has so far, because they repeat an earlier run.
+  public void skip(Journal journal) {
+    long end = journal.end();
+    while (cursor.advance(journal, end)) {
+      collector.fresh.clear();
+    }
+    collector.isJump = true;
+    nextSnapshot = null;
+    lastRead = journal.snapshotAt(cursor.position());
+  }
+
   /// Returns up to `max` unread entries without consuming them.
   public List<JournalEntry> unread(Journal journal, int max) {
     return journal.read(cursor.position(), max);
-  }
-
-  public ClusterSnapshot lastRead() {
-    return lastRead;
   }
 
   /// Lets the next read bypass the rate limit.

@@ -40,11 +40,6 @@ public record ShownMoment(
     return Math.max(minNanos, 1_000_000L * snapshot.nodes().size());
   }
 
-  /// Returns this moment as a jump after which nothing is animated.
-  public ShownMoment withoutEntries() {
-    return new ShownMoment(snapshot, snapshot, List.of(), true, isLive, clusterNanos, wallNanos);
-  }
-
   ShownMoment asJump() {
     return isJump
         ? this

@@ -97,8 +97,7 @@ public final class RuleFiles implements AutoCloseable {
     askToEndRun(() -> load(RuleSource.ofFile(file, python), this::startFresh));
   }
 
-  /// Starts over with the saved version of the open file. Like *Start over*, it does not ask, and
-  /// offers to restore the previous run instead.
+  /// Starts over with the saved version of the open file. Like *Start over*, it does not ask.
   public void restart() {
     var current = open;
     if (current != null) {

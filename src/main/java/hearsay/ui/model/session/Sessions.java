@@ -8,15 +8,15 @@ import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
+import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.grade.StudentSeed;
-import hearsay.teach.lesson.record.DivergencePoint;
 import hearsay.teach.lesson.record.LessonRecorder;
-import hearsay.teach.lesson.record.Rerun;
-import hearsay.ui.model.command.EndedRun;
+import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.UserActivity;
@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -45,6 +46,7 @@ public final class Sessions {
 
   private final Timeline timeline;
   private final ClusterChoice choice;
+  private final Confirmation confirmation;
   private final Comparison twin;
   private final Captions captions;
   private final Notices notices;
@@ -65,16 +67,11 @@ public final class Sessions {
     this.activity = activity;
     this.timeline = timeline;
     this.choice = choice;
+    confirmation = choice.confirmation();
     this.twin = twin;
     this.shown = shown;
     this.captions = captions;
     this.notices = notices;
-    shown.recentRuns().whenFull(this::warnFull);
-  }
-
-  private void warnFull() {
-    var problem = TEXTS.phrase("away.full", RecentRuns.MAX_OTHERS);
-    notices.add(Notice.warning(problem, TEXTS.phrase("away.full.remedy")));
   }
 
   /// The title of the open recording; empty if there is none.
@@ -112,6 +109,7 @@ public final class Sessions {
   public void save(Path file, Consumer<Path> then) {
     var target = withExtension(file, SessionFile.EXTENSION);
     var session = current();
+    var run = timeline.run();
     var end = session.journal().end();
     var isWhole = session.journal().begin() == 0;
     var labelled =
@@ -124,8 +122,8 @@ public final class Sessions {
           var count = SessionFile.write(target, labelled, progress);
           return () -> {
             savedFile.set(target, session.journal(), end);
-            recentRuns().markSaved(session.journal(), session.bookmarks());
-            choice.dismissConfirmation(TEXTS.get("quit"));
+            run.markSaved(session.bookmarks());
+            confirmation.dismiss(TEXTS.get("quit"));
             var key = isWhole ? "session.saved" : "session.saved.last";
             saved(TEXTS.get(key, count, name(target)), target);
             then.accept(target);
@@ -133,6 +131,13 @@ public final class Sessions {
         },
         TEXTS.get("session.unsaved", name(target)),
         TEXTS.get("session.unsaved.remedy"));
+  }
+
+  /// Saves a story. `saver` gives the task that writes it to a file.
+  public void saveStory(Path file, Function<Path, ExportTask> saver) {
+    var target = withExtension(file, StoryFile.EXTENSION);
+    export(target, saver.apply(target));
+    activity.addRecentFile(target);
   }
 
   /// Whether the displayed journal can be saved as a lesson. If not, a caption shows the reason.
@@ -164,12 +169,19 @@ public final class Sessions {
 
   /// Opens a recording while the cluster keeps running.
   public void open(Path file) {
-    begin(
-        TEXTS.get("session.opening", name(file)),
+    open(
+        file,
         progress -> {
           var session = SessionLoader.read(file, progress);
           return () -> show(session, file);
-        },
+        });
+  }
+
+  /// Reads a file in the background. A failure becomes a notice.
+  public void open(Path file, BackgroundWork.Task reading) {
+    begin(
+        TEXTS.get("session.opening", name(file)),
+        reading,
         TEXTS.get("session.unopened", name(file)),
         TEXTS.get("session.unopened.remedy"));
   }
@@ -191,107 +203,47 @@ public final class Sessions {
 
   public void show(Session session, String name) {
     Supplier<String> title = () -> ShownSession.title(name, session.savedMillis());
-    shown.show(title, session);
-    shown.ensureTimelineVisible();
-    if (recentRuns().others().stream().anyMatch(item -> item.title().get().equals(title.get()))) {
-      notices.add(Notice.info(TEXTS.phrase("away.again", name), TEXTS.phrase("away.full.remedy")));
+    var run = Run.of(session, title);
+    var left = timeline.place();
+    if (!left.run().steps().isEmpty() || left.run().hasUnsavedBookmarks()) {
+      run.follow(left);
     }
+    timeline.open(run);
+    shown.ensureTimelineVisible();
     if (!session.warnings().isEmpty()) {
       notices.add(Notice.info(session.warnings(), ""));
     }
   }
 
-  /// Closes the recording and returns to the running cluster, starting one if necessary.
+  /// Closes the recording and returns to the running cluster, starting one if necessary. Asks first
+  /// if that would lose bookmarks.
   public void close() {
-    choice.dismissConfirmation();
-    if (shown.closeRecording()) {
-      captions.offer(TEXTS.phrase("session.unkept"), new Caption.RestoreRun());
+    var kept = timeline.liveRun().withEarlier().toList();
+    if (timeline
+        .run()
+        .withEarlier()
+        .anyMatch(it -> it.hasUnsavedBookmarks() && !kept.contains(it))) {
+      confirmation.ask(
+          TEXTS.phrase("session.unkept"), TEXTS.phrase("session.unkept.yes"), this::closeNow);
+    } else {
+      closeNow();
     }
-    timeline.closeRecording();
+  }
+
+  private void closeNow() {
+    confirmation.dismiss();
+    timeline.showNow();
     if (!timeline.isLive()) {
-      choice.startOver();
+      choice.startFirst();
     }
-  }
-
-  /// Stores the replaced cluster's run. Must be called before the timeline clears its bookmarks.
-  public void clusterChanged(Optional<EndedRun> former, boolean isFork) {
-    if (isFork && timeline.isRecording() && fileOf(0).isEmpty()) {
-      recentRuns().forkedFrom(timeline.journal());
-    }
-    var bookmarks = timeline.runningBookmarks();
-    // A double click on "Start over" must not replace the stored run with an empty one.
-    former
-        .filter(run -> !hasLastRun() || !run.isBlank() || !bookmarks.isEmpty())
-        .ifPresentOrElse(run -> shown.ended(run, bookmarks), shown::closeRecording);
-  }
-
-  public RecentRuns recentRuns() {
-    return shown.recentRuns();
   }
 
   /// Whether quitting now would lose bookmarks.
-  public boolean hasUnsavedBookmarks(Optional<Journal> running) {
-    var notes = timeline.runningBookmarks();
-    return running.filter(journal -> recentRuns().hasUnsavedBookmarks(journal, notes)).isPresent()
-        || recentRuns().hasUnsavedBookmarks(timeline.journal(), timeline.bookmarks())
-        || timeline.bookmarkModel().editingProperty().get() >= 0
-        || recentRuns().anyUnsavedBookmarks(timeline.journal());
-  }
-
-  public boolean hasLastRun() {
-    return recentRuns().lastRun().isPresent();
-  }
-
-  /// Opens the last run as a recording.
-  public void restore() {
-    recentRuns().lastRun().ifPresent(this::restore);
-  }
-
-  public void restore(RecentRuns.Item item) {
-    begin(
-        TEXTS.get("session.returning"),
-        progress -> {
-          var session = item.session().get();
-          return () -> {
-            // The last run may already be open, with newer bookmarks.
-            if (!recentRuns().isShown(item, timeline.journal())) {
-              shown.show(item.title(), session);
-              recentRuns().onRestored(item, session);
-            }
-            // Show the run's final state.
-            timeline.backToLive();
-            shown.ensureTimelineVisible();
-          };
-        },
-        TEXTS.get("session.lost"),
-        TEXTS.get("session.lost.remedy"));
-  }
-
-  /// Repeats the displayed journal's actions on real nodes, and tells the user if the outcome
-  /// differs from the recorded one.
-  public void repeatOnRealNodes() {
-    var journal = timeline.journal();
-    begin(
-        TEXTS.get("session.real.doing"),
-        progress -> {
-          var again = Rerun.of(journal);
-          var real = again.play();
-          var text = new ReenactmentText(real, false);
-          var breach = ViolationPoint.find(real.journal());
-          var marks =
-              Stream.concat(breach.map(ViolationPoint::mark).stream(), text.marks().stream());
-          return () -> {
-            showEnd(text::title, real.journal(), marks.toList());
-            shown.ensureTimelineVisible();
-            breach
-                .filter(ViolationPoint::isFarFromEnd)
-                .map(ViolationPoint::position)
-                .ifPresent(timeline::seek);
-            text.notice().ifPresent(notices::add);
-          };
-        },
-        TEXTS.get("session.real.failed"),
-        TEXTS.get("session.unopened.remedy"));
+  public boolean hasUnsavedBookmarks() {
+    return timeline.bookmarkModel().editingProperty().get() >= 0
+        || Stream.of(timeline.run(), timeline.liveRun())
+            .flatMap(Run::withEarlier)
+            .anyMatch(Run::hasUnsavedBookmarks);
   }
 
   public interface RecordingTask {
@@ -309,13 +261,13 @@ public final class Sessions {
           return () -> done.accept(journal);
         },
         failure,
-        TEXTS.get("session.lost.remedy"));
+        TEXTS.get("session.lesson.remedy"));
   }
 
   /// Opens a recording at its end, keeping the current layout.
   public void showEnd(Supplier<String> title, Journal journal, List<Bookmark> marks) {
     var layout = shown.layout();
-    shown.show(title, new Session(journal, marks, layout, System.currentTimeMillis()));
+    timeline.open(Run.of(new Session(journal, marks, layout, System.currentTimeMillis()), title));
     timeline.backToLive();
   }
 
@@ -416,39 +368,6 @@ public final class Sessions {
     Optional<Path> find(Journal source, long position) {
       return Optional.ofNullable(file)
           .filter(kept -> source.equals(journal.get()) && position <= end);
-    }
-  }
-
-  /// Texts for the result of repeating a recording on real nodes. `isPartial` is true if some
-  /// recorded actions were skipped.
-  private record ReenactmentText(Rerun.Outcome real, boolean isPartial) {
-
-    String title() {
-      return TEXTS.get(real.differences().isEmpty() ? "session.real.same" : "session.real.other");
-    }
-
-    /// Returns a bookmark where the repeated run diverges from the recording, if it does.
-    List<Bookmark> marks() {
-      return real.divergence().stream()
-          .map(parting -> Bookmark.of(parting.realPosition(), where(parting)))
-          .toList();
-    }
-
-    /// Returns a notice if the repeated run and the recording ended in different states.
-    Optional<Notice> notice() {
-      if (real.differences().isEmpty()) {
-        return Optional.empty();
-      }
-      var why = TEXTS.get(isPartial ? "session.real.partial" : "session.real.remedy");
-      return Optional.of(
-          Notice.info(
-              TEXTS.get("session.real.differs", real.differences().size()) + ". " + why,
-              real.divergence().map(ReenactmentText::where).orElse("")));
-    }
-
-    private static String where(DivergencePoint parting) {
-      var deed = parting.action();
-      return TEXTS.get("session.real.parting", deed.begin() + 1, deed.text());
     }
   }
 }

@@ -2,11 +2,10 @@ package hearsay.ui.model.session;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.journal.Bookmark;
 import hearsay.journal.RowOrder;
 import hearsay.journal.file.Session;
-import hearsay.ui.model.command.EndedRun;
 import hearsay.ui.model.format.LocalizedProperty;
+import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
@@ -15,9 +14,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.collections.ObservableMap;
@@ -32,11 +29,6 @@ public final class ShownSession {
   private final ObservableMap<String, double[]> positions;
   private final ObjectProperty<RowOrder> rowOrder;
   private final LocalizedProperty recording = new LocalizedProperty();
-  private final RecentRuns recentRuns = new RecentRuns();
-  private Supplier<String> title = () -> "";
-
-  /// The running cluster's node positions, stored while a recording is shown.
-  private Map<String, double[]> stashedPositions = Map.of();
 
   public ShownSession(
       Timeline timeline,
@@ -47,14 +39,11 @@ public final class ShownSession {
     this.appearance = appearance;
     this.positions = positions;
     this.rowOrder = rowOrder;
+    timeline.runProperty().subscribe(this::onRunChanged);
   }
 
   ReadOnlyStringProperty titleProperty() {
     return recording.property();
-  }
-
-  RecentRuns recentRuns() {
-    return recentRuns;
   }
 
   Session current() {
@@ -79,31 +68,14 @@ public final class ShownSession {
     return places;
   }
 
-  /// Adds an ended run and its layout to the recent runs, and closes any open recording.
-  void ended(EndedRun run, List<Bookmark> bookmarks) {
-    var own = recording.property().get().isEmpty() ? positions : stashedPositions;
-    var session = run.sessionSupplier(bookmarks, places(own));
-    var isKept = closeRecording();
-    recentRuns.onEnded(
-        session,
-        recentRuns.firstUnsavedBookmark(run.journal(), bookmarks),
-        timeline.journal(),
-        isKept,
-        run.journal().isFork());
-  }
-
-  void show(Supplier<String> title, Session session) {
-    if (!timeline.isRecording()) {
-      stashedPositions = Map.copyOf(positions);
+  private void onRunChanged(Run before, Run now) {
+    if (!before.layout().equals(now.layout())) {
+      before.layout().places = places(positions);
+      positions.clear();
+      now.layout().places.forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     }
-    storeRecording();
-    this.title = title;
-    recentRuns.markSaved(session.journal(), session.bookmarks());
-    positions.clear();
-    session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
-    rowOrder.set(session.rows());
-    timeline.open(session.journal(), session.bookmarks());
-    recording.set(title);
+    rowOrder.set(now.rows());
+    now.title().ifPresentOrElse(recording::set, recording::clear);
   }
 
   /// Switches to the Explore detail level if the current level is Lecture, which has no timeline. A
@@ -116,23 +88,6 @@ public final class ShownSession {
     if (appearance.levelProperty().get() == DetailLevel.LECTURE && !isPresented) {
       appearance.levelProperty().set(DetailLevel.EXPLORE);
     }
-  }
-
-  private boolean storeRecording() {
-    return !recording.property().get().isEmpty() && recentRuns.onClosed(title, current());
-  }
-
-  /// Restores the running cluster's layout. Returns whether the recording had unsaved bookmarks.
-  boolean closeRecording() {
-    var isNoted = storeRecording();
-    if (!recording.property().get().isEmpty()) {
-      recording.clear();
-      rowOrder.set(RowOrder.DEFAULT);
-      positions.clear();
-      positions.putAll(stashedPositions);
-      stashedPositions = Map.of();
-    }
-    return isNoted;
   }
 
   static String title(String name, long savedMillis) {

@@ -3,6 +3,8 @@ package hearsay.ui.model.setup;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
+import hearsay.cluster.ClusterFactory;
+import hearsay.cluster.Engine;
 import hearsay.cluster.Replay;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
@@ -11,9 +13,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.rule.CustomRule;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.event.GossipSettings;
-import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -22,10 +22,9 @@ import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.command.UpdatesAtRisk;
-import hearsay.ui.model.format.PaceScale;
-import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.history.Run;
 import hearsay.ui.model.message.Captions;
-import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.LabSettings;
 import java.util.Locale;
@@ -39,8 +38,8 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// The cluster's rule, gossip settings and durability. Changes that reset the nodes' states require
-/// confirmation, unless the cluster is empty. Application thread only.
+/// The cluster's rule, gossip settings and durability. A change starts over without asking, because
+/// *Back* returns to the earlier run. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
   private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
@@ -58,7 +57,6 @@ public final class ClusterChoice {
   private final Captions captions;
   private final Notices notices;
   private final PaceControl pace;
-  private final Supplier<Journal> shownJournal;
   private final ReadOnlyObjectWrapper<Rule> rule = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyBooleanWrapper logged = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<InjectedBug> bug =
@@ -82,9 +80,7 @@ public final class ClusterChoice {
       Captions captions,
       Notices notices,
       PaceControl pace,
-      Rule savedRule,
-      Supplier<Journal> shownJournal) {
-    this.shownJournal = shownJournal;
+      Rule savedRule) {
     this.running = running;
     this.twin = twin;
     this.launcher = launcher;
@@ -136,16 +132,11 @@ public final class ClusterChoice {
     return running.settings().discovery();
   }
 
-  /// The label of the button that confirms forking a new cluster from a past state.
-  public static String fork() {
-    return TEXTS.get("choice.fork.yes");
-  }
-
-  /// Asks whether to start over with `rule`, unless that rule is already in use. Another delivery
-  /// order repeats the steps of a manual run instead, so nothing is lost.
+  /// Starts over with a rule, unless that rule is already in use. Another delivery order repeats
+  /// the steps of a manual run instead, so nothing is lost.
   public void askFor(Rule wanted) {
     if (wanted == rule.get() || !wanted.isOperationBased() || !replay(wanted)) {
-      ask(setupOf(wanted), () -> question(wanted));
+      change(setupOf(wanted));
     }
   }
 
@@ -153,49 +144,36 @@ public final class ClusterChoice {
     return repeatableRun()
         .filter(
             run ->
-                launcher.replay(
-                    settings(setupOf(wanted)),
-                    Replay.after(run, pace.hopNanos()),
-                    notices::failedToStart))
+                launcher.replay(settings(setupOf(wanted)), Replay.of(run), notices::failedToStart))
         .isPresent();
   }
 
   /// Returns the moves of an operation-based counter, if a new cluster can repeat them. They suit
   /// every order and the PN-counter, because no delivery causes another message.
-  private Optional<ManualRun> repeatableRun() {
+  private Optional<Journal> repeatableRun() {
     return running
         .find()
-        .filter(_ -> rule.get().isOperationBased() && !running.isBusy() && gate.isOpen())
-        .flatMap(engine -> ManualRun.of(engine.journal()))
-        .filter(ManualRun::startsNew);
+        .filter(
+            _ ->
+                rule.get().isOperationBased()
+                    && !running.isBusy()
+                    && gate.isLive()
+                    && gate.isOpen())
+        .map(Engine::journal)
+        .filter(Replay::isRepeatable);
   }
 
   private RuleSetup setupOf(Rule wanted) {
     return new RuleSetup(wanted, wanted.supportsLog() && lastCounter.isLogged(), InjectedBug.NONE);
   }
 
-  private String question(Rule wanted) {
-    var question =
-        switch (wanted.type()) {
-          case PN, VERSIONED, CUSTOM_COUNTER -> TEXTS.get("choice.restart", name(wanted));
-          case CART -> TEXTS.get("choice.cart", name(wanted), nodeCount(wanted));
-        };
-    var hasExternalNodes =
-        running.latest().nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
-    return hasExternalNodes && !wanted.supportsExternalNodes()
-        ? TEXTS.get("choice.external", question)
-        : question;
-  }
-
-  /// Asks whether to start over with `nextBug` injected.
+  /// Starts over with a bug injected.
   public void askFor(InjectedBug nextBug) {
-    var wanted = new RuleSetup(Rule.PN, logged.get(), nextBug);
-    var key = settings(wanted).isLogged() == logged.get() ? "choice.break" : "choice.break.log";
-    ask(wanted, () -> TEXTS.get(key, InjectedBugText.name(nextBug), wanted.isLogged() ? 0 : 1));
+    change(new RuleSetup(Rule.PN, logged.get(), nextBug));
   }
 
-  /// Asks whether to start over with a comparison cluster beside the main cluster. Both repeat the
-  /// steps so far instead, if they can.
+  /// Starts over with a comparison cluster beside the main cluster. Both repeat the steps so far
+  /// instead, if they can.
   public void askFor(TwinVariant variant) {
     if (repeatableRun().isPresent()) {
       launcher.request(variant);
@@ -204,51 +182,41 @@ public final class ClusterChoice {
       }
       launcher.cancel();
     }
-    var key = rule.get().type().isCounter() ? "choice.beside" : "choice.beside.cart";
-    askToReset(
-        () -> TEXTS.get(key, variant.text(running.settings())),
-        () -> TEXTS.get("choice.both"),
-        () -> {
-          launcher.request(variant);
-          startOver(current());
-        });
+    if (isReplaceable()) {
+      launcher.request(variant);
+      startOver(current());
+    }
   }
 
-  /// Asks whether to start over with the write-ahead log on or off, unless nothing would change.
+  /// Starts over with the write-ahead log on or off, unless nothing would change.
   public void askForLog(boolean isLogged) {
     var nextBug = bug.get().appliesTo(rule.get(), isLogged) ? bug.get() : InjectedBug.NONE;
     var wanted = new RuleSetup(rule.get(), isLogged, nextBug);
     if (launcher.forbidsLog(settings(wanted))) {
       captions.showText(TEXTS.phrase("choice.log.twin", twin.otherTitle(), isLogged ? 1 : 0));
     } else {
-      var key = nextBug == bug.get() ? "choice.log" : "choice.log.mends";
-      ask(wanted, () -> TEXTS.get(key, isLogged ? 1 : 0));
+      change(wanted);
     }
   }
 
-  private void ask(RuleSetup wanted, Supplier<String> text) {
+  /// Asks first if the change has an effect that *Back* cannot take back.
+  private void change(RuleSetup wanted) {
+    var hasExternalNodes =
+        running.latest().nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
     if (wanted.equals(current())) {
       dismissConfirmation();
-      return;
-    }
-    var isInjection = wanted.bug() != InjectedBug.NONE && wanted.bug() != bug.get();
-    Supplier<String> yesText = () -> TEXTS.get(isInjection ? "choice.inject" : "choice.switch");
-    if (launcher.endsWith(settings(wanted))) {
+    } else if (launcher.endsWith(settings(wanted))) {
       ask(
-          withClocks(() -> TEXTS.get("choice.alone", text.get())),
-          yesText,
+          () -> TEXTS.get("choice.alone"),
+          () -> TEXTS.get("choice.switch"),
           () -> startOver(wanted));
-    } else {
-      askToReset(text, yesText, () -> startOver(wanted));
-    }
-  }
-
-  /// Runs a command that starts a fresh cluster. Asks first, unless the running one is empty.
-  void askToReset(Supplier<String> text, Supplier<String> yesText, Runnable reset) {
-    if (running.isBusy() || !isEmpty()) {
-      ask(withClocks(text), yesText, reset);
+    } else if (hasExternalNodes && !wanted.rule().supportsExternalNodes()) {
+      ask(
+          () -> TEXTS.get("choice.external"),
+          () -> TEXTS.get("choice.switch"),
+          () -> startOver(wanted));
     } else if (isReplaceable()) {
-      reset.run();
+      startOver(wanted);
     }
   }
 
@@ -257,20 +225,14 @@ public final class ClusterChoice {
     return gate.snapshots().stream().allMatch(RunContents::isEmpty);
   }
 
-  private Supplier<String> withClocks(Supplier<String> text) {
-    return gate.snapshots().stream().anyMatch(RunContents::hasWrongClock)
-        ? () -> TEXTS.get("choice.clocks", text.get())
-        : text;
-  }
-
-  public void ask(Supplier<String> text, Supplier<String> yesText, Runnable whenYes) {
+  private void ask(Supplier<String> text, Supplier<String> yesText, Runnable whenYes) {
     if (isReplaceable()) {
       gate.confirmation().ask(text, yesText, whenYes);
     }
   }
 
-  /// Runs a command that replaces the cluster as a side effect. Asks first, unless the cluster is
-  /// empty.
+  /// Runs a command that replaces the cluster in a way that *Back* cannot take back. Asks first,
+  /// unless the cluster is empty.
   public void askToEndRun(Runnable replace) {
     if (isEmpty()) {
       replace.run();
@@ -296,54 +258,6 @@ public final class ClusterChoice {
     return gate.refusal().isEmpty();
   }
 
-  /// Asks whether to replace the cluster with a fork of a past state. `time` is that state's label.
-  public void askForFork(ClusterSnapshot moment, String time) {
-    if (moment.rule().isCustom() && gate.isRecording()) {
-      captions.showText(TEXTS.phrase("choice.fork.custom", name(moment)));
-      return;
-    }
-    var isOurs = running.abilities().isBuiltIn();
-    Supplier<String> source = () -> isOurs ? time : TEXTS.get("choice.heirs", time);
-    var ending = running.find().isEmpty() ? 0 : twin.isRunning() ? 2 : 1;
-    var run = ManualRun.leadingToWaitingMessages(shownJournal.get(), moment);
-    Supplier<String> question = () -> TEXTS.get("choice.fork", source.get(), ending);
-    ask(
-        () -> run.isPresent() ? question.get() : warning(question.get(), moment),
-        ClusterChoice::fork,
-        () -> fork(moment, run, source.get()));
-  }
-
-  /// Adds a warning that a fork loses the updates that exist only in in-flight messages.
-  private static String warning(String question, ClusterSnapshot moment) {
-    return UpdatesAtRisk.inFlight(moment)
-        .map(held -> TEXTS.get("choice.adrift", question, held))
-        .orElse(question);
-  }
-
-  private void fork(ClusterSnapshot moment, Optional<ManualRun> run, String text) {
-    var base =
-        settings(new RuleSetup(moment.rule(), moment.environment().isLogged(), InjectedBug.NONE))
-            .withGossip(moment.environment().gossip())
-            .withConsistency(moment.consistency());
-    var past = shownJournal.get();
-    var isBegun =
-        running.replace(
-            TEXTS.get("choice.forking", text),
-            () -> Cluster.resume(past, moment.position(), base.withHopNanos(moment.hopNanos())),
-            reason ->
-                notices.add(
-                    Notice.warning(
-                        TEXTS.phrase("choice.fork.failed", reason),
-                        TEXTS.phrase("choice.fork.remedy"))));
-    var itsPace = PaceScale.text(moment.hopNanos());
-    var isSamePace = run.isPresent() || itsPace.equals(PaceScale.text(pace.hopNanos()));
-    var plain =
-        run.isEmpty() && moment.flights().values().stream().anyMatch(moment::wouldChangeReceiver)
-            ? "choice.forked.frames"
-            : "choice.forked";
-    reportStart(isBegun, TEXTS.get(isSamePace ? plain : "choice.forked.pace", text, itsPace));
-  }
-
   public boolean reportStart(boolean isBegun, String text) {
     if (isBegun) {
       startCaption = text;
@@ -362,14 +276,12 @@ public final class ClusterChoice {
     return rule.get().isCustom() ? setupOf(builtInRule) : current();
   }
 
-  public void dismissConfirmation() {
-    gate.confirmation().dismiss();
+  public Confirmation confirmation() {
+    return gate.confirmation();
   }
 
-  public void dismissConfirmation(String question) {
-    if (gate.confirmation().questionProperty().get().equals(question)) {
-      dismissConfirmation();
-    }
+  public void dismissConfirmation() {
+    gate.confirmation().dismiss();
   }
 
   /// Starts a fresh cluster with the same settings, unless another is already starting.
@@ -390,26 +302,29 @@ public final class ClusterChoice {
 
   /// Starts a fresh cluster with changed settings, and calls `failed` if its nodes cannot be
   /// started. Returns false if a lesson forbids it or another cluster is already starting.
-  public boolean startOver(UnaryOperator<ClusterSettings> change, Runnable failed) {
+  public boolean startOver(Rule wanted, UnaryOperator<ClusterSettings> change, Runnable failed) {
+    var setup = wanted == rule.get() ? current() : setupOf(wanted);
     Consumer<String> report = notices::failedToStart;
     return isReplaceable()
         && reportStart(
-            launcher.replace(change.apply(settings(current())), report.andThen(_ -> failed.run())),
-            "");
+            launcher.replace(change.apply(settings(setup)), report.andThen(_ -> failed.run())), "");
   }
 
   /// Adds manual delivery if the running cluster has it, at a size that allows it.
   private ClusterSettings keepingMode(ClusterSettings next) {
-    return running.latest().isManual()
+    return gate.latest().isManual()
         ? next.withNodes(Math.min(next.nodes(), ClusterSettings.MAX_MANUAL_NODES)).withManual(true)
         : next;
   }
 
+  /// Starts the cluster that the command line asked for, after a recording was opened instead.
+  public void startFirst() {
+    reportStart(running.replace(running.settings(), notices::failedToStart), "");
+  }
+
   /// Starts a cluster with the default settings, keeping the current discovery server.
   public void startDefault() {
-    if (isReplaceable()) {
-      start(LabSettings.DEFAULT.start().cluster());
-    }
+    start(LabSettings.DEFAULT.start().cluster());
   }
 
   /// Starts a cluster that uses the current discovery server. Returns false if another cluster is
@@ -439,7 +354,7 @@ public final class ClusterChoice {
   /// Starts a cluster with a user's rule, and calls `failed` if its nodes cannot be started.
   /// Returns false if a lesson forbids it or another cluster is already starting.
   public boolean start(CustomRule code, int nodes, Topology topology, Runnable failed) {
-    return startOver(_ -> keepingMode(settings(code, nodes, topology)), failed);
+    return startOver(rule.get(), _ -> keepingMode(settings(code, nodes, topology)), failed);
   }
 
   /// Ends a comparison in which both clusters run the user's rule, and differ in their network.
@@ -477,7 +392,7 @@ public final class ClusterChoice {
   /// Returns the size of a new cluster. After a change of data type, a built-in counter returns to
   /// the size that it last had, and any other type starts at its default size.
   private int nodeCount(Rule wanted) {
-    var present = running.settings().rule();
+    var present = rule.get();
     if (!wanted.isAlternativeTo(present)) {
       return wanted.isStateBasedCounter() ? lastCounter.nodes() : wanted.defaultNodes();
     }
@@ -494,40 +409,57 @@ public final class ClusterChoice {
   /// Restarts the nodes with new gossip settings, keeping their state. A restart drops in-flight
   /// messages, so it is refused while an update exists only in such messages.
   public void gossip(GossipSettings wanted) {
-    if (gate.isOpen()) {
+    if (gate.isOpenNow()) {
       gate.snapshots().stream()
           .flatMap(now -> UpdatesAtRisk.inFlight(now).stream())
           .findFirst()
           .ifPresentOrElse(
               held -> captions.showText(TEXTS.phrase("choice.gossip.wait", held)),
-              () -> askToRestart(wanted));
-    }
-  }
-
-  private void askToRestart(GossipSettings wanted) {
-    if (gate.snapshots().stream().allMatch(now -> now.requests().open().isEmpty())) {
-      restart(wanted);
-    } else {
-      ask(
-          () -> COMMANDS.get("gossip.ask"),
-          () -> COMMANDS.get("gossip.yes"),
-          () -> restart(wanted));
+              () -> restart(wanted));
     }
   }
 
   private void restart(GossipSettings wanted) {
     var next = settings(current()).withGossip(wanted);
-    reportStart(launcher.restart(next, notices::failedToStart), TEXTS.get("choice.gossip"));
+    var other = twin.engine().map(ClusterChoice::continuing).orElse(null);
+    var isBegun =
+        launcher.resume(next, continuing(running.cluster()), other, notices::failedToStart);
+    reportStart(isBegun, TEXTS.get("choice.gossip"));
   }
 
+  private static ClusterFactory continuing(Engine old) {
+    return settings -> Cluster.resume(old.journal(), old.journal().end(), settings);
+  }
+
+  /// Starts nodes that continue a run from a past moment, on both sides of a comparison. Returns
+  /// false if another cluster is already starting.
+  public boolean resume(Run.Place from, Consumer<String> failed) {
+    var moment = from.run().journal().snapshotAt(from.position());
+    var base =
+        settings(new RuleSetup(moment.rule(), moment.environment().isLogged(), InjectedBug.NONE))
+            .withGossip(moment.environment().gossip());
+    var other = twin.counterpart(from).map(ClusterChoice::continuing).orElse(null);
+    return reportStart(launcher.resume(base, continuing(from), other, failed), "");
+  }
+
+  private static ClusterFactory continuing(Run.Place from) {
+    var journal = from.run().journal();
+    return settings -> Cluster.resume(journal, from.position(), settings);
+  }
+
+  /// Follows the state from which a step would start, so that starting over keeps the setup shown.
   public void onFrame(ClusterSnapshot snapshot) {
-    if (running.find().isEmpty()) {
+    if (snapshot.position() == 0) {
       return;
     }
     rule.set(snapshot.rule());
     bug.set(snapshot.environment().bug());
+    logged.set(snapshot.environment().isLogged());
+    gossip.set(snapshot.environment().gossip());
     shape.onFrame(snapshot);
-    lastCounter.onFrame(shape.nodesProperty().get());
+    if (gate.isLive()) {
+      lastCounter.onFrame(shape.nodesProperty().get());
+    }
   }
 
   /// Loads the settings of a new cluster and announces it.
@@ -539,19 +471,11 @@ public final class ClusterChoice {
     lastCounter.clusterChanged();
     logged.set(settings.isLogged());
     gossip.set(settings.gossip());
-    if (running.isRewound()) {
-      return;
-    }
     var rules = TwinVariant.Aspect.RULE.text(settings);
-    var text =
-        startCaption.isEmpty()
+    captions.showText(
+        startCaption.isEmpty() && !running.isContinued()
             ? TEXTS.get("choice.fresh", rules, settings.isLogged() ? 1 : 0)
-            : startCaption;
-    if (running.ended().isPresent()) {
-      captions.offer(text, new Caption.RestoreRun());
-    } else {
-      captions.showText(text);
-    }
+            : startCaption);
     startCaption = "";
   }
 

@@ -9,12 +9,14 @@ import hearsay.cluster.OpenFiles;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.command.StepTargets;
 import hearsay.ui.model.command.UpdatesAtRisk;
 import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.message.Captions;
@@ -33,8 +35,6 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The size and topology of the running cluster. A change needs the user's confirmation only if
 /// updates would be lost. Application thread only.
@@ -48,13 +48,8 @@ public final class ClusterShape {
   /// The number of frames until a new caption is visible: one for layout and one for drawing.
   private static final int PULSES_TO_BE_SEEN = 2;
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterShape.class);
-
   /// How long a resize waits for its announcement to be drawn. A hidden window draws nothing.
   private static final long MAX_WAIT_MILLIS = 500;
-
-  /// How long a resize waits for the comparison cluster. The limit guards against a hung disk.
-  private static final long TWIN_WAIT_SECONDS = 5;
 
   private final RunningCluster running;
   private final CommandGate gate;
@@ -91,26 +86,18 @@ public final class ClusterShape {
     return nodes.getReadOnlyProperty();
   }
 
-  /// Changes the main cluster's topology. A comparison cluster is changed too if both clusters
-  /// started with the same topology.
   public void setTopology(Topology wanted) {
     if (wanted == topology.get()) {
       return;
     }
-    var started = running.settings().topology();
-    var ours = builtInClusters();
-    gate.command(
+    gate.act(
         TEXTS.get("choice.rewiring"),
-        cluster -> {
-          var before = cluster.journal().latest();
-          if (cluster.settings().topology() == started) {
-            OpenFiles.checkTogether(
-                ours,
-                cluster.nodes().size(),
-                each -> each.settings().topology() == started ? wanted : each.topology());
-            cluster.asCluster().setTopology(wanted);
-          }
-          var now = cluster.journal().latest();
+        sides -> {
+          var cluster = sides.main();
+          var before = sides.latest();
+          OpenFiles.checkTogether(builtIn(sides), cluster.nodes().size(), _ -> wanted);
+          sides.take(new Step.Rewire(wanted));
+          var now = sides.latest();
           var words = TEXTS.get("choice.topology", ClusterChoice.name(wanted));
           if (wanted == Topology.RANDOM
               && cluster.nodes().size() <= Topology.SMALL_RANDOM_DEGREE + 1) {
@@ -119,7 +106,6 @@ public final class ClusterShape {
           return withEffects(words, before, now);
         },
         words -> {
-          topology.set(wanted);
           notices.withdrawRefusal();
           captions.showText(words);
         },
@@ -130,10 +116,10 @@ public final class ClusterShape {
                     TEXTS.phrase("nodes.remedy"))));
   }
 
-  /// The main cluster and any comparison cluster; empty if either uses a third-party engine.
-  private List<Cluster> builtInClusters() {
-    return running.abilities().isBuiltIn()
-        ? running.engines().stream().map(Engine::asCluster).toList()
+  /// Returns the clusters of both sides, or none if either uses a third-party engine.
+  private static List<Cluster> builtIn(StepTargets sides) {
+    return sides.all().stream().allMatch(Cluster.class::isInstance)
+        ? sides.all().stream().map(Engine::asCluster).toList()
         : List.of();
   }
 
@@ -164,9 +150,7 @@ public final class ClusterShape {
 
   /// The most nodes that the running rule allows, and that of any comparison cluster.
   public int maxNodes() {
-    return running.engines().stream()
-        .map(engine -> engine.settings().rule().maxNodes())
-        .reduce(running.settings().rule().maxNodes(), Math::min);
+    return gate.snapshots().stream().mapToInt(it -> it.rule().maxNodes()).min().orElseThrow();
   }
 
   public void addOne() {
@@ -244,41 +228,30 @@ public final class ClusterShape {
   }
 
   private void resize(String words, IntUnaryOperator size, UnaryOperator<Topology> linked) {
-    var ours = builtInClusters();
-    Runnable showTopology =
-        () ->
-            builtInClusters().stream().findFirst().map(Cluster::topology).ifPresent(topology::set);
     var seen = announced;
-    var bothReady = new CountDownLatch(ours.size());
     maxRemaining = size.applyAsInt(Math.min(ownNodes().size(), maxRemaining));
-    sizeGate.command(
+    sizeGate.act(
         words,
-        cluster -> {
+        sides -> {
           var _ = seen.await(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
-          var wanted = size.applyAsInt(cluster.nodes().size());
-          var before = cluster.journal().latest();
+          var wanted = size.applyAsInt(sides.main().nodes().size());
+          var before = sides.latest();
+          var ours = builtIn(sides);
           if (!ours.isEmpty()) {
-            // Wait for the twin, which may still be rewiring and so changing its file descriptor
-            // use.
-            bothReady.countDown();
-            if (!bothReady.await(TWIN_WAIT_SECONDS, TimeUnit.SECONDS)) {
-              LOG.warn("resizing while the comparison cluster is still busy");
-            }
             OpenFiles.checkTogether(ours, wanted, each -> linked.apply(each.topology()));
-            var its = cluster.asCluster().topology();
-            if (linked.apply(its) != its) {
-              cluster.asCluster().setTopology(linked.apply(its));
+            for (var each : ours) {
+              if (linked.apply(each.topology()) != each.topology()) {
+                sides.take(new Step.Rewire(linked.apply(each.topology())));
+              }
             }
           }
-          return resized(cluster, wanted, before);
+          return resized(sides, wanted, before);
         },
         said -> {
-          showTopology.run();
           notices.withdrawRefusal();
           captions.showText(said);
         },
         reason -> {
-          showTopology.run();
           captions.withdraw(words);
           notices.refuse(
               Notice.warning(TEXTS.phrase("nodes.failed", reason), TEXTS.phrase("nodes.remedy")));
@@ -287,11 +260,13 @@ public final class ClusterShape {
 
   /// Resizes a cluster on the command thread. Returns the text for a caption, or an empty string if
   /// nothing changed.
-  private static String resized(Engine cluster, int wanted, ClusterSnapshot before)
+  private static String resized(StepTargets sides, int wanted, ClusterSnapshot before)
       throws IOException {
+    var cluster = sides.main();
     var names = cluster.nodes();
     if (wanted > names.size()) {
-      var joined = cluster.addNodes(wanted - names.size());
+      sides.take(new Step.Join(wanted - names.size()));
+      var joined = cluster.nodes().subList(names.size(), wanted);
       var words = TEXTS.get("nodes.joined", joined.size(), joined.getFirst());
       var now = cluster.journal().latest();
       var server = now.environment().discovery();
@@ -302,7 +277,7 @@ public final class ClusterShape {
     }
     if (wanted < names.size()) {
       var removed = names.subList(wanted, names.size()).reversed();
-      cluster.removeNodes(removed);
+      sides.take(new Step.Leave(removed));
       var words = TEXTS.get("nodes.removed", removed.size(), removed.getFirst());
       return ConsistencyText.withEffect(words, before, cluster.journal().latest());
     }
@@ -314,6 +289,9 @@ public final class ClusterShape {
     announced.countDown();
     if (!running.isBusy()) {
       maxRemaining = ClusterSettings.MAX_NODES;
+    }
+    if (!snapshot.topology().equals(topology.get().text())) {
+      ShownSetup.of(snapshot).knownTopology().ifPresent(topology::set);
     }
     if (snapshot.nodes() != counted) {
       counted = snapshot.nodes();

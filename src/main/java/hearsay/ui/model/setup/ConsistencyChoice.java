@@ -2,6 +2,7 @@ package hearsay.ui.model.setup;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Consistency;
+import hearsay.journal.event.Step;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.format.ConsistencyText;
@@ -22,27 +23,26 @@ public final class ConsistencyChoice {
   }
 
   public Consistency current() {
-    return running.find().isPresent()
-        ? running.latest().consistency()
+    return running.basis().position() > 0
+        ? running.basis().consistency()
         : running.settings().consistency();
   }
 
-  /// Sets the level of later requests. A comparison cluster is changed too, unless it started with
-  /// a different level.
+  /// Sets the level of later requests.
   public void set(Consistency wanted) {
     if (!wanted.isEventual()
+        && gate.isLive()
         && !running.engines().stream().allMatch(each -> each.settings().supportsQuorums())) {
       captions.showText(CONSISTENCY.get("unsupported"));
       return;
     }
-    var initial = running.settings().consistency();
-    gate.command(
+    gate.act(
         CONSISTENCY.get("changing"),
-        cluster -> {
-          if (cluster.settings().consistency().equals(initial)) {
-            cluster.setConsistency(wanted);
+        sides -> {
+          if (!wanted.equals(sides.main().consistency())) {
+            sides.take(new Step.SetConsistency(wanted));
           }
-          return ConsistencyText.effect(cluster.consistency(), cluster.journal().latest());
+          return ConsistencyText.effect(wanted, sides.latest());
         },
         captions::showText);
   }

@@ -11,7 +11,6 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -75,27 +74,25 @@ public final class EngineChoice {
 
   /// Asks whether to start over with the engine option `tuning` set to `value`.
   public void askFor(EngineOption tuning, String value) {
-    askFor(() -> tuning.label() + " " + value, Map.of(tuning.key(), value));
+    askFor(Map.of(tuning.key(), value));
   }
 
   public void askForDefaults() {
     var usual = new LinkedHashMap<String, String>();
     abilities.get().options().forEach(each -> usual.put(each.key(), each.values().getFirst()));
-    askFor(() -> TEXTS.get("engine.usual", abilities.get().name()), usual);
+    askFor(usual);
   }
 
   /// Asks whether to start over with the settings that spread updates fastest.
   public void askForFastest() {
     var fastest = new LinkedHashMap<String, String>();
     abilities.get().options().forEach(each -> fastest.put(each.key(), each.fastest()));
-    askFor(() -> TEXTS.get("engine.fastest"), fastest);
+    askFor(fastest);
   }
 
-  private void askFor(Supplier<String> text, Map<String, String> chosen) {
+  private void askFor(Map<String, String> chosen) {
     var starter = running.cluster().withOptions(chosen);
-    choice.askToReset(
-        () -> TEXTS.get("engine.tune", text.get()),
-        () -> TEXTS.get("choice.switch"),
+    choice.askToEndRun(
         () ->
             choice.reportStart(
                 running.replace(starter, choice.settings(choice.current()), notices::failedToStart),

@@ -18,7 +18,7 @@ final class RunContents {
         && now.links().values().stream().allMatch(link -> link.faults().equals(LinkFaults.NONE));
   }
 
-  static boolean hasWrongClock(ClusterSnapshot now) {
+  private static boolean hasWrongClock(ClusterSnapshot now) {
     return now.nodes().values().stream().anyMatch(node -> node.clockOffsetMillis() != 0);
   }
 }

@@ -1,18 +1,16 @@
 package hearsay.ui.model.setup;
 
 import hearsay.base.text.Texts;
-import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.OpenFiles;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.command.RunningCluster.Succession;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Starts the main cluster and, if requested, a comparison cluster. Application thread only, except
@@ -86,42 +84,36 @@ public final class TwinLauncher implements AutoCloseable {
     if (other.topology() != settings.topology()) {
       return false;
     }
-    running.rewind(
+    return running.replace(
         TEXTS.get("starting.again"),
+        Succession.REPLAYED,
         () ->
             variant == null
                 ? replay.start(settings)
                 : startBoth(
                     replay, settings, replay, other.withDiscovery(new DiscoveryChoice.None())),
         failed);
-    return true;
   }
 
-  /// Restarts the main cluster and any comparison cluster, keeping their state. Returns false if
+  /// Continues a run, and that of the comparison cluster if `other` is given. Returns false if
   /// another cluster is already starting.
-  boolean restart(ClusterSettings settings, Consumer<String> failed) {
+  boolean resume(
+      ClusterSettings settings,
+      ClusterFactory own,
+      @Nullable ClusterFactory other,
+      Consumer<String> failed) {
     var variant = wanted;
-    if (variant == null || !comparison.isRunning()) {
-      return running.restart(settings, UnaryOperator.identity(), failed);
-    }
-    var its = variant.change().apply(settings).withDiscovery(new DiscoveryChoice.None());
-    var past = comparison.engine().orElseThrow().journal();
-    ClusterFactory resuming =
-        next -> Cluster.resume(past, past.end(), next.withHopNanos(past.latest().hopNanos()));
-    return running.restart(settings, own -> next -> startBoth(own, next, resuming, its), failed);
-  }
-
-  /// Replaces the main cluster and any comparison cluster with the results of `replays`, in that
-  /// order. Each factory gets the settings of the cluster that it replaces.
-  public void rewind(String progressText, List<ClusterFactory> replays, Consumer<String> failed) {
-    var own = running.settings();
-    var other = comparison.isRunning() ? comparison.engine().orElseThrow().settings() : null;
-    running.rewind(
-        progressText,
+    return running.replace(
+        TEXTS.get("continuing"),
+        Succession.CONTINUED,
         () ->
-            other == null
-                ? replays.getFirst().start(own)
-                : startBoth(replays.getFirst(), own, replays.getLast(), other),
+            variant == null || other == null
+                ? own.start(settings)
+                : startBoth(
+                    own,
+                    settings,
+                    other,
+                    variant.change().apply(settings).withDiscovery(new DiscoveryChoice.None())),
         failed);
   }
 

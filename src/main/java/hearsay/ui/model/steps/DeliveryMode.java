@@ -3,6 +3,7 @@ package hearsay.ui.model.steps;
 import static hearsay.cluster.settings.ClusterSettings.MAX_MANUAL_NODES;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.RunningCluster;
@@ -23,9 +24,9 @@ public final class DeliveryMode {
     this.captions = captions;
   }
 
-  /// Whether the running cluster's delivery is manual.
+  /// Whether manual mode is on.
   public boolean isManual() {
-    return running.latest().isManual();
+    return gate.latest().isManual();
   }
 
   /// Returns why the switch cannot be used, or an empty text if it can.
@@ -36,12 +37,12 @@ public final class DeliveryMode {
     if (!isSupported()) {
       return TEXTS.get("mode.engine");
     }
-    return running.latest().replicaCount() > MAX_MANUAL_NODES && !isManual()
+    return gate.latest().replicaCount() > MAX_MANUAL_NODES && !isManual()
         ? TEXTS.get("mode.nodes", MAX_MANUAL_NODES)
         : gate.refusal();
   }
 
-  boolean isSupported() {
+  private boolean isSupported() {
     return running.engines().stream().allMatch(it -> it.capabilities().isBuiltIn());
   }
 
@@ -50,16 +51,10 @@ public final class DeliveryMode {
   }
 
   public void setManual(boolean isManual) {
-    if (!refusal().isEmpty()) {
+    if (refusal().isEmpty()) {
+      gate.take(new Step.SetManual(isManual));
+    } else {
       captions.showText(refusal());
-      return;
     }
-    gate.command(
-        TEXTS.get("mode.switching"),
-        engine -> {
-          engine.asCluster().manual().setOn(isManual);
-          return engine;
-        },
-        _ -> captions.withdrawOutdated());
   }
 }

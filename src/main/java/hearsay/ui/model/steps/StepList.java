@@ -1,32 +1,39 @@
 package hearsay.ui.model.steps;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.analysis.StepText;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
-import hearsay.verify.rule.ModelStep;
+import hearsay.ui.model.setup.ClusterChoice;
 import java.util.List;
-import java.util.stream.Stream;
 
-/// The steps so far: those of the open story, followed by the user's own moves.
+/// What the list of steps shows.
 ///
-/// @param storyLength the number of all the story's steps; 0 if no story is open
-public record StepList(boolean isManual, List<ModelStep> played, int storyLength, List<Step> own) {
-  static final StepList AUTOMATIC = new StepList(false, List.of(), 0, List.of());
+/// @param steps those that have been taken, followed by those that *Next* would play
+/// @param taken how many of them lie before the moment shown
+/// @param hasEarlierRun whether *Back* leads on from the start, over a *Start over*
+/// @param hasLaterRun whether *Next* leads on from the end, over a *Start over*
+public record StepList(
+    List<Command> steps, int taken, boolean isManual, boolean hasEarlierRun, boolean hasLaterRun) {
+  private static final Texts TEXTS = Texts.of(StepList.class);
+
+  static final StepList EMPTY = new StepList(List.of(), 0, false, false, false);
 
   public StepList {
-    played = List.copyOf(played);
-    own = List.copyOf(own);
+    steps = List.copyOf(steps);
   }
 
-  /// Returns each step in the notation of stories, or in words if that has none for it.
+  public static String label(Command command) {
+    return switch (command) {
+      case Step step -> StepText.label(step);
+      case Command.StoryStep it -> label(it.step());
+      case Command.StartOver(var rule) when rule != null -> ClusterChoice.name(rule);
+      case Command.StartOver _ -> TEXTS.get("start.over");
+      case Command _ -> command.toString();
+    };
+  }
+
   public List<String> labels() {
-    return Stream.concat(
-            played.stream().map(it -> it.toString().replace(">", " > ")),
-            own.stream().map(StepText::label))
-        .toList();
-  }
-
-  /// Whether the open story has a step that can be played now.
-  public boolean hasNext() {
-    return played.size() < storyLength && own.isEmpty();
+    return steps.stream().map(StepList::label).toList();
   }
 }

@@ -1,166 +1,236 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.ManualRun;
-import hearsay.journal.analysis.StepText;
-import hearsay.journal.event.JournalEvent;
-import hearsay.story.StoryException;
-import hearsay.story.StoryWriter;
+import hearsay.journal.analysis.TakenStep;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Settling;
+import hearsay.story.Story;
 import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.RunningCluster;
+import hearsay.ui.model.command.StepTargets;
+import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
-import hearsay.ui.model.setup.TwinLauncher;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// The steps of the displayed manual run, and the commands that undo and copy them. A node cannot
-/// forget an update, so undoing plays the other steps on a new cluster. Application thread only.
+/// The list of steps, and *Back* and *Next*. Over steps that have happened, both only move through
+/// a journal. Application thread only.
 public final class Steps {
   private static final Texts TEXTS = Texts.of(Steps.class);
 
   private final RunningCluster running;
-  private final TwinLauncher launcher;
-  private final CommandGate gate;
   private final Timeline timeline;
+  private final CommandGate gate;
   private final PaceControl pace;
+  private final Continuation continuation;
   private final StoryPlayer player;
+  private final Lessons lessons;
   private final Captions captions;
-  private final BooleanSupplier isInLesson;
-  private final ReadOnlyObjectWrapper<StepList> list =
-      new ReadOnlyObjectWrapper<>(StepList.AUTOMATIC);
+  private final ReadOnlyObjectWrapper<StepList> list = new ReadOnlyObjectWrapper<>(StepList.EMPTY);
 
-  /// The run that led to the displayed moment; empty if delivery is automatic there.
-  private Optional<ManualRun> shown = Optional.empty();
+  private boolean isSecret;
+
+  /// What [#list] was made from, so that an idle frame need not make it again.
+  private List<Object> listed = List.of();
 
   public Steps(
       RunningCluster running,
-      TwinLauncher launcher,
-      CommandGate gate,
       Timeline timeline,
+      CommandGate gate,
       PaceControl pace,
+      Continuation continuation,
       StoryPlayer player,
-      Captions captions,
-      BooleanSupplier isInLesson) {
+      Lessons lessons,
+      Captions captions) {
     this.running = running;
-    this.launcher = launcher;
-    this.gate = gate;
     this.timeline = timeline;
+    this.gate = gate;
     this.pace = pace;
+    this.continuation = continuation;
     this.player = player;
+    this.lessons = lessons;
     this.captions = captions;
-    this.isInLesson = isInLesson;
+    continuation.lockWhile(() -> lessons.isPlaying() || lessons.isHidden());
+    gate.follow(continuation);
   }
 
   public ReadOnlyObjectProperty<StepList> listProperty() {
     return list.getReadOnlyProperty();
   }
 
-  /// Whether *Undo* means [#undo]. A lesson decides by itself when its cluster is replaced.
-  public boolean ownsUndo() {
-    return running.latest().isManual() && !isInLesson.getAsBoolean();
-  }
-
-  public boolean canUndo() {
-    return ownsUndo()
-        && timeline.isLive()
-        && shown.filter(run -> !run.moves().isEmpty()).isPresent();
-  }
-
-  /// Takes back the latest step, once the earlier presses have had their effect.
-  public void undo() {
-    running.whenIdle(this::undoNow);
-  }
-
-  private void undoNow() {
-    if (!ownsUndo() || !gate.isOpen()) {
-      return;
+  /// Shows the moment before the latest step. In a lesson, it takes back the student's latest move
+  /// in an open task, or else turns the page.
+  public void back() {
+    if (lessons.isPlaying() && lessons.takeBackFrom().isEmpty()) {
+      lessons.back();
+    } else {
+      running.whenIdle(lessons.isPlaying() ? this::backInTask : this::backNow);
     }
-    var runs = Runs.of(running);
-    if (!runs.hasMoves()) {
-      captions.showText(TEXTS.phrase("undo.none"));
-      return;
+  }
+
+  private void backInTask() {
+    var run = timeline.liveRun();
+    var from = lessons.takeBackFrom();
+    var steps = run.steps();
+    if (from.isPresent() && !steps.isEmpty() && steps.getLast().begin() >= from.getAsLong()) {
+      var before = new Run.Place(run, steps.getLast().begin());
+      var _ = continuation.from(before, Continuation.Purpose.TAKE_BACK);
+    } else {
+      lessons.back();
     }
-    var storyStep = player.beforeLatestStep();
+  }
+
+  private void backNow() {
+    var place = timeline.place();
+    var run = place.run();
+    int taken = run.stepsBefore(place.position());
     captions.clear();
-    if (storyStep.isEmpty()) {
-      captions.showText(TEXTS.phrase("undo.done", StepText.of(runs.latest())));
-    }
-    launcher.rewind(
-        TEXTS.get("undo.doing"),
-        storyStep.orElseGet(runs::withoutLatest).replays(pace.hopNanos()),
-        reason -> captions.showText(TEXTS.phrase("undo.failed", reason)));
-  }
-
-  /// Passes the displayed run's story to `clipboard`, or says why the notation cannot express it.
-  public void copyStory(Consumer<String> clipboard) {
-    if (shown.isEmpty()) {
-      captions.showText(TEXTS.phrase("copy.automatic"));
-      return;
-    }
-    try {
-      var story = StoryWriter.of(running.engines().getFirst().journal(), Long.MAX_VALUE).line();
-      clipboard.accept(story);
-      player.remember(story);
-      captions.showText(TEXTS.phrase("copy.done", story));
-    } catch (StoryException inexpressible) {
-      captions.showText(TEXTS.phrase("copy.failed", String.valueOf(inexpressible.getMessage())));
+    if (isSecret) {
+      captions.showText(TEXTS.phrase("back.secret"));
+    } else if (taken > 0) {
+      timeline.show(before(run, taken - 1));
+    } else if (run.previous().isPresent()) {
+      var earlier = run.previous().get();
+      // Steps after that place were replaced by starting over, and come back instead.
+      earlier.run().setFollowing(isStartOverNext(earlier) ? run : null);
+      timeline.show(earlier);
+    } else {
+      captions.showText(TEXTS.phrase(run.journal().begin() > 0 ? "back.forgotten" : "back.none"));
     }
   }
 
-  public void onFrame(ShownMoment showing) {
+  private static boolean isStartOverNext(Run.Place place) {
+    var run = place.run();
+    return run.stepsBefore(place.position()) == run.steps().size() && run.script().isEmpty();
+  }
+
+  /// Returns the moment before a step, in the run that this step has replaced if there is one.
+  private static Run.Place before(Run run, int index) {
+    long begin = run.steps().get(index).begin();
+    long earliest = index == 0 ? 0 : run.steps().get(index - 1).begin() + 1;
+    return run.replacedBetween(earliest, begin).orElse(new Run.Place(run, begin));
+  }
+
+  /// Plays the next step. In a lesson, it turns the page.
+  public void next() {
+    if (lessons.isPlaying()) {
+      lessons.next();
+    } else {
+      running.whenIdle(this::nextNow);
+    }
+  }
+
+  private void nextNow() {
+    timeline.finishStep();
+    var place = timeline.place();
+    var run = place.run();
+    int taken = run.stepsBefore(place.position());
+    captions.clear();
+    if (taken < run.steps().size()) {
+      timeline.playStep(taken);
+    } else if (!run.script().isEmpty()) {
+      player.playNext();
+    } else if (!timeline.isLive() && run.following().isPresent()) {
+      var later = run.following().get();
+      timeline.showStart(later);
+    } else if (!timeline.isAtEnd() && !isSettled(run, place.position())) {
+      timeline.playRest();
+    } else {
+      timeline.toEnd();
+      goOn();
+    }
+  }
+
+  private static boolean isSettled(Run run, long position) {
+    return Settling.isSettled(run.journal().snapshotAt(position));
+  }
+
+  /// Does what comes next by itself after the last step, or says why nothing does.
+  private void goOn() {
+    var now = timeline.run().journal().latest();
+    var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
+    if (oldest.isPresent()) {
+      new MessageCommands(gate, captions).deliver(oldest.get());
+    } else if (!now.waiting().isEmpty()) {
+      captions.showText(TEXTS.phrase("next.blocked"));
+    } else if (now.isManual() && timeline.isLive() && player.ownsRun()) {
+      // A broken law often gives a wrong value only once the nodes have merged.
+      Runnable resume = () -> gate.take(new Step.SetManual(false));
+      captions.offer(
+          TEXTS.phrase("story.end"), new Caption.Run(TEXTS.phrase("story.resume"), resume));
+    } else if (now.isManual()) {
+      captions.showText(TEXTS.phrase("next.manual"));
+    } else if (now.isPaused() && (timeline.isLive() || !Settling.isSettled(now))) {
+      pace.step();
+    } else {
+      captions.showText(TEXTS.phrase("next.none"));
+    }
+  }
+
+  private boolean canArriveOnAllSides(InFlightMessage message, ClusterSnapshot now) {
+    var to = message.link().to();
+    var name = Objects.requireNonNull(message.name());
+    return now.node(to).filter(NodeSnapshot::isRunning).isPresent()
+        && gate.snapshots().stream()
+            .skip(1)
+            .allMatch(it -> StepTargets.waiting(it, name, to).isPresent());
+  }
+
+  /// Makes the run of a cluster that has just started the live one.
+  public void clusterChanged() {
+    var run = continuation.runOfNewCluster();
+    player.clusterChanged(run);
+    timeline.setLiveRun(run);
+  }
+
+  /// Must precede the timeline's frame, because it may choose another run to show.
+  public void beforeFrame() {
     player.onFrame();
-    if (!showing.snapshot().isManual()) {
-      shown = Optional.empty();
-      list.set(StepList.AUTOMATIC);
-      return;
+    if (timeline.isLive() && !running.isWorking()) {
+      // An action in the past has been refused, so it replaces nothing.
+      var run = timeline.liveRun();
+      long after = run.steps().isEmpty() ? 0 : run.steps().getLast().begin() + 1;
+      run.takeReplacedFrom(after).ifPresent(timeline::show);
     }
-    if (shown.isEmpty()
-        || showing.isJump()
-        || showing.fresh().stream()
-            .anyMatch(entry -> !(entry.event() instanceof JournalEvent.DiscoveryEvent))) {
-      shown = ManualRun.of(timeline.journal(), showing.snapshot());
-    }
-    // A story's step would appear as the user's own until its command has ended.
-    if (!running.isWorking() || !player.isOpen()) {
-      var next = listOf(shown.orElseThrow(), showing.isLive());
-      if (!next.equals(list.get())) {
-        list.set(next);
-      }
-    }
-    alignMessageNames();
   }
 
-  private StepList listOf(ManualRun run, boolean isLive) {
-    var moves = run.moves().stream().map(ManualRun.Made::move);
-    return player
-        .story()
-        .filter(_ -> isLive)
-        .map(
-            story ->
-                new StepList(
-                    true,
-                    hearsay.verify.rule.ModelStory.of(story)
-                        .orElseThrow()
-                        .steps()
-                        .subList(0, player.played()),
-                    story.entries().size(),
-                    moves.skip(player.moves()).toList()))
-        .orElseGet(() -> new StepList(true, List.of(), 0, moves.toList()));
-  }
-
-  /// A side that refuses an update sends no message, but its later ones need the same names.
-  private void alignMessageNames() {
-    var engines = running.engines();
-    if (engines.size() > 1 && running.latest().isManual() && !running.isWorking()) {
-      engines.getFirst().asCluster().manual().alignNames(engines.getLast().asCluster().manual());
-      engines.getLast().asCluster().manual().alignNames(engines.getFirst().asCluster().manual());
+  /// Updates the list. `isSecret` empties it, because a lesson asks what has been done.
+  public void onFrame(ShownMoment showing, boolean isSecret) {
+    this.isSecret = isSecret;
+    var run = timeline.run();
+    // The live view may lag behind the journal.
+    int taken =
+        run.stepsBefore(
+            timeline.isLive() ? showing.snapshot().position() : timeline.place().position());
+    boolean isManual = showing.snapshot().isManual();
+    boolean isFree = !lessons.isPlaying();
+    boolean hasEarlier = isFree && run.previous().isPresent();
+    boolean hasLater = isFree && !timeline.isLive() && run.following().isPresent();
+    var inputs =
+        List.of(run.steps(), run.script(), taken, isManual, isSecret, hasEarlier, hasLater);
+    if (!inputs.equals(listed)) {
+      listed = inputs;
+      var steps =
+          Stream.<Command>concat(
+              run.steps().stream().map(TakenStep::step),
+              run.script().stream().map(Story.Entry::command));
+      list.set(
+          isSecret
+              ? new StepList(List.of(), 0, isManual, false, false)
+              : new StepList(steps.toList(), taken, isManual, hasEarlier, hasLater));
     }
   }
 }

@@ -1,57 +1,70 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.Engine;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.analysis.TakenStep;
+import hearsay.journal.event.Command;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
 import hearsay.story.StoryRunner;
+import hearsay.story.StoryWriter;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.RunningCluster;
-import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.history.Run;
+import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.setup.ClusterChoice;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import hearsay.ui.model.task.BackgroundWork;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.jspecify.annotations.Nullable;
 
-/// The open story, which advances by one step per press on the window's cluster and on any
-/// comparison cluster. The user may make moves of their own, and continue the story after undoing
-/// them. Application thread only.
+/// Opens stories, and plays their steps on the window's cluster and on any comparison cluster.
+/// Application thread only.
 public final class StoryPlayer {
   private static final Texts TEXTS = Texts.of(StoryPlayer.class);
 
   private final RunningCluster running;
+  private final Timeline timeline;
   private final ClusterChoice choice;
   private final CommandGate gate;
-  private final DeliveryMode delivery;
+  private final Continuation continuation;
   private final Captions captions;
   private final BooleanProperty entering = new SimpleBooleanProperty();
 
-  /// Where each played step began, latest first.
-  private final Deque<Runs> starts = new ArrayDeque<>();
+  /// The steps for the cluster that is starting.
+  private @Nullable List<Story.Entry> opening;
 
-  /// The number of the main cluster's moves that belong to the story. A step can be two moves.
-  private int moves;
+  /// The journal position after the story's latest step. A later step is the user's own.
+  private long playedUntil;
 
-  private @Nullable Story story;
-
-  /// The story whose cluster is starting.
-  private @Nullable Story opening;
-
+  private boolean isPlayingStep;
+  private boolean isStory;
   private String latestText = "";
 
   public StoryPlayer(
       RunningCluster running,
+      Timeline timeline,
       ClusterChoice choice,
       CommandGate gate,
-      DeliveryMode delivery,
+      Continuation continuation,
       Captions captions) {
     this.running = running;
+    this.timeline = timeline;
     this.choice = choice;
     this.gate = gate;
-    this.delivery = delivery;
+    this.continuation = continuation;
     this.captions = captions;
   }
 
@@ -60,158 +73,183 @@ public final class StoryPlayer {
     return entering;
   }
 
-  /// The story that was last copied or opened; empty if there is none.
+  /// The story that was last copied or typed; empty if there is none.
   public String latestText() {
     return latestText;
   }
 
-  void remember(String latest) {
-    latestText = latest;
-  }
-
-  /// Opens a story at its start, on a new cluster with the current rule. Ending an automatic run
-  /// needs confirmation.
+  /// Opens a story at its start, on a new cluster.
   ///
   /// @return the error that names the first step that is wrong or does not suit the rule, if any
   public Optional<String> open(String text) {
     try {
-      var wanted = Story.parse(text);
-      wanted.check(running.settings().rule());
-      for (var side : running.engines()) {
-        wanted.check(side.settings().rule());
-      }
-      remember(text);
-      open(wanted);
+      open(Story.parse(text));
+      latestText = text.strip();
+      entering.set(false);
       return Optional.empty();
     } catch (StoryException wrong) {
       return Optional.of(String.valueOf(wrong.getMessage()));
     }
   }
 
-  private void open(Story wanted) {
-    entering.set(false);
-    if (!delivery.isSupported()) {
+  /// Returns the task that reads a story file and opens it.
+  public BackgroundWork.Task opener(Path file) {
+    var rule = choice.ruleProperty().get();
+    return _ -> {
+      var story = StoryFile.read(file);
+      story.check(Objects.requireNonNullElse(story.setup().rule(), rule));
+      return () -> {
+        try {
+          open(story);
+        } catch (StoryException wrong) {
+          captions.showText(String.valueOf(wrong.getMessage()));
+        }
+      };
+    };
+  }
+
+  /// Opens a story with the rule that it names, or else with the rule in use.
+  private void open(Story story) throws StoryException {
+    var rule = Objects.requireNonNullElse(story.setup().rule(), choice.ruleProperty().get());
+    story.check(rule);
+    if (rule == running.settings().rule()) {
+      for (var side : running.engines()) {
+        story.check(side.settings().rule());
+      }
+    }
+    start(story, rule);
+  }
+
+  /// Opens a story with the running cluster's rule, which it must suit.
+  public void play(Story story) {
+    start(story, running.settings().rule());
+  }
+
+  private void start(Story story, Rule rule) {
+    if (!running.abilities().isBuiltIn()) {
       captions.showText(TEXTS.phrase("mode.engine"));
-    } else if (delivery.isManual()) {
-      start(wanted);
-    } else {
-      choice.askToEndRun(() -> start(wanted));
+    } else if (choice.startOver(rule, story.setup()::applyTo, () -> opening = null)) {
+      opening = story.entries();
     }
   }
 
-  private void start(Story wanted) {
-    if (choice.startOver(wanted.setup()::applyTo, () -> opening = null)) {
-      opening = wanted;
-    }
-  }
-
-  /// Opens a story at its start, on a cluster that is a new, full mesh with the story's nodes.
-  public void play(Story wanted) {
-    if (running.settings().isLogged()) { // a story's nodes restart empty
-      start(wanted);
-      return;
-    }
-    follow(wanted);
-    running.command(
-        TEXTS.get("mode.switching"),
-        engine -> {
-          engine.asCluster().manual().setOn(true);
-          return engine;
-        },
-        _ -> {},
-        captions::showText);
-  }
-
-  private void follow(@Nullable Story next) {
-    story = next;
-    starts.clear();
-    moves = 0;
-  }
-
-  public boolean isOpen() {
-    return story != null;
-  }
-
-  Optional<Story> story() {
-    return Optional.ofNullable(story);
-  }
-
-  int played() {
-    return starts.size();
-  }
-
-  int moves() {
-    return moves;
-  }
-
-  /// Whether everything that has happened in the running cluster belongs to the story.
+  /// Whether the running cluster has played a story, and nothing else.
   public boolean ownsRun() {
-    return story != null && Runs.of(running).mainSize() == moves;
+    return isStory && ownStep().isEmpty();
   }
 
-  /// Where the latest step began, unless the user has made a move since.
-  Optional<Runs> beforeLatestStep() {
-    return ownsRun() ? Optional.ofNullable(starts.peek()) : Optional.empty();
+  private Optional<TakenStep> ownStep() {
+    var run = timeline.liveRun();
+    return run.steps().stream().skip(run.stepsBefore(playedUntil)).findFirst();
   }
 
-  /// Plays the next step, once the earlier presses have had their effect.
-  public void next() {
-    running.whenIdle(this::playNext);
-  }
-
-  private void playNext() {
-    var current = story;
-    if (current == null || !gate.isOpen()) {
-      return;
-    }
-    int played = played();
-    if (!ownsRun()) {
-      captions.showText(TEXTS.phrase("story.left"));
-    } else if (played == current.entries().size()) {
-      // A broken law often gives a wrong value only once the nodes have merged.
-      captions.offer(
-          TEXTS.phrase("story.end"),
-          new Caption.Run(TEXTS.phrase("story.resume"), () -> delivery.setManual(false)));
-    } else {
-      var before = Runs.of(running);
-      captions.clear();
-      gate.command(
+  /// Plays the next step of the displayed run's story, together with those concurrent with it.
+  void playNext() {
+    var script = timeline.run().script();
+    var group = Story.firstGroup(script);
+    var rest = script.subList(group.size(), script.size());
+    if (group.getFirst().command() instanceof Command.StartOver(var rule)) {
+      startOver(rule, script.subList(1, script.size()));
+    } else if (gate.isOpen() && continuation.continueHere(Continuation.Purpose.STORY)) {
+      isPlayingStep = true;
+      running.act(
           TEXTS.get("story.playing"),
-          engine -> {
-            StoryRunner.play(engine, current.entries().subList(played, played + 1));
-            return engine;
+          sides -> {
+            var clusters = sides.all().stream().map(Engine::asCluster).toList();
+            clusters.forEach(StoryRunner::hurry);
+            StoryRunner.play(clusters, group, sides::take);
+            return group;
           },
-          _ -> onPlayed(before),
+          _ -> onPlayed(rest),
           reason -> {
-            onPlayed(before);
+            onPlayed(script);
             captions.showText(TEXTS.phrase("story.stopped", reason));
           });
     }
   }
 
-  /// A step that failed counts as played only if part of it happened.
-  private void onPlayed(Runs before) {
-    int now = Runs.of(running).mainSize();
-    if (story != null && now > moves) {
-      starts.push(before);
-      moves = now;
+  private void startOver(@Nullable Rule rule, List<Story.Entry> rest) {
+    var now = gate.latest();
+    UnaryOperator<ClusterSettings> sameShape =
+        next ->
+            next.withNodes(Math.min(now.replicaCount(), next.rule().maxNodes()))
+                .withManual(now.isManual());
+    if (choice.startOver(rule == null ? now.rule() : rule, sameShape, () -> opening = null)) {
+      opening = rest;
     }
   }
 
-  /// Closes the story when delivery has become automatic.
-  public void onFrame() {
-    if (story != null && !running.isBusy() && !delivery.isManual()) {
-      follow(null);
+  private void onPlayed(List<Story.Entry> rest) {
+    isPlayingStep = false;
+    playedUntil = running.cluster().journal().end();
+    timeline.liveRun().setScript(rest);
+  }
+
+  /// Passes the story of the steps up to the moment shown to `clipboard`, or says why there is
+  /// none.
+  public void copy(Consumer<String> clipboard) {
+    written("copy.failed")
+        .ifPresent(
+            story -> {
+              latestText = story.line();
+              clipboard.accept(story.line());
+              captions.showText(
+                  story.dependsOnTiming()
+                      ? TEXTS.phrase("copy.timing")
+                      : TEXTS.phrase("copy.done", story.line()));
+            });
+  }
+
+  /// Returns what writes the story of the steps up to the moment shown to a file, or says why there
+  /// is none.
+  public Optional<Function<Path, Sessions.ExportTask>> saver() {
+    return written("save.failed")
+        .map(
+            story ->
+                file ->
+                    _ -> {
+                      StoryFile.write(file, story.file());
+                      return story.dependsOnTiming() ? TEXTS.get("save.timing") : "";
+                    });
+  }
+
+  private Optional<StoryWriter.Text> written(String failureKey) {
+    var place = timeline.place();
+    try {
+      return Optional.of(StoryWriter.of(place.run().journal(), place.position()));
+    } catch (StoryException inexpressible) {
+      captions.showText(TEXTS.phrase(failureKey, String.valueOf(inexpressible.getMessage())));
+      return Optional.empty();
     }
   }
 
-  /// Keeps the story if a step has been undone, and otherwise closes it.
-  public void clusterChanged(boolean isRewound) {
-    if (!isRewound) {
-      follow(opening);
-      opening = null;
-    } else if (Runs.of(running).mainSize() < moves) {
-      moves = starts.pop().mainSize();
+  /// Sets the rest of the story aside once the user has taken a step of their own, until *Back*
+  /// goes over that step.
+  void onFrame() {
+    var run = timeline.liveRun();
+    if (run.script().isEmpty() || (isPlayingStep && running.isWorking())) {
+      return;
+    }
+    ownStep()
+        .ifPresent(
+            own -> {
+              var aside = run.continued(run.journal().recordedUntil(own.begin()), own.begin());
+              aside.setScript(run.script());
+              aside.setCounterpart(run.counterpart());
+              run.replace(aside, own.begin());
+              run.setScript(List.of());
+            });
+  }
+
+  /// Gives a new cluster's run the story for which it was started.
+  void clusterChanged(Run run) {
+    var steps = opening;
+    opening = null;
+    isStory = steps != null || !run.script().isEmpty();
+    playedUntil = run.journal().end();
+    if (steps != null) {
+      run.setScript(steps);
+      captions.clear();
     }
   }
 }

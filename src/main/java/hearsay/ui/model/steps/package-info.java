@@ -1,2 +1,2 @@
-/// Manual delivery in the window: its switch, the steps so far, undoing them, and stories.
+/// The list of steps with *Back* and *Next*, stories, and the switch for manual mode.
 package hearsay.ui.model.steps;

@@ -265,6 +265,9 @@ public final class LabKeys {
       scene.lookup("#helpQuery").requestFocus();
       return true;
     }
+    if (code == KeyCode.Z && !event.isShiftDown() && (isRepeat || pen.undo())) {
+      return true;
+    }
     var action = actions.find(Shortcut.of(event, code));
     if (!isRepeat || isGraphKey(code) || code.isNavigationKey()) {
       action.ifPresent(Action::run);
@@ -369,7 +372,7 @@ public final class LabKeys {
   }
 
   private Optional<Runnable> enter(Scene scene) {
-    if (timeline.isLive()
+    if (viewModel.gate().canAct()
         && !viewModel.operations().armed().isEmpty()
         && !panels.partitionShownProperty().get()) {
       return Optional.of(viewModel.operations()::fireArmed);

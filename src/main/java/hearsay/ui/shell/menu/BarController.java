@@ -23,13 +23,11 @@ import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Slider;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -55,9 +53,6 @@ public final class BarController {
 
   private final BooleanProperty areMenusWanted = new SimpleBooleanProperty();
 
-  /// Whether Shift was held down when the Step button was clicked.
-  private boolean isMessageStep;
-
   @FXML private VBox header;
   @FXML private HBox menus;
   @FXML private MenuBar menuBar;
@@ -70,8 +65,6 @@ public final class BarController {
   @FXML private Button help;
   @FXML private HBox bar;
   @FXML private Button pause;
-  @FXML private Button step;
-  @FXML private Button rewind;
   @FXML private HBox paceBox;
   @FXML private Slider pace;
   @FXML private Label paceText;
@@ -103,7 +96,6 @@ public final class BarController {
     }
     bindTime();
     bindManual();
-    bind(rewind, actions.get("history.rewind").withText(() -> TEXTS.get("name.rewind")));
     bind(partition, actions.get("partition.choose").withText(() -> TEXTS.get("name.partition")));
     bind(healAll, actions.get("name.healAll"));
     bind(concurrent, actions.get("name.concurrent"));
@@ -139,19 +131,13 @@ public final class BarController {
     lab.pulses().add(moment -> refresh());
   }
 
-  /// Reduces the font size until all controls fit, so that none has to be hidden. Before the text
-  /// gets small, Rewind becomes an icon.
+  /// Reduces the font size until all controls fit, so that none has to be hidden.
   private void fitText() {
     var appearance = lab.appearance();
     var base = appearance.projectorProperty().get() ? PROJECTOR_TEXT_PIXELS : TEXT_PIXELS;
     var size = (int) (base * appearance.scaleProperty().get());
-    rewind.setContentDisplay(ContentDisplay.TEXT_ONLY);
     while (!tryFontSize(size) && size > MIN_TEXT_PIXELS) {
-      if (size < TEXT_PIXELS && rewind.getContentDisplay() == ContentDisplay.TEXT_ONLY) {
-        rewind.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-      } else {
-        size--;
-      }
+      size--;
     }
   }
 
@@ -180,24 +166,16 @@ public final class BarController {
 
   private void bindTime() {
     var paused = lab.pace().pausedProperty();
-    var stepUpdate = actions.get("name.step");
     // In the history, the timeline has its own play button.
     bind(
         pause,
         actions
             .get("command.pause")
-            .enabledIf(stepUpdate::isEnabled)
+            .enabledIf(cluster::controlsTime)
             .withText(() -> TEXTS.get(paused.get() ? "play" : "pause")),
         paused);
     paused.subscribe(isPaused -> pause.pseudoClassStateChanged(PAUSED, isPaused));
-    bind(step, stepUpdate);
-    step.addEventFilter(MouseEvent.MOUSE_RELEASED, event -> isMessageStep = event.isShiftDown());
-    step.setOnAction(
-        event -> {
-          (isMessageStep ? actions.get("step.message") : stepUpdate).run();
-          isMessageStep = false;
-        });
-    paceBox.disableProperty().bind(step.disableProperty());
+    paceBox.disableProperty().bind(pause.disableProperty());
     pace.valueProperty().bindBidirectional(lab.pace().positionProperty());
     paceText.textProperty().bind(lab.pace().textProperty());
     Tooltips.describe(pace, () -> TEXTS.get("tip.pace"));
@@ -289,7 +267,6 @@ public final class BarController {
             theme,
             help,
             pause,
-            step,
             partition,
             healAll,
             concurrent,
@@ -297,7 +274,6 @@ public final class BarController {
             consistency,
             lessons)
         .forEach(control -> Visibility.set(control, !hidden.contains(control.getId())));
-    Visibility.set(rewind, step.isVisible());
     Visibility.set(paceBox, !hidden.contains("pace"));
     Visibility.set(manualBox, paceBox.isVisible());
     Visibility.set(addNode, !hidden.contains("nodes"));

@@ -82,6 +82,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         Action.of("view.scale", scale::open),
         SEPARATOR,
         Action.of("name.startOver", lab.run()::startOver)
+            .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()),
+        Action.of("name.resetAll", lab.run()::resetAll)
             .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()));
   }
 
@@ -106,8 +108,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         : isBuiltInCounter() || !COUNTER_ONLY.contains(entry.id());
   }
 
-  boolean isLive() {
-    return lab.gate().obstacleProperty().get().isEmpty();
+  boolean canAct() {
+    return lab.gate().canAct();
   }
 
   /// Whether the current lesson, if any, has unlocked a control.
@@ -116,11 +118,16 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   }
 
   BooleanSupplier allows(Control control) {
-    return () -> isLive() && isUnlocked(control);
+    return () -> canAct() && isUnlocked(control);
   }
 
   boolean can(Capability capability) {
-    return isLive() && lab.engine().can(capability);
+    return canAct() && lab.engine().can(capability);
+  }
+
+  /// Whether the cluster can be paused and slowed, which is no step and needs the live view.
+  boolean controlsTime() {
+    return lab.timeline().isLive() && can(Capability.TIME);
   }
 
   boolean canChooseRule() {
@@ -184,7 +191,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   /// Creates a submenu with one action for each node that passes the filter.
   ActionGroup perNode(String key, Predicate<NodeSnapshot> filter, Consumer<String> handler) {
     return ActionGroup.dynamic(key, () -> nodeActions(filter, handler).toList())
-        .enabledIf(this::isLive);
+        .enabledIf(this::canAct);
   }
 
   Stream<Action> nodeActions(Predicate<NodeSnapshot> filter, Consumer<String> handler) {
@@ -311,7 +318,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   }
 
   ActionGroup comparison() {
-    return ActionGroup.dynamic("twin", this::comparisons).enabledIf(this::isLive);
+    return ActionGroup.dynamic("twin", this::comparisons).enabledIf(this::canAct);
   }
 
   private List<Action> comparisons() {

@@ -7,6 +7,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
+import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.draw.PngWriter;
@@ -20,6 +21,7 @@ import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
@@ -50,11 +52,13 @@ import org.jspecify.annotations.Nullable;
 /// The File menu, its dialogs and the handling of dropped files. JavaFX thread only.
 public final class FileMenu {
   private static final Texts TEXTS = Texts.of(FileMenu.class);
+  private static final String STORIES = "*" + StoryFile.EXTENSION;
   private static final String LESSONS = "*" + LessonFile.EXTENSION;
 
   private static final List<String> TRACE_EXTENSIONS = List.of(".jsonl", ".json", ".log");
 
   private final Sessions sessions;
+  private final StoryPlayer stories;
   private final Lessons lessons;
   private final OpenQuestion question;
   private final Timeline timeline;
@@ -67,12 +71,14 @@ public final class FileMenu {
 
   public FileMenu(
       Sessions sessions,
+      StoryPlayer stories,
       Lessons lessons,
       OpenQuestion question,
       Timeline timeline,
       Appearance appearance,
       MomentLinks links) {
     this.sessions = sessions;
+    this.stories = stories;
     this.lessons = lessons;
     this.question = question;
     this.timeline = timeline;
@@ -97,15 +103,12 @@ public final class FileMenu {
         Action.of("file.open", () -> open(owner)).withKeys(Shortcut.control(KeyCode.O)),
         openRule,
         ActionGroup.dynamic("file.recent", () -> recentFiles(sessions.activity().recentFiles())),
-        ActionGroup.dynamic("file.restore", this::recentRuns),
         SEPARATOR,
         Action.of("file.save", () -> save(owner)).withKeys(Shortcut.control(KeyCode.S)),
+        Action.of("file.save_story", () -> saveStory(owner)).enabledIf(this::canExportRun),
         Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
         ActionGroup.dynamic("export", () -> exports(owner)),
         SEPARATOR,
-        Action.of("file.again", sessions::repeatOnRealNodes)
-            .enabledIf(hasRecording)
-            .enabledIf(() -> !timeline.journal().latest().isTraced()),
         Action.of("file.close", sessions::close).enabledIf(hasRecording),
         SEPARATOR,
         Action.of(
@@ -127,18 +130,6 @@ public final class FileMenu {
       entries.add(Action.of("file.clear_recent", files::clear));
     }
     return entries;
-  }
-
-  private List<Action> recentRuns() {
-    var runs = new ArrayList<Action>();
-    if (sessions.hasLastRun()) {
-      runs.add(Action.of("file.bring_back", sessions::restore));
-    }
-    for (var other : sessions.recentRuns().others()) {
-      runs.add(
-          Action.named(TEXTS.get("file.unsaved", other.text()), () -> sessions.restore(other)));
-    }
-    return runs;
   }
 
   /// Returns the menu items for actions on the displayed point in time, such as copying a link.
@@ -217,12 +208,14 @@ public final class FileMenu {
 
   public void open(@Nullable Window owner) {
     var traces = TRACE_EXTENSIONS.stream().map("*"::concat).toList();
-    var all = Stream.concat(Stream.of(Sessions.FILE_PATTERN, LESSONS), traces.stream()).toList();
+    var all =
+        Stream.concat(Stream.of(Sessions.FILE_PATTERN, STORIES, LESSONS), traces.stream()).toList();
     var dialog =
         dialog(
             TEXTS.get("open.title"),
             new ExtensionFilter(TEXTS.get("files.all"), all),
             sessionFiles(),
+            storyFiles(),
             lessonFiles(),
             new ExtensionFilter(TEXTS.get("files.traces"), traces));
     rememberDirectory(dialog.showOpenDialog(owner)).ifPresent(this::open);
@@ -235,8 +228,12 @@ public final class FileMenu {
   }
 
   public void open(Path file) {
-    if (file.toString().toLowerCase(Locale.ROOT).endsWith(LessonFile.EXTENSION)) {
+    var name = file.toString().toLowerCase(Locale.ROOT);
+    if (name.endsWith(LessonFile.EXTENSION)) {
       lessons.open(file);
+      sessions.activity().addRecentFile(file);
+    } else if (StoryFile.isStory(name)) {
+      sessions.open(file, stories.opener(file));
       sessions.activity().addRecentFile(file);
     } else {
       sessions.open(file);
@@ -259,6 +256,18 @@ public final class FileMenu {
     var moment = links.current();
     Consumer<Path> copy = file -> Clipboards.copy(links.copy(file, moment));
     links.file().ifPresentOrElse(copy, () -> save(owner, TEXTS.get("link.title"), copy));
+  }
+
+  private void saveStory(@Nullable Window owner) {
+    stories
+        .saver()
+        .ifPresent(
+            saver ->
+                chooseSaveFile(
+                        dialog(TEXTS.get("save_story.title"), storyFiles()),
+                        "demo" + StoryFile.EXTENSION,
+                        owner)
+                    .ifPresent(file -> sessions.saveStory(file, saver)));
   }
 
   private void saveAsLesson(@Nullable Window owner) {
@@ -315,6 +324,10 @@ public final class FileMenu {
 
   private static ExtensionFilter sessionFiles() {
     return new ExtensionFilter(TEXTS.get("files.sessions"), Sessions.FILE_PATTERN);
+  }
+
+  private static ExtensionFilter storyFiles() {
+    return new ExtensionFilter(TEXTS.get("files.stories"), STORIES);
   }
 
   private static ExtensionFilter lessonFiles() {
@@ -374,7 +387,8 @@ public final class FileMenu {
             .filter(
                 file ->
                     Stream.of(
-                            List.of(SessionFile.EXTENSION, LessonFile.EXTENSION),
+                            List.of(
+                                SessionFile.EXTENSION, StoryFile.EXTENSION, LessonFile.EXTENSION),
                             RuleFiles.EXTENSIONS,
                             TRACE_EXTENSIONS)
                         .flatMap(List::stream)

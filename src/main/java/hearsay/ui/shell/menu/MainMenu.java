@@ -31,20 +31,16 @@ public final class MainMenu {
 
   private final LabViewModel lab;
   private final Stage stage;
-  private final TeacherPen pen;
   private final Dialogs dialogs;
   private final ActionList actions;
 
   public MainMenu(
       ClusterMenus cluster, FileMenu files, GraphView graph, Overlays overlays, TeacherPen pen) {
-    this.pen = pen;
     lab = cluster.lab();
     stage = cluster.stage();
     dialogs = new Dialogs(stage, lab.appearance(), lab.start());
     var panes = new PaneActions(lab, stage);
-    var view =
-        new ViewMenu(
-            lab.appearance(), lab.start(), lab.choice(), lab.positions(), stage, pen, overlays);
+    var view = new ViewMenu(lab.appearance(), lab.start(), lab.positions(), stage, pen, overlays);
     actions =
         new ActionList(
             List.of(
@@ -71,20 +67,18 @@ public final class MainMenu {
   }
 
   private ActionGroup edit(FileMenu files, PaneActions panes) {
-    var links = lab.links();
     var undoKey = Shortcut.control(KeyCode.Z);
     return ActionGroup.of(
         "menu.edit",
-        Action.of("name.undo", () -> undo(panes))
-            .withText(() -> text("name.undo", lab.steps().ownsUndo() ? "" : links.undoText()))
-            .withKeys(undoKey)
-            .enabledIf(() -> pen.writingProperty().get() || canUndo()),
-        Action.of("name.redo", links::redo)
-            .withText(() -> text("name.redo", links.redoText()))
-            .withKeys(Shortcut.control(KeyCode.Y), undoKey.withShift(true))
-            .enabledIf(() -> isAvailable(links.redoText())),
+        Action.of(KeyCommand.BACK, lab.steps()::back)
+            .withKeys(Shortcut.of(KeyCommand.BACK), undoKey),
+        Action.of(KeyCommand.FORWARD, lab.steps()::next)
+            .withKeys(
+                Shortcut.of(KeyCommand.FORWARD),
+                Shortcut.control(KeyCode.Y),
+                undoKey.withShift(true)),
         SEPARATOR,
-        Action.of("story.copy", () -> lab.steps().copyStory(Clipboards::copy)),
+        Action.of("story.copy", () -> lab.storyPlayer().copy(Clipboards::copy)),
         Action.of("story.play", () -> lab.storyPlayer().enteringProperty().set(true))
             .enabledIf(() -> !lab.lessons().isPlaying()),
         SEPARATOR,
@@ -93,31 +87,6 @@ public final class MainMenu {
         SEPARATOR,
         Action.of("edit.preferences", dialogs::showPreferences)
             .withKeys(Shortcut.control(KeyCode.COMMA)));
-  }
-
-  private String text(String key, String linkChange) {
-    var isForLinks = !pen.writingProperty().get();
-    return isForLinks && !linkChange.isEmpty() ? linkChange : TEXTS.get(key);
-  }
-
-  private boolean canUndo() {
-    var steps = lab.steps();
-    return steps.canUndo() || isAvailable(steps.ownsUndo() ? "" : lab.links().undoText());
-  }
-
-  private boolean isAvailable(String linkChange) {
-    return lab.timeline().isLive() && !linkChange.isEmpty();
-  }
-
-  private void undo(PaneActions panes) {
-    if (pen.undo()) {
-      return;
-    }
-    if (lab.steps().ownsUndo()) {
-      lab.steps().undo();
-    } else {
-      lab.links().undoLatest(panes::rewind);
-    }
   }
 
   private ActionGroup lessons() {

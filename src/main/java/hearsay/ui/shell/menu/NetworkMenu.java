@@ -16,7 +16,6 @@ import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
-import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.help.Overlays;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +44,6 @@ record NetworkMenu(
     var pace = lab.pace();
     var links = lab.links();
     var twinHasCuts = lab.twin().somethingToHeal();
-    BooleanSupplier controlsTime = () -> cluster.can(Capability.TIME);
     BooleanSupplier hasFaults = () -> cluster.can(Capability.FAULTS);
     var partitions = cluster.allows(Control.PARTITION);
     BooleanSupplier blocks = () -> hasFaults.getAsBoolean() && partitions.getAsBoolean();
@@ -53,16 +51,12 @@ record NetworkMenu(
     return ActionGroup.of(
         "menu.network",
         Action.of(KeyCommand.PAUSE, this::togglePause).checkedIf(pace.pausedProperty()::get),
-        Action.of("name.step", pace::step).enabledIf(controlsTime),
-        Action.of("step.message", pace::stepFrame)
-            .withKeys(Shortcut.of(KeyCommand.FORWARD).withShift(true))
-            .enabledIf(controlsTime),
         ActionGroup.dynamic(
                 "name.pace",
                 () ->
                     Action.choices(
                         DELAYS_NANOS, pace.hopNanos(), PaceScale::text, pace::setHopNanos))
-            .enabledIf(controlsTime),
+            .enabledIf(cluster::controlsTime),
         Action.of("delivery.manual", lab.delivery()::toggle)
             .checkedIf(() -> lab.snapshotProperty().get().isManual())
             .enabledIf(() -> lab.delivery().refusal().isEmpty()),

@@ -42,9 +42,6 @@ record PaneActions(LabViewModel lab, Stage stage) {
     var timeline = lab.timeline();
     return ActionGroup.of(
         "view.history",
-        Action.of("history.rewind", this::rewind),
-        Action.of(KeyCommand.BACK, this::stepBack),
-        Action.of(KeyCommand.FORWARD, this::stepForward),
         Action.of(KeyCommand.START, inHistory(timeline::toStart)),
         Action.of(KeyCommand.LIVE, timeline::backToLive).enabledIf(() -> !timeline.isLive()),
         Action.of(KeyCommand.FLIP, timeline::toggleLive).enabledIf(this::hasPanes),
@@ -53,14 +50,6 @@ record PaneActions(LabViewModel lab, Stage stage) {
             .withKeys(Shortcut.control(KeyCode.PAGE_UP)),
         Action.of("bookmark.next", inHistory(() -> timeline.toBookmark(true)))
             .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)));
-  }
-
-  /// Shows the state before the latest update, and the timeline if the level has one.
-  void rewind() {
-    if (hasPanes()) {
-      lab.panes().bottomProperty().set(true);
-    }
-    inHistory(lab.timeline()::rewind).run();
   }
 
   /// Keeps the detail level, because the panes show the future. History is closed while a lesson
@@ -149,36 +138,6 @@ record PaneActions(LabViewModel lab, Stage stage) {
     layOut();
     if (lab.panes().maximizedProperty().get() == Maximized.BOTTOM) {
       Optional.ofNullable(stage.getScene().lookup("#diagram")).ifPresent(Node::requestFocus);
-    }
-  }
-
-  private boolean isInStory() {
-    return lab.storyPlayer().isOpen() && lab.timeline().isLive();
-  }
-
-  private void stepForward() {
-    if (lab.lessons().isPlaying()) {
-      lab.lessons().next();
-    } else if (isInStory()) {
-      lab.storyPlayer().next();
-    } else if (lab.timeline().isLive()) {
-      lab.pace().step();
-    } else {
-      lab.timeline().stepForward();
-    }
-  }
-
-  /// Steps back in the lesson, the story or the history. At the Lecture level, a paused cluster
-  /// resumes instead, because a presentation remote has no play key.
-  private void stepBack() {
-    if (lab.lessons().isPlaying()) {
-      lab.lessons().back();
-    } else if (isInStory()) {
-      lab.steps().undo();
-    } else if (!hasPanes() && lab.timeline().isLive() && lab.pace().pausedProperty().get()) {
-      lab.pace().togglePause();
-    } else {
-      inHistory(lab.timeline()::stepBack).run();
     }
   }
 }

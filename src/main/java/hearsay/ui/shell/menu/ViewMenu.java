@@ -9,7 +9,6 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.Shortcut;
@@ -27,7 +26,6 @@ import javafx.stage.Stage;
 record ViewMenu(
     Appearance appearance,
     StartChoice start,
-    ClusterChoice choice,
     ObservableMap<String, double[]> positions,
     Stage stage,
     TeacherPen pen,
@@ -91,7 +89,7 @@ record ViewMenu(
         Action.of("view.keep", () -> start.toggle(size()))
             .checkedIf(() -> start.matchesCurrent(size()) && !startsWithDefaults())
             .enabledIf(() -> !start.matchesCurrent(size()) || !startsWithDefaults()),
-        Action.of("view.first", () -> choice.askToEndRun(this::resetToDefaults)));
+        Action.of("view.first", this::resetToDefaults));
   }
 
   private static Shortcut[] control(KeyCode... keys) {

@@ -62,13 +62,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
   private Region bottom() {
     var timeline =
         new TimelinePane(
-            model.timeline(),
-            model.snapshotProperty(),
-            model.choice(),
-            model.appearance(),
-            model.pulses(),
-            bottomTabs(),
-            files::momentItems);
+            model.timeline(), model.appearance(), model.pulses(), bottomTabs(), files::momentItems);
     model.appearance().textSize().subscribe(size -> timeline.fit(size.doubleValue()));
     return timeline;
   }

@@ -8,10 +8,7 @@ import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.ui.shell.menu.FileMenu;
 import java.util.List;
-import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanExpression;
@@ -32,7 +29,6 @@ public final class QuestionController {
   private final Sessions sessions;
   private final CommandGate gate;
   private final Confirmation confirmation;
-  private final FileMenu files;
   private final BooleanExpression isMotionReduced;
 
   @FXML private HBox root;
@@ -41,23 +37,19 @@ public final class QuestionController {
 
   @FXML private Label questionText;
   @FXML private Button restart;
-  @FXML private Button save;
   @FXML private Button keep;
   @FXML private Button cancel;
 
-  public QuestionController(
-      Sessions sessions, CommandGate gate, Appearance appearance, FileMenu files) {
+  public QuestionController(Sessions sessions, CommandGate gate, Appearance appearance) {
     this.sessions = sessions;
     this.gate = gate;
     isMotionReduced = appearance.reducedMotionProperty();
     confirmation = gate.confirmation();
-    this.files = files;
   }
 
   @FXML
   private void initialize() {
     LocalizedBindings.bind(cancel.textProperty(), () -> TEXTS.get("cancel"));
-    LocalizedBindings.bind(save.textProperty(), () -> TEXTS.get("save"));
     LocalizedBindings.bind(keep.textProperty(), () -> TEXTS.get("keep"));
     var work = sessions.progressProperty();
     progressText
@@ -72,13 +64,8 @@ public final class QuestionController {
     Visibility.bind(cancel, work.isNotEmpty().and(gate.progressProperty().isEmpty()));
     var answer = confirmation.answerProperty();
     restart.textProperty().bind(answer);
-    // Hide Save while a recording is open: it would write the recording, not the live run.
-    Visibility.bind(
-        save,
-        Bindings.createBooleanBinding(() -> answer.get().equals(ClusterChoice.fork()), answer)
-            .and(sessions.recordingProperty().isEmpty()));
     questionText.textProperty().bind(confirmation.questionProperty());
-    var question = new QuestionPane(questionText, List.of(restart, save, keep));
+    var question = new QuestionPane(questionText, List.of(restart, keep));
     HBox.setHgrow(question, Priority.ALWAYS);
     root.getChildren().add(question);
     Visibility.bind(question, confirmation.questionProperty().isNotEmpty());
@@ -90,14 +77,14 @@ public final class QuestionController {
   /// Focuses the prompt's last button, which dismisses the prompt without changing anything.
   private void focusSafeAnswer() {
     if (!confirmation.questionProperty().get().isEmpty()) {
-      (save.isVisible() ? save : restart).requestFocusTraversal(TraversalDirection.NEXT);
+      restart.requestFocusTraversal(TraversalDirection.NEXT);
     }
   }
 
   /// Keeps the keyboard focus in the prompt, because pressing Enter elsewhere could update a node.
   private void trapFocus(KeyEvent key) {
     if (key.getCode() == KeyCode.TAB && key.getTarget() instanceof Button from) {
-      var answers = Stream.of(restart, save, keep).filter(Button::isVisible).toList();
+      var answers = List.of(restart, keep);
       var next = answers.indexOf(from) + (key.isShiftDown() ? -1 : 1);
       var answer = answers.get(Math.floorMod(next, answers.size()));
       // JavaFX shows the focus ring only after a traversal.
@@ -123,11 +110,6 @@ public final class QuestionController {
   @FXML
   private void keep() {
     confirmation.dismiss();
-  }
-
-  @FXML
-  private void saveFirst() {
-    files.save(root.getScene().getWindow());
   }
 
   @FXML

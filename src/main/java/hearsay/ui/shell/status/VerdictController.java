@@ -216,7 +216,7 @@ public final class VerdictController {
             Topic.PROMPT,
             isPrompting(),
             Topic.QUEUED_UPDATES,
-            viewModel.timeline().isLive() && !viewModel.operations().armed().isEmpty(),
+            viewModel.gate().canAct() && !viewModel.operations().armed().isEmpty(),
             Topic.CAPTION,
             caption().isShown(),
             Topic.NOTICE,

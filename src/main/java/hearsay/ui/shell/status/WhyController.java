@@ -74,7 +74,6 @@ public final class WhyController {
         () -> TEXTS.get("heal", NodeNames.links(verdict.get().heal())),
         verdict);
     LocalizedBindings.bind(closeWhy.textProperty(), () -> TEXTS.get("close"));
-    // Links cannot be healed while viewing history.
     var obstacle = gate.obstacleProperty();
     Visibility.bind(
         heal,

@@ -3,6 +3,7 @@ package hearsay.ui.shell.steps;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.FormControls;
@@ -10,140 +11,163 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.pulse.PulseListeners;
-import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.model.steps.StepList;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
-import hearsay.ui.shell.action.Shortcut;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
-/// The strip above the graph that lists the steps so far, or asks for a story. Its height does not
-/// depend on the steps, so the cards stay where they are. JavaFX thread only.
+/// The strip above the graph with *Back*, *Next* and the list of steps, or with the field for a
+/// story. Its height does not depend on the steps, so the cards stay where they are. JavaFX thread
+/// only.
 public final class StepStrip {
   private static final Texts TEXTS = Texts.of(StepStrip.class);
   private static final String SHEET = "/hearsay/assets/styles/steps.css";
 
-  /// The most steps that the strip holds, which are the latest.
-  private static final int MAX_STEPS = 200;
+  /// The most steps that the strip holds on either side of the moment shown.
+  private static final int REACH = 30;
+
+  /// Where the latest step stands in a list that is too long for the strip, from left to right.
+  private static final double LATEST_PLACE = 0.6;
 
   private final Steps steps;
   private final StoryPlayer player;
-  private final Label title = new Label();
+  private final Lessons lessons;
+  private final Label count = new Label();
   private final Label hint = new Label();
   private final HBox chips = new HBox();
-  private final Button next;
-  private final Button undo;
-  private final HBox commands;
+  private final ScrollPane scroll = new ScrollPane(chips);
+  private final HBox buttons;
+  private final Button copy;
+  private final Button retry;
   private final HBox row;
   private final VBox strip;
+  private @Nullable Label latest;
 
-  private StepStrip(Steps steps, StoryPlayer player) {
+  private StepStrip(Steps steps, StoryPlayer player, Lessons lessons) {
     this.steps = steps;
     this.player = player;
-    next = button("next", "next.tip", "storyNext", player::next);
-    next.getStyleClass().add("accent");
-    undo = button("undo", "undo.tip", "stepUndo", steps::undo);
-    var copy = button("copy", "copy.tip", "storyCopy", () -> steps.copyStory(Clipboards::copy));
-    var play = button("play", "play.tip", "storyOpen", () -> player.enteringProperty().set(true));
-    commands = new HBox(next, undo, copy, play);
-    commands.getStyleClass().add("step-row");
-    commands.setMinWidth(Region.USE_PREF_SIZE);
-    title.setId("stepTitle");
-    title.getStyleClass().add("step-title");
-    title.setMinWidth(Region.USE_PREF_SIZE);
+    this.lessons = lessons;
+    var back = button("back", "stepBack", steps::back);
+    var next = button("next", "stepNext", steps::next);
+    back.setGraphic(FormControls.icon("back-icon"));
+    next.setGraphic(FormControls.icon("forward-icon"));
+    next.setContentDisplay(ContentDisplay.RIGHT);
+    buttons = new HBox(back, next);
+    buttons.getStyleClass().add("step-row");
+    copy = button("copy", "storyCopy", () -> player.copy(Clipboards::copy));
+    retry = button("retry", "stepRetry", lessons::restart);
+    count.setId("stepTitle");
+    count.getStyleClass().add("step-title");
+    Stream.of(buttons, count).forEach(part -> part.setMinWidth(Region.USE_PREF_SIZE));
     hint.getStyleClass().add("step-hint");
     chips.setId("steps");
     chips.getStyleClass().add("step-row");
-    var scroll = new ScrollPane(chips);
+    chips.needsLayoutProperty().subscribe(this::scrollToLatest);
+    scroll.viewportBoundsProperty().map(Bounds::getWidth).subscribe(_ -> scrollToLatest());
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.setFitToHeight(true);
     scroll.setPannable(true);
     scroll.setMinSize(0, 0);
     scroll.setPrefSize(0, 0);
-    chips.widthProperty().subscribe(() -> scroll.setHvalue(hint.getParent() == null ? 1 : 0));
     HBox.setHgrow(scroll, Priority.ALWAYS);
-    row = new HBox(title, scroll, commands);
+    row = new HBox(buttons, scroll, count, copy, retry);
     row.getStyleClass().addAll("step-row", "step-line");
-    strip = new VBox(row, StoryField.create(player));
+    strip = new VBox(row);
     strip.setId("stepStrip");
     strip.getStyleClass().add("step-strip");
     strip.setMinWidth(0);
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
-  /// Creates the strip. During a lesson it has no buttons, except for one that restarts a
-  /// challenge.
-  public static Region create(
-      Steps steps, StoryPlayer player, Lessons lessons, PulseListeners pulses) {
-    var view = new StepStrip(steps, player);
+  /// Creates the strip. A lesson has its own *Back* and *Next*.
+  public static Region create(Steps steps, StoryPlayer player, Lessons lessons) {
+    var view = new StepStrip(steps, player, lessons);
     steps.listProperty().subscribe((_, _) -> view.update());
     player.enteringProperty().subscribe((_, _) -> view.update());
+    lessons.viewProperty().subscribe((_, _) -> view.update());
     LocalizedBindings.onLanguageChange(view.strip, view::update);
-    var retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
-    retry.setMinWidth(Region.USE_PREF_SIZE);
-    view.row.getChildren().add(retry);
-    lessons
-        .viewProperty()
-        .subscribe(
-            shown -> {
-              Visibility.set(view.commands, !lessons.isPlaying());
-              Visibility.set(
-                  retry,
-                  shown instanceof Lessons.View.Playing it
-                      && it.lesson().kind() == Lesson.Kind.CHALLENGE);
-            });
-    pulses.add(_ -> view.undo.setDisable(!steps.canUndo()));
     return view.strip;
   }
 
-  private static Button button(String key, String tipKey, String id, Runnable action) {
+  private static Button button(String key, String id, Runnable action) {
     var button = FormControls.button(() -> TEXTS.get(key), id, action);
-    Tooltips.describe(button, () -> TEXTS.get(tipKey));
+    button.setMinWidth(Region.USE_PREF_SIZE);
+    Tooltips.describe(button, () -> TEXTS.get(key + ".tip"));
     return button;
   }
 
   private void update() {
     var list = steps.listProperty().get();
     var isEntering = player.enteringProperty().get();
-    var isStory = list.storyLength() > 0;
-    Visibility.set(strip, list.isManual() || isEntering);
-    Visibility.set(row, !isEntering);
-    Visibility.set(next, isStory);
-    next.setDisable(!list.hasNext());
-    undo.setDisable(!steps.canUndo());
-    title.setText(
-        isStory
-            ? TEXTS.get("title.story", list.played().size(), list.storyLength())
-            : TEXTS.get("title"));
-    hint.setText(
-        isStory
-            ? TEXTS.get("hint.story", Shortcut.of(KeyCommand.FORWARD).text())
-            : TEXTS.get("hint"));
-    var labels = list.labels();
-    chips
-        .getChildren()
-        .setAll(
-            labels.stream()
-                .skip(Math.max(0, labels.size() - MAX_STEPS))
-                .map(StepStrip::chip)
-                .toList());
-    if (labels.isEmpty()) {
-      chips.getChildren().add(hint);
-    } else {
-      chips.getChildren().getLast().getStyleClass().add("latest");
+    if (isEntering && strip.getChildren().size() == 1) {
+      strip.getChildren().add(StoryField.create(player));
     }
+    int total = list.steps().size();
+    Visibility.set(row, !isEntering);
+    Visibility.set(buttons, !lessons.isPlaying());
+    Visibility.set(copy, !lessons.isPlaying() && total > 0);
+    Visibility.set(count, list.taken() < total);
+    Visibility.set(
+        retry,
+        lessons.viewProperty().get() instanceof Lessons.View.Playing it
+            && it.lesson().kind() == Lesson.Kind.CHALLENGE);
+    count.setText(TEXTS.get("count", list.taken(), total));
+    hint.setText(TEXTS.get(list.isManual() ? "hint.manual" : "hint"));
+    chips.getChildren().setAll(chips(list));
   }
 
-  private static Label chip(String step) {
+  private List<Label> chips(StepList list) {
+    var all = new ArrayList<Label>();
+    var startOver = StepList.label(new Command.StartOver(null));
+    int first = Math.max(0, list.taken() - REACH);
+    int end = Math.min(list.steps().size(), list.taken() + REACH);
+    if (list.hasEarlierRun() && first == 0) {
+      all.add(chip(startOver, true));
+    }
+    for (int index = first; index < end; index++) {
+      all.add(chip(StepList.label(list.steps().get(index)), index < list.taken()));
+    }
+    if (list.hasLaterRun() && end == list.steps().size()) {
+      all.add(chip(startOver, false));
+    }
+    latest = null;
+    all.stream()
+        .takeWhile(chip -> !chip.getStyleClass().contains("ahead"))
+        .reduce((_, later) -> later)
+        .ifPresent(
+            chip -> {
+              chip.getStyleClass().add("latest");
+              latest = chip;
+            });
+    if (list.steps().isEmpty() && !list.hasLaterRun()) {
+      all.add(hint);
+    }
+    return all;
+  }
+
+  private static Label chip(String step, boolean isTaken) {
     var chip = new Label(step);
-    chip.getStyleClass().add("step");
+    chip.getStyleClass().addAll("step", isTaken ? "taken" : "ahead");
     return chip;
+  }
+
+  private void scrollToLatest() {
+    double visible = scroll.getViewportBounds().getWidth();
+    double hidden = chips.getWidth() - visible;
+    double right = latest == null ? 0 : latest.getLayoutX() + latest.getWidth();
+    scroll.setHvalue(hidden <= 0 ? 0 : Math.clamp((right - LATEST_PLACE * visible) / hidden, 0, 1));
   }
 }

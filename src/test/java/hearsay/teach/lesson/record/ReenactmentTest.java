@@ -84,7 +84,7 @@ class ReenactmentTest {
     try (var first = start(0)) {
       first.operate("n1", 7).join();
       agreed(first);
-      first.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")), "apart");
+      first.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")));
       try (var fork = Clusters.resume(first.journal(), first.settings())) {
         fork.operate("n1", 1).join();
 
@@ -111,7 +111,7 @@ class ReenactmentTest {
     try (var cluster = start(0)) {
       cluster.operate("n1", 7).join();
       agreed(cluster);
-      cluster.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")), "apart");
+      cluster.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")));
       cluster.operate("n1", 1).join();
 
       var end = sameEnd(cluster.journal().recordedUntil(cluster.journal().end()));

@@ -199,7 +199,7 @@ class OperationStatusTest {
     try (var cluster = start(CAUSAL, 3)) {
       var journal = cluster.journal();
       cluster.manual().setOn(true);
-      cluster.steps().sever(both("n1", "n3"), "");
+      cluster.steps().sever(both("n1", "n3"));
       cluster.operate("n1", 10).join();
       deliverAll(cluster, 1);
       cluster.operate("n2", -1).join();
@@ -286,7 +286,7 @@ class OperationStatusTest {
       var faults = new LinkFaults(false, 2_000_000, 2_000_000, 0.2, 0.2, 0.3);
       cluster
           .steps()
-          .setFaults(cluster.links().stream().collect(Collectors.toMap(it -> it, _ -> faults)), "");
+          .setFaults(cluster.links().stream().collect(Collectors.toMap(it -> it, _ -> faults)));
       cluster.manual().setOn(isManual);
       for (int i = 0; i < 50; i++) {
         var node = "n" + (1 + random.nextInt(3));
@@ -296,8 +296,8 @@ class OperationStatusTest {
         } else if (action == 0) {
           cluster.crash(node);
         } else if (action == 1) {
-          cluster.steps().sever(both("n1", "n3"), "");
-          cluster.steps().sever(both("n2", "n3"), "");
+          cluster.steps().sever(both("n1", "n3"));
+          cluster.steps().sever(both("n2", "n3"));
         } else if (action == 2) {
           cluster.steps().healAll();
         } else if (i == 45) {
