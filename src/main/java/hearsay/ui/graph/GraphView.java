@@ -105,15 +105,8 @@ public final class GraphView extends Region {
     nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::refresh);
     nodes.cards.trackMouse(this);
     server = new ServerView(model.discovery(), operations, gestures);
-    var focus =
-        new GraphFocus(
-            this,
-            nodes.cards,
-            server,
-            waiting.controls(),
-            () -> plan.boxes(),
-            camera,
-            this::relayout);
+    new GraphFocus(
+        this, nodes.cards, server, waiting.controls(), () -> plan.boxes(), camera, this::relayout);
     viewportPane = new ViewportPane(camera);
     treeDisplay =
         new BroadcastTreeDisplay(
