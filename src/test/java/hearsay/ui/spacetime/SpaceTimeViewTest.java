@@ -224,11 +224,6 @@ class SpaceTimeViewTest {
     until(() -> !view.lookup("#diagramFollow").isVisible());
   }
 
-  private double lineOf(String node) {
-    var lanes = diagram().shown().lanes();
-    return lanes.y(lanes.row(node));
-  }
-
   @Test
   void aClickAndAClickWithShiftMeasureFromAnOperationToWhoHeardOfIt() {
     click();
