@@ -217,6 +217,11 @@ public final class Run {
     return !savedBookmarks.containsAll(bookmarks);
   }
 
+  /// Whether there is nothing in this run to return to.
+  public boolean isBlank() {
+    return steps().isEmpty() && script.isEmpty() && !hasUnsavedBookmarks();
+  }
+
   /// Returns this run and those that *Back* can lead to.
   public Stream<Run> withEarlier() {
     return Stream.concat(

@@ -150,9 +150,7 @@ public final class Continuation implements History {
     var left = timeline.place();
     // A second click on "Start over" is no step of its own.
     boolean isRepeat =
-        left.run().steps().isEmpty()
-            && left.run().script().isEmpty()
-            && !left.run().hasUnsavedBookmarks()
+        left.run().isBlank()
             && (left.run().journal().end() == 0
                 || ShownSetup.of(left.run().journal().latest())
                     .equals(ShownSetup.of(journal.latest())));

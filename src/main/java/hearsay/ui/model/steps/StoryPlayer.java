@@ -158,11 +158,11 @@ public final class StoryPlayer {
             var clusters = sides.all().stream().map(Engine::asCluster).toList();
             clusters.forEach(StoryRunner::hurry);
             StoryRunner.play(clusters, group, sides::take);
-            return group;
+            return sides.main().journal().end();
           },
-          _ -> onPlayed(rest),
+          end -> onPlayed(rest, end),
           reason -> {
-            onPlayed(script);
+            onPlayed(script, running.cluster().journal().end());
             captions.showText(TEXTS.phrase("story.stopped", reason));
           });
     }
@@ -179,9 +179,9 @@ public final class StoryPlayer {
     }
   }
 
-  private void onPlayed(List<Story.Entry> rest) {
+  private void onPlayed(List<Story.Entry> rest, long end) {
     isPlayingStep = false;
-    playedUntil = running.cluster().journal().end();
+    playedUntil = end;
     timeline.liveRun().setScript(rest);
   }
 
@@ -249,6 +249,8 @@ public final class StoryPlayer {
     playedUntil = run.journal().end();
     if (steps != null) {
       run.setScript(steps);
+      // One press too many at the start must not lead to an empty cluster.
+      run.previous().filter(it -> it.run().isBlank()).ifPresent(it -> run.follow(it.run().previous().orElse(null)));
       captions.clear();
     }
   }

@@ -1,5 +1,7 @@
 package hearsay.ui.model.history;
 
+import hearsay.cluster.StepRunner;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
@@ -15,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Steps through recordings and the live history with the default step size.
+/// Steps through recordings and the live history.
 class ClickerTest {
   private static final ClusterSettings SETTINGS =
       new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
@@ -46,16 +48,18 @@ class ClickerTest {
     assertThat(timeline.isStoppedAtStart()).isTrue();
     assertThat(lab.now().running()).hasSize(3);
     assertThat(lab.model().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
-    var stops = new ArrayList<>(List.of(lab.now().position()));
-    session.bookmarks().stream().map(Bookmark::position).forEach(stops::add);
-    for (long stop : stops.subList(1, stops.size())) {
-      press(timeline::stepForward);
-      assertThat(lab.now().position()).isEqualTo(stop);
+    var stops = new ArrayList<>(List.of(lab.now()));
+    session.bookmarks().forEach(it -> stops.add(session.journal().snapshotAt(it.position())));
+    for (var stop : stops.subList(1, stops.size())) {
+      press(lab.model().steps()::next);
+      assertThat(lab.now().nodes()).isEqualTo(stop.nodes());
+ assertThat(lab.now().waiting()).isEqualTo(stop.waiting());
       assertThat(timeline.bookmarkModel().shownProperty().get()).isNull();
     }
-    for (long stop : stops.reversed().subList(1, stops.size())) {
-      press(timeline::stepBack);
-      assertThat(lab.now().position()).isEqualTo(stop);
+    for (var stop : stops.reversed().subList(1, stops.size())) {
+      press(lab.model().steps()::back);
+      assertThat(lab.now().nodes()).isEqualTo(stop.nodes());
+ assertThat(lab.now().waiting()).isEqualTo(stop.waiting());
     }
   }
 
@@ -63,25 +67,25 @@ class ClickerTest {
   void manualMoveWithItsEffectsIsOneStep() throws Exception {
     start(SETTINGS.withManual(true));
     var cluster = lab.model().cluster();
-    cluster.operate("n1", 1).join();
-    cluster.manual().play(new Step.Duplicate("m1", "n2"));
-    cluster.manual().play(new Step.Deliver("m1", "n2"));
-    cluster.manual().play(new Step.Deliver("m1", "n2"));
-    cluster.manual().play(new Step.Drop("m1", "n3"));
-    cluster.operate("n3", 5).join();
+    StepRunner.perform(cluster, new Step.Operate("n1", 1));
+    StepRunner.perform(cluster, new Step.Duplicate("m1", "n2"));
+    StepRunner.perform(cluster, new Step.Deliver("m1", "n2"));
+    StepRunner.perform(cluster, new Step.Deliver("m1", "n2"));
+    StepRunner.perform(cluster, new Step.Drop("m1", "n3"));
+    StepRunner.perform(cluster, new Step.Operate("n3", 5));
     lab.until(() -> lab.now().waiting().size() == 2 && lab.value("n3") == 5);
 
     for (int waiting : List.of(0, 1, 2, 3, 2, 0, 0)) {
-      press(timeline::stepBack);
+      press(lab.model().steps()::back);
       assertThat(lab.now().waiting()).hasSize(waiting);
       assertThat(lab.now().running()).hasSize(3);
     }
     for (int waiting : List.of(2, 3, 2, 1, 0)) {
-      press(timeline::stepForward);
+      press(lab.model().steps()::next);
       assertThat(lab.now().waiting()).hasSize(waiting);
       assertThat(timeline.isLive()).isFalse();
     }
-    press(timeline::stepForward);
+    press(lab.model().steps()::next);
     assertThat(timeline.isLive()).isTrue();
   }
 
@@ -89,17 +93,13 @@ class ClickerTest {
   void idleGossipIsNoStep() throws Exception {
     start(SETTINGS.withNodes(2));
     gossip();
-    lab.model().cluster().operate("n1", 1).join();
+    lab.model().operations().operate("n1", 1);
     lab.until(() -> lab.value("n2") == 1);
     gossip();
 
-    press(timeline::stepBack);
-    assertThat(List.of(lab.value("n1"), lab.value("n2"))).containsExactly(1L, 0L);
-    press(timeline::stepBack);
+    press(lab.model().steps()::back);
     assertThat(lab.value("n1")).isZero();
-    press(timeline::stepForward);
-    assertThat(List.of(lab.value("n1"), lab.value("n2"))).containsExactly(1L, 0L);
-    press(timeline::stepForward);
+    press(lab.model().steps()::next);
     assertThat(timeline.isLive()).isTrue();
   }
 
@@ -114,6 +114,7 @@ class ClickerTest {
 
   private void press(Runnable key) {
     key.run();
+    timeline.finishStep();
     lab.pulse();
   }
 }

@@ -5,6 +5,8 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import hearsay.base.text.Texts;
+import hearsay.ui.model.steps.Steps;
 import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Operation;
@@ -112,35 +114,23 @@ class TimelineTest {
   }
 
   @Test
-  void commandsAreOffInThePastAndSayWhy() {
+  void commandsThatAreNoStepsAreOffInThePastAndSayWhy() {
     timeline.seek(5);
     lab.pulse();
-    var end = timeline.journal().latest().operations().increments();
 
-    lab.model().operations().operate("n1", 1);
-    lab.model().operations().arm("n2", 1);
-    lab.model().nodes().crash("n3");
-    lab.model().links().isolate("n2");
-    lab.model().links().healAll();
-    lab.model().nodes().runRound("");
     lab.model().pace().togglePause();
-    lab.model().choice().shape().setNodes(4);
+    lab.pulse();
 
     assertThat(lab.caption().text()).isEqualTo(LAB.text("gate.past"));
-    assertThat(lab.model().operations().armed()).isEmpty();
-    var now = timeline.journal().latest();
-    assertThat(now.operations().increments()).isEqualTo(end);
-    assertThat(now.running()).hasSize(3);
-    assertThat(now.isPaused()).isFalse();
-    assertThat(now.links().values()).noneMatch(link -> link.faults().isSevered());
+    assertThat(timeline.journal().latest().isPaused()).isFalse();
   }
 
   @Test
   void whyACommandWasOffIsSaidNoLongerOnceItIsOn() {
-    timeline.seek(5);
+    timeline.seek(0);
     lab.pulse();
     lab.model().operations().operate("n1", 1);
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("gate.past"));
+    assertThat(lab.caption().text()).isEqualTo(lab.model().gate().obstacleProperty().get()).isNotEmpty();
 
     timeline.backToLive();
     lab.pulse();
@@ -151,7 +141,7 @@ class TimelineTest {
   @Test
   void whatWasArmedBeforeStaysArmedInThePast() {
     lab.model().operations().arm("n2", 1);
-    timeline.seek(5);
+    timeline.seek(0);
     lab.pulse();
 
     lab.model().operations().fireArmed();
@@ -179,7 +169,7 @@ class TimelineTest {
   @Test
   void aMomentThatIsForgottenInTheMiddleOfAPulseGivesWayToo() {
     var journal = forgetful();
-    timeline.open(journal, List.of());
+    timeline.open(Run.of(journal));
     timeline.seek(5);
     duringNextPulse(journal);
 
@@ -192,7 +182,7 @@ class TimelineTest {
   @Test
   void playingNeverFoldsAcrossWhatWasForgottenInTheMiddleOfAPulse() {
     var journal = forgetful();
-    timeline.open(journal, List.of());
+    timeline.open(Run.of(journal));
     timeline.seek(5);
     lab.pulse();
     timeline.speedProperty().set(1e9);
@@ -226,20 +216,17 @@ class TimelineTest {
   }
 
   @Test
-  void aStepBackFromNowAndForwardAgainGoesByOperations() {
-    timeline.stepBack(StepSize.OPERATION);
-    lab.pulse();
-    var at = lab.now().position();
-    assertThat(StepSize.OPERATION.stopsAt(timeline.journal().entry(at - 1).event())).isTrue();
+  void arrowKeysScrubFromOneChangeOfANodeToTheNext() {
+    lab.until(() -> lab.value("n2") == 1);
+    var updated = new ArrayList<Long>();
 
-    timeline.stepBack(StepSize.ENTRY);
-    lab.pulse();
-    assertThat(lab.value("n1")).isZero();
+    for (var isForward : List.of(false, false, false, false, true)) {
+      timeline.nudge(isForward);
+      lab.pulse();
+      updated.add(lab.value("n1") + lab.value("n2") + lab.value("n3"));
+    }
 
-    timeline.stepForward(StepSize.OPERATION);
-    lab.pulse();
-    assertThat(lab.value("n1")).isEqualTo(1);
-    assertThat(lab.now().position()).isEqualTo(at);
+    assertThat(updated).endsWith(0L, 1L).containsSequence(2L, 1L, 0L);
   }
 
   @Test
@@ -310,37 +297,19 @@ class TimelineTest {
     assertThat(lab.value("n1")).isZero();
   }
 
-  @Test
-  void aForkGoesOnFromTheMomentShown() {
-    lab.model().operations().operate("n1", 1);
-    lab.until(() -> lab.value("n3") == 2);
-    timeline.stepBack(StepSize.OPERATION);
-    timeline.stepBack(StepSize.ENTRY);
-    lab.pulse();
-    assertThat(lab.value("n1")).isEqualTo(1);
-
-    lab.model().choice().askForFork(lab.now(), timeline.timeText());
-    assertThat(lab.model().gate().confirmation().questionProperty().get())
-        .matches(LAB.pattern("choice.fork", "0:0" + ANY, 1));
-    lab.model().gate().confirmation().confirm();
-    lab.until(() -> lab.caption().text().matches(forkedFrom("0:0" + ANY)));
-
-    lab.until(() -> lab.value("n1") == 1 && lab.value("n2") == 1 && lab.value("n3") == 1);
-    assertThat(timeline.isLive()).isTrue();
-  }
 
   @Test
-  void aForkOfAnotherEngineSaysThatOurNodesGoOn(@TempDir Path directory) throws IOException {
+  void anotherEngineSaysThatItCannotContinueFromThePast(@TempDir Path directory) throws IOException {
     lab.model().engine().begin(TinyEngine.in(directory), ClusterSettings.of(2));
     lab.until(() -> !lab.model().engine().text().isEmpty());
-    lab.model().choice().askForFork(lab.now(), "0:42");
-    assertThat(lab.model().gate().confirmation().questionProperty().get())
-        .isEqualTo(LAB.text("choice.fork", LAB.text("choice.heirs", "0:42"), 1));
+    lab.model().operations().operate("n1", 1);
+    lab.model().steps().back();
+    lab.until(() -> !timeline.isLive());
 
-    lab.model().gate().confirmation().confirm();
+    lab.model().operations().operate("n2", 1);
 
-    lab.until(() -> lab.caption().text().matches(forkedFrom(LAB.text("choice.heirs", "0:42"))));
-    assertThat(lab.model().engine().text()).isEmpty();
+    var name = lab.model().engine().abilitiesProperty().get().name();
+    assertThat(lab.caption().text()).isEqualTo(Texts.of(Steps.class).get("continue.engine", name));
   }
 
   @Test
@@ -387,23 +356,16 @@ class TimelineTest {
     var question = lab.model().gate().confirmation().questionProperty();
     lab.model().operations().operate("n1", 1);
     lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
-    lab.model().choice().askFor(Rule.VERSIONED);
+    lab.model().choice().askToEndRun(() -> {});
     assertThat(question.get()).isNotEmpty();
 
     lab.model().operations().arm("n2", 1);
     assertThat(question.get()).isEmpty();
 
-    timeline.open(forgetful(), List.of());
-    lab.model().choice().askForFork(lab.now(), "0:42");
+    timeline.open(Run.of(forgetful()));
+    lab.model().choice().askToEndRun(() -> {});
     lab.model().sessions().close();
     assertThat(question.get()).isEmpty();
   }
 
-  private static String forkedFrom(String time) {
-    return String.join(
-        "|",
-        LAB.pattern("choice.forked", time),
-        LAB.pattern("choice.forked.frames", time),
-        LAB.pattern("choice.forked.pace", time, ANY));
-  }
 }

@@ -1,5 +1,8 @@
 package hearsay.ui.model.steps;
 
+import hearsay.ui.model.command.StepTargets;
+import hearsay.journal.event.CartNames;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
@@ -24,10 +27,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Undoing, copying and playing steps on real nodes.
+/// Taking back, copying and playing steps on real nodes.
 class StepsTest {
   private static final Texts TEXTS = Texts.of(Steps.class);
-  private static final String SKETCH = "n1+1>m1 m1>n2 n2-1>m2 m2>n3";
 
   private PulsedLab lab;
   private LabViewModel model;
@@ -44,71 +46,51 @@ class StepsTest {
   }
 
   @Test
-  void quickUndosRestoreValuesAndWaitingMessagesAndKeepTheDelay() {
-    model.nodes().runRound("n1");
+  void quickBacksRestoreValuesAndWaitingMessagesAndKeepTheDelay() {
     switchToManual();
     model.operations().operate("n1", 1);
     var afterUpdate = waiting(now());
     deliver("m1", "n2");
     model.operations().operate("n2", -1);
     deliver("m2", "n3");
-    assertThat(copied()).containsExactly(SKETCH);
     model.pace().setHopNanos(1_000_000_000);
     long hopNanos = model.pace().hopNanos();
     lab.pulse();
     var animated = new ArrayList<JournalEvent>();
     model.pulses().add(moment -> moment.fresh().forEach(entry -> animated.add(entry.event())));
 
-    model.steps().undo();
-    model.steps().undo();
-    model.steps().undo();
+    model.steps().back();
+    model.steps().back();
+    model.steps().back();
 
     assertThat(waiting(now())).isEqualTo(afterUpdate).hasSize(2);
     assertThat(values()).containsExactly(1L, 0L, 0L);
-    assertThat(labels()).containsExactly("n1+1>m1");
+    assertThat(labels()).containsExactly("manual on", "n1+1>m1");
+    model.nodes().crash("n3");
+    lab.pulse();
     assertThat(List.of(model.pace().hopNanos(), now().hopNanos())).containsOnly(hopNanos);
-    assertThat(model.sessions().hasLastRun()).isFalse();
     assertThat(animated).noneMatch(JournalEvent.Moved.class::isInstance);
   }
 
-  @Test
-  void rewindDoesNotListTheUpdateThatIsYetToCome() {
-    switchToManual();
-    model.operations().operate("n1", 1);
-    deliver("m1", "n2");
-    model.operations().operate("n2", -1);
-    deliver("m2", "n3");
-    lab.pulse();
-
-    model.timeline().rewind();
-    assertThat(labels()).containsExactly("n1+1>m1", "m1>n2");
-    model.timeline().rewind();
-    assertThat(labels()).isEmpty();
-  }
 
   @Test
-  void runAfterGossipIsUndoneButNotCopied() {
+  void runThatBeganWithGossipIsCopiedAndTakenBack() {
     model.operations().operate("n1", 1);
     lab.until(() -> lab.value("n2") == 1 && lab.value("n3") == 1);
-    assertThat(copied()).isEmpty();
-    assertThat(lab.caption().content()).isEqualTo(TEXTS.phrase("copy.automatic"));
     switchToManual();
     model.links().isolate("n3");
-    lab.pulse();
     model.operations().operate("n2", 1);
-    lab.pulse();
-    model.cluster().crash("n1");
-    assertThat(copied()).isEmpty();
-    assertThat(lab.caption().text()).startsWith(TEXTS.get("copy.failed", ""));
+    model.nodes().crash("n1");
+    assertThat(copied().getFirst()).containsSubsequence("manual off", "n1+1", "manual on", "isolate n3", "n2+1>m1", "crash n1");
 
     for (int press = 0; press < 4; press++) {
-      model.steps().undo();
+      model.steps().back();
     }
 
     assertThat(values()).containsExactly(1L, 1L, 1L);
     assertThat(now().cutLinks()).isEmpty();
     assertThat(now().down()).isEmpty();
-    assertThat(lab.caption().content()).isEqualTo(TEXTS.phrase("undo.none"));
+    assertThat(now().isManual()).isFalse();
   }
 
   @Test
@@ -119,22 +101,20 @@ class StepsTest {
     press(3);
     assertThat(labels()).containsExactly("n1+1", "n1>n2", "n2:restart");
     assertThat(values()).containsExactly(1L, 0L, 0L);
-    model.steps().undo();
+    model.steps().back();
     assertThat(values()).containsExactly(1L, 1L, 0L);
-    model.steps().undo();
+    model.steps().back();
     assertThat(values()).containsExactly(1L, 0L, 0L);
     assertThat(now().waiting()).isEmpty();
 
     model.operations().operate("n3", 5);
-    press(1);
-    assertThat(lab.caption().content()).isEqualTo(TEXTS.phrase("story.left"));
-    model.steps().undo();
+    model.steps().back();
     press(4);
     assertThat(values()).containsExactly(1L, 0L, 1L);
     assertThat(lab.caption().content()).isEqualTo(TEXTS.phrase("story.end"));
 
     ((Caption.Run) lab.caption().action()).command().run();
-    lab.until(() -> lab.value("n2") == 1 && !model.storyPlayer().isOpen());
+    lab.until(() -> lab.value("n2") == 1);
   }
 
   @Test
@@ -149,7 +129,7 @@ class StepsTest {
   }
 
   @Test
-  void comparedRulesShareStepsEvenAfterOneRefusesAnUpdate() {
+  void comparedRulesShareStepsAndRefuseOneThatOnlyOneOfThemCanTake() {
     model.choice().askFor(Rule.SIBLINGS);
     lab.pulse();
     model.choice().askFor(TwinVariant.of(Rule.OR_SET));
@@ -160,36 +140,26 @@ class StepsTest {
 
     model.operations().operate("n1", new Operation.Remove(Item.MILK));
     settle();
-    var refusedBeside = twin().cluster().journal().latest().waiting();
-    assertThat(refusedBeside).as("the OR-Set shows no milk").isEmpty();
+    assertThat(lab.caption().text()).isEqualTo(Texts.of(StepTargets.class, "commands").get("sides.item", "n1", CartNames.item(Item.MILK)));
     twin().operations().operate("n2", new Operation.Add(Item.BREAD));
     settle();
-    assertThat(waiting(now())).containsAll(waiting(twinNow())).hasSize(2);
+    assertThat(waiting(now())).isEqualTo(waiting(twinNow())).hasSize(1);
 
-    model.steps().undo();
+    model.steps().back();
     settle();
-    assertThat(waiting(now())).hasSize(1);
-    assertThat(waiting(twinNow())).isEmpty();
-    model.steps().undo();
-    settle();
+    assertThat(waiting(now())).isEqualTo(waiting(twinNow())).isEmpty();
     assertThat(model.twin().differingProperty().get()).containsExactly("n1");
-    model.steps().undo();
+    model.steps().back();
     settle();
-    assertThat(labels()).hasSize(4);
-    assertThat(twin().steps().listProperty().get().labels()).hasSize(5);
+    assertThat(model.twin().differingProperty().get()).isEmpty();
+    assertThat(twin().steps().listProperty().get().taken()).isEqualTo(labels().size()).isEqualTo(4);
   }
 
   @Test
-  void forkAndGossipChangeKeepWaitingMessages() {
+  void gossipChangeKeepsWaitingMessages() {
     switchToManual();
     model.operations().operate("n1", 1);
     var moment = now();
-    deliver("m1", "n2");
-
-    model.choice().askForFork(moment, "then");
-    model.gate().confirmation().confirm();
-    assertThat(waiting(now())).isEqualTo(waiting(moment));
-
     var before = model.cluster();
     model.choice().gossip(new GossipSettings(1, 5_000, 1));
     assertThat(waiting(now())).isEqualTo(waiting(moment));
@@ -204,8 +174,10 @@ class StepsTest {
   private void press(int times) {
     lab.pulse();
     for (int press = 0; press < times; press++) {
-      model.storyPlayer().next();
+      model.steps().next();
     }
+    lab.pulse();
+    model.timeline().finishStep();
     settle();
   }
 
@@ -216,7 +188,7 @@ class StepsTest {
 
   private void deliver(String message, String to) {
     lab.pulse();
-    model.cluster().manual().play(new Step.Deliver(message, to));
+    model.gate().take(new Step.Deliver(message, to));
   }
 
   private LabViewModel twin() {
@@ -239,13 +211,14 @@ class StepsTest {
 
   private List<String> labels() {
     lab.pulse();
-    return model.steps().listProperty().get().labels();
+    var list = model.steps().listProperty().get();
+ return list.steps().stream().limit(list.taken()).map(Object::toString).map(it -> it.replaceAll("@\\d+", "")).toList();
   }
 
   private List<String> copied() {
     lab.pulse();
     var clipboard = new ArrayList<String>();
-    model.steps().copyStory(clipboard::add);
+    model.storyPlayer().copy(clipboard::add);
     return clipboard;
   }
 
