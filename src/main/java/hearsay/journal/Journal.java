@@ -144,11 +144,6 @@ public final class Journal {
     }
   }
 
-  /// Whether this journal is a read-only recording.
-  public boolean isRecorded() {
-    return isRecorded;
-  }
-
   /// Returns a read-only copy of this journal up to position `end` (exclusive). The copy's
   /// snapshots are computed up front.
   public Journal recordedUntil(long end) {

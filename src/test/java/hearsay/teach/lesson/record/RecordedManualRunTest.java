@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.journal.file.SessionFile;
 import hearsay.story.Stories;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
@@ -68,6 +69,17 @@ class RecordedManualRunTest {
           .doesNotContain("add 2 at n1");
       assertThat(LessonRecorder.record(run.session(), folder.resolve("recorded.yaml"))).isEmpty();
     }
+  }
+
+  @Test
+  void everyKindOfStepAndAContinuationBecomeALesson() throws Exception {
+    var folder = Path.of("src/test/resources/hearsay/released/format-11");
+    var everyStep = SessionFile.read(folder.resolve("steps.hearsay"), _ -> {});
+
+    var read = LessonFile.read(LessonRecorder.text(everyStep, "all"), "all.yaml", 1);
+
+    assertThat(read.problems()).isEmpty();
+    assertLessonRepeats(SessionFile.read(folder.resolve("continued.hearsay"), _ -> {}));
   }
 
   @Test

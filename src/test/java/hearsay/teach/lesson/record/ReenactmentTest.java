@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Clusters;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -13,6 +14,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
@@ -86,7 +88,7 @@ class ReenactmentTest {
       agreed(first);
       first.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")), "apart");
       try (var fork = Clusters.resume(first.journal(), first.settings())) {
-        fork.operate("n1", 1).join();
+        StepRunner.perform(fork, new Step.Operate("n1", 1));
 
         var end = sameEnd(fork.journal().recordedUntil(fork.journal().end()));
 
