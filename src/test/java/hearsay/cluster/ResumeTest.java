@@ -330,6 +330,61 @@ class ResumeTest {
     }
   }
 
+  @Test
+  void everyPositionInsideAQuorumWriteResumes() throws IOException {
+    var source = started(ClusterSettings.of(3).withConsistency(Consistency.MAJORITY));
+    click(source, "n1", 1);
+    eventually().until(() -> source.journal().latest().requests().confirmed() == 1);
+    source.manual().setOn(true);
+    long begin = source.journal().end();
+    click(source, "n1", 1);
+    source.manual().play(new Step.Deliver("m1", "n2"));
+    source.manual().play(new Step.Deliver("m2", "n1"));
+    assertThat(source.journal().latest().requests().confirmed()).isEqualTo(2);
+
+    for (long position = begin; position <= source.journal().end(); position++) {
+      long writes = source.journal().snapshotAt(position).operations().value().longValueExact();
+      try (var next = Cluster.resume(source.journal(), position, source.settings())) {
+        next.manual().setOn(false);
+
+        eventually().until(() -> next.journal().latest().requests().open().isEmpty());
+        assertThat(next.journal().latest().requests().confirmed()).isEqualTo(writes);
+        awaitConverged(next, writes);
+      }
+    }
+  }
+
+  @Test
+  void aMessageHeldInAutomaticModeStays() throws IOException {
+    var source = started(2, Rule.OPERATIONS_ARRIVAL);
+    source.time().pause();
+    click(source, "n1", 1);
+    eventually()
+        .until(
+            () ->
+                source.journal().latest().flights().keySet().stream()
+                    .anyMatch(source.manual()::hold));
+
+    var next = resumed(source);
+    next.manual().play(new Step.Deliver("m1", "n2"));
+
+    assertThat(value(next, "n2")).isOne();
+    assertThat(next.manual().nextMessageNumber()).isEqualTo(2);
+  }
+
+  @Test
+  void aLinkThatATopologyRemovedReturnsAsItWas() throws IOException {
+    var source = started(3, Rule.PN);
+    var lossy = LinkFaults.NONE.withLoss(0.5);
+    source.steps().setFaults(Map.of(new Link("n1", "n3"), lossy), "Lose");
+    source.setTopology(Topology.parse("line"));
+
+    var next = resumed(resumed(source));
+    next.setTopology(Topology.MESH);
+
+    assertThat(next.faults(new Link("n1", "n3"))).isEqualTo(lossy);
+  }
+
   private static boolean hasConverged(Verdict verdict) {
     return verdict instanceof Verdict.Converged || verdict instanceof Verdict.CartConverged;
   }

@@ -219,6 +219,9 @@ class EventWordsTest {
         arguments(
             new JournalEvent.Continued(Map.of(), GossipSettings.DEFAULT),
             ANALYSIS.text("cluster.continued")),
+        arguments(
+            new JournalEvent.Stepped(new Step.Crash("n1"), 0),
+            ANALYSIS.text("step", StepText.of(new Step.Crash("n1")))),
         arguments(new JournalEvent.AmnesiaChanged(true), ANALYSIS.text("amnesia.on")),
         arguments(
             new JournalEvent.PeerChanged(

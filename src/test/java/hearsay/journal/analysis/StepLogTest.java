@@ -242,7 +242,9 @@ class StepLogTest {
     try (var cluster = Cluster.resume(older, restart.begin(), ClusterSettings.of(1))) {
       var log = new StepLog(cluster.journal());
       cluster.crash("n2"); // the effect of a step in progress
-      assertThat(log.steps()).map(TakenStep::step).hasToString("[add 1 at n1, cut n1-n2, crash n1]");
+      assertThat(log.steps())
+          .map(TakenStep::step)
+          .hasToString("[add 1 at n1, cut n1-n2, crash n1]");
 
       StepRunner.perform(cluster, new Step.Restart("n2"));
       assertThat(log.steps()).hasSize(4).isEqualTo(StepLog.of(JournalCopy.of(cluster.journal())));

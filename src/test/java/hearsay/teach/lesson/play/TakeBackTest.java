@@ -65,7 +65,8 @@ class TakeBackTest {
     cluster = Cluster.start(SETTINGS);
     var lesson =
         Lessons.of(
-            Lessons.read(List.of(new Step.SetManual(true), new Step.Operate("n1", 1)), Expression.ALWAYS),
+            Lessons.read(
+                List.of(new Step.SetManual(true), new Step.Operate("n1", 1)), Expression.ALWAYS),
             Lessons.turn(Expression.parse("value(n2) = 3"), new Step.Operate("n2", 3)));
     player = new LessonPlayer(lesson, new Stage(), 0);
     player.pulse(0);
