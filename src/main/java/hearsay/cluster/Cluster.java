@@ -177,8 +177,7 @@ public final class Cluster implements Engine {
         new Cluster(
             ResumePoint.settings(moment, base, !past.isRecorded()),
             System::nanoTime,
-            clock ->
-                past.continuedAt(moment.position(), PAST_AGE_MILLIS, clock, JOURNAL_COMPACTOR));
+            clock -> past.continuedAt(moment, PAST_AGE_MILLIS, clock, JOURNAL_COMPACTOR));
     return cluster.initialize(() -> cluster.takeOver(moment.position()));
   }
 

@@ -130,15 +130,17 @@ public final class Journal {
     jumps.putAll(past.jumps.headMap(last.position(), false));
   }
 
-  /// Returns a journal that can grow, with this one's entries before `position`, which is clamped
-  /// to the retained range. The two share their events and snapshots, so nothing is folded again.
+  /// Returns a journal that can grow, with the entries that led to `moment`, a snapshot of this
+  /// one. The two share their events and snapshots, so nothing is folded again. If the moment has
+  /// been evicted, the result ends at the base snapshot instead.
   ///
   /// @param ageMillis how long ago the last entry seems; all wall times are shifted alike
   public Journal continuedAt(
-      long position, long ageMillis, LongSupplier clusterNanos, Executor compactor) {
+      ClusterSnapshot moment, long ageMillis, LongSupplier clusterNanos, Executor compactor) {
     foldLock.lock();
     try {
-      return new Journal(this, snapshotAt(position), ageMillis, clusterNanos, compactor);
+      var last = moment.position() < begin() ? history.base() : moment;
+      return new Journal(this, last, ageMillis, clusterNanos, compactor);
     } finally {
       foldLock.unlock();
     }

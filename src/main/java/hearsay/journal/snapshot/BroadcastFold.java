@@ -16,7 +16,7 @@ record BroadcastFold(BroadcastLedger ledger, ClusterSnapshot before) {
   BroadcastLedger after(JournalEvent event) {
     return switch (event) {
       case JournalEvent.Moved(Step.Update move) ->
-          owing(ledger.withNextName(move.message()), move.node(), move.to()::contains);
+          owing(ledger.withNextName(move.message()), move.node(), move.receivers()::contains);
       case JournalEvent.OperationsApplied applied when applied.broadcast() != null ->
           owing(ledger.made(applied.broadcast()), applied.node(), _ -> !before.isManual());
       case JournalEvent.OperationsRefused refused when before.isManual() ->
