@@ -54,7 +54,7 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
   }
 
   /// Whether the event changes the nodes, the links or the way in which they work.
-  static boolean isSetting(JournalEvent event) {
+  private static boolean isSetting(JournalEvent event) {
     return RecentEvents.changesNetwork(event)
         || event instanceof JournalEvent.NodeRemoved
         || event instanceof JournalEvent.ClockChanged
@@ -62,7 +62,7 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
         || event instanceof JournalEvent.DeliveryChanged;
   }
 
-  static boolean isMove(JournalEvent event) {
+  private static boolean isMove(JournalEvent event) {
     return event instanceof JournalEvent.Moved
         || (event instanceof JournalEvent.RequestStarted(var request) && request.isRead());
   }

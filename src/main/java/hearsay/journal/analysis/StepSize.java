@@ -4,28 +4,16 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 
-/// The size of one step through the journal.
+/// The events at which charts, playback and exported animations stop.
 public enum StepSize {
-  ENTRY,
-  /// Stops at each message that is sent, delivered or lost.
-  MESSAGE,
   /// Stops at each operation that is applied, is refused or has an unknown outcome, and at the end
   /// of each read or quorum write.
   OPERATION,
   /// Stops at each change to a node's state, buffer or lifecycle.
-  STATE,
-  /// Stops after each of the [VisibleSteps].
-  VISIBLE;
+  STATE;
 
-  /// Whether a step can end with this event. For [#VISIBLE], its neighbours decide.
   public boolean stopsAt(JournalEvent event) {
     return switch (this) {
-      case ENTRY, VISIBLE -> true;
-      case MESSAGE ->
-          event instanceof JournalEvent.FrameSent
-              || event instanceof JournalEvent.FrameUnsent
-              || event instanceof JournalEvent.FrameDelivered
-              || event instanceof JournalEvent.FrameLost;
       case OPERATION ->
           event instanceof JournalEvent.OperationsApplied
               || event instanceof JournalEvent.OperationsRefused
@@ -46,9 +34,6 @@ public enum StepSize {
   /// Returns the journal position one step forward, or the journal's end if no step remains.
   public long after(Journal journal, long position) {
     long end = journal.end();
-    if (this == VISIBLE) {
-      return VisibleSteps.after(journal, position).orElse(end);
-    }
     return JournalPages.forward(journal, position, end)
         .filter(entry -> stopsAt(entry.event()))
         .findFirst()
@@ -58,9 +43,6 @@ public enum StepSize {
 
   /// Returns the journal position one step back, or the journal's start if no step remains.
   public long before(Journal journal, long position) {
-    if (this == VISIBLE) {
-      return VisibleSteps.before(journal, position);
-    }
     return JournalPages.backward(journal, position - 1)
         .filter(entry -> stopsAt(entry.event()))
         .findFirst()

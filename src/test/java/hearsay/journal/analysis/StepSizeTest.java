@@ -15,7 +15,7 @@ class StepSizeTest {
   private static final long SEED = 11;
 
   @ParameterizedTest
-  @EnumSource(names = "VISIBLE", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource
   void stepsForwardAndBackMeetTheSameMoments(StepSize stepSize) {
     var journal = Journals.of(Journals.random(Rule.PN, SEED, 4_000));
     var expected = new ArrayList<Long>();
@@ -48,15 +48,15 @@ class StepSizeTest {
 
     assertThat(StepSize.OPERATION.after(journal, 0)).isEqualTo(journal.end());
     assertThat(StepSize.OPERATION.before(journal, journal.end())).isEqualTo(journal.begin());
-    assertThat(StepSize.ENTRY.after(journal, journal.end())).isEqualTo(journal.end());
-    assertThat(StepSize.ENTRY.before(journal, 0)).isEqualTo(journal.begin());
+    assertThat(StepSize.STATE.after(journal, journal.end())).isEqualTo(journal.end());
+    assertThat(StepSize.STATE.before(journal, 0)).isEqualTo(journal.begin());
   }
 
   @Test
   void theForgottenPastIsNeverReached() {
     var journal = Journals.of(Journals.random(Rule.PN, SEED, 6_000), 2_048);
 
-    assertThat(StepSize.ENTRY.before(journal, journal.begin())).isEqualTo(journal.begin());
-    assertThat(StepSize.ENTRY.after(journal, 0)).isEqualTo(journal.begin() + 1);
+    assertThat(StepSize.STATE.before(journal, journal.begin())).isEqualTo(journal.begin());
+    assertThat(StepSize.STATE.after(journal, 0)).isGreaterThan(journal.begin());
   }
 }

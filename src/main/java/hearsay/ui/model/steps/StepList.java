@@ -6,21 +6,30 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /// What the list of steps shows.
 ///
 /// @param steps those that have been taken, followed by those that *Next* would play
+/// @param notes the descriptions of a trace's events, by index
 /// @param taken how many of them lie before the moment shown
 /// @param hasEarlierRun whether *Back* leads on from the start, over a *Start over*
 /// @param hasLaterRun whether *Next* leads on from the end, over a *Start over*
 public record StepList(
-    List<Command> steps, int taken, boolean isManual, boolean hasEarlierRun, boolean hasLaterRun) {
+    List<Command> steps,
+    Map<Integer, String> notes,
+    int taken,
+    boolean isManual,
+    boolean hasEarlierRun,
+    boolean hasLaterRun) {
   private static final Texts TEXTS = Texts.of(StepList.class);
 
-  static final StepList EMPTY = new StepList(List.of(), 0, false, false, false);
+  static final StepList EMPTY = new StepList(List.of(), Map.of(), 0, false, false, false);
 
   public StepList {
     steps = List.copyOf(steps);
+    notes = Map.copyOf(notes);
   }
 
   public static String label(Command command) {
@@ -33,7 +42,13 @@ public record StepList(
     };
   }
 
+  /// Returns a few words for a step, in the current language.
+  public String label(int index) {
+    var note = notes.get(index);
+    return note == null ? label(steps.get(index)) : note;
+  }
+
   public List<String> labels() {
-    return steps.stream().map(StepList::label).toList();
+    return IntStream.range(0, steps.size()).mapToObj(this::label).toList();
   }
 }

@@ -20,7 +20,9 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -229,8 +231,19 @@ public final class Steps {
               run.script().stream().map(Story.Entry::command));
       list.set(
           isSecret
-              ? new StepList(List.of(), 0, isManual, false, false)
-              : new StepList(steps.toList(), taken, isManual, hasEarlier, hasLater));
+              ? new StepList(List.of(), Map.of(), 0, isManual, false, false)
+              : new StepList(
+                  steps.toList(), notes(run.steps()), taken, isManual, hasEarlier, hasLater));
     }
+  }
+
+  private static Map<Integer, String> notes(List<TakenStep> steps) {
+    var notes = new HashMap<Integer, String>();
+    for (int index = 0; index < steps.size(); index++) {
+      if (!steps.get(index).note().isEmpty()) {
+        notes.put(index, steps.get(index).note());
+      }
+    }
+    return notes;
   }
 }

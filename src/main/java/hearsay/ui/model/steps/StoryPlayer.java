@@ -250,7 +250,9 @@ public final class StoryPlayer {
     if (steps != null) {
       run.setScript(steps);
       // One press too many at the start must not lead to an empty cluster.
-      run.previous().filter(it -> it.run().isBlank()).ifPresent(it -> run.follow(it.run().previous().orElse(null)));
+      run.previous()
+          .filter(it -> it.run().isBlank())
+          .ifPresent(it -> run.follow(it.run().previous().orElse(null)));
       captions.clear();
     }
   }

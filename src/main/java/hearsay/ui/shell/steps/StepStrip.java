@@ -138,7 +138,7 @@ public final class StepStrip {
       all.add(chip(startOver, true));
     }
     for (int index = first; index < end; index++) {
-      all.add(chip(StepList.label(list.steps().get(index)), index < list.taken()));
+      all.add(chip(list.label(index), index < list.taken()));
     }
     if (list.hasLaterRun() && end == list.steps().size()) {
       all.add(chip(startOver, false));

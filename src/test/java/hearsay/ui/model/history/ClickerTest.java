@@ -1,12 +1,10 @@
 package hearsay.ui.model.history;
 
-import hearsay.cluster.StepRunner;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.Bookmark;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.story.Stories;
@@ -53,13 +51,13 @@ class ClickerTest {
     for (var stop : stops.subList(1, stops.size())) {
       press(lab.model().steps()::next);
       assertThat(lab.now().nodes()).isEqualTo(stop.nodes());
- assertThat(lab.now().waiting()).isEqualTo(stop.waiting());
+      assertThat(lab.now().waiting()).isEqualTo(stop.waiting());
       assertThat(timeline.bookmarkModel().shownProperty().get()).isNull();
     }
     for (var stop : stops.reversed().subList(1, stops.size())) {
       press(lab.model().steps()::back);
       assertThat(lab.now().nodes()).isEqualTo(stop.nodes());
- assertThat(lab.now().waiting()).isEqualTo(stop.waiting());
+      assertThat(lab.now().waiting()).isEqualTo(stop.waiting());
     }
   }
 

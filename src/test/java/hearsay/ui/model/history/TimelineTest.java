@@ -6,20 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import hearsay.base.text.Texts;
-import hearsay.ui.model.steps.Steps;
 import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
+import hearsay.ui.model.steps.Steps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,7 +129,9 @@ class TimelineTest {
     timeline.seek(0);
     lab.pulse();
     lab.model().operations().operate("n1", 1);
-    assertThat(lab.caption().text()).isEqualTo(lab.model().gate().obstacleProperty().get()).isNotEmpty();
+    assertThat(lab.caption().text())
+        .isEqualTo(lab.model().gate().obstacleProperty().get())
+        .isNotEmpty();
 
     timeline.backToLive();
     lab.pulse();
@@ -297,9 +298,9 @@ class TimelineTest {
     assertThat(lab.value("n1")).isZero();
   }
 
-
   @Test
-  void anotherEngineSaysThatItCannotContinueFromThePast(@TempDir Path directory) throws IOException {
+  void anotherEngineSaysThatItCannotContinueFromThePast(@TempDir Path directory)
+      throws IOException {
     lab.model().engine().begin(TinyEngine.in(directory), ClusterSettings.of(2));
     lab.until(() -> !lab.model().engine().text().isEmpty());
     lab.model().operations().operate("n1", 1);
@@ -367,5 +368,4 @@ class TimelineTest {
     lab.model().sessions().close();
     assertThat(question.get()).isEmpty();
   }
-
 }

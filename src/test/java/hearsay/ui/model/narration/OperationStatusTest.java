@@ -227,7 +227,7 @@ class OperationStatusTest {
   }
 
   @Test
-  void pageDownSeparatesBufferingFromAReleaseAtTheSameTime() throws Exception {
+  void changesOfStateSeparateBufferingFromAReleaseAtTheSameTime() throws Exception {
     var journal = new Journal(() -> 0);
     var played = play(CAUSAL, "n1+1>m1 n1+2>m2 m2>n3 m1>n3 m1>n2");
     played.read(0, Integer.MAX_VALUE).stream()
@@ -238,7 +238,7 @@ class OperationStatusTest {
 
     var stops = new ArrayList<List<Handling.Outcome>>();
     for (long at = 0; at < journal.end(); ) {
-      at = StepSize.VISIBLE.after(journal, at);
+      at = StepSize.STATE.after(journal, at);
       if (journal.find(at - 1).orElseThrow().event() instanceof FrameDelivered it) {
         stops.add(it.handlings().stream().map(Handling::outcome).toList());
       }

@@ -1,8 +1,5 @@
 package hearsay.ui.model.steps;
 
-import hearsay.ui.model.command.StepTargets;
-import hearsay.journal.event.CartNames;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
@@ -10,6 +7,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
@@ -17,6 +15,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.story.StoryException;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.command.StepTargets;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
@@ -72,7 +71,6 @@ class StepsTest {
     assertThat(animated).noneMatch(JournalEvent.Moved.class::isInstance);
   }
 
-
   @Test
   void runThatBeganWithGossipIsCopiedAndTakenBack() {
     model.operations().operate("n1", 1);
@@ -81,7 +79,9 @@ class StepsTest {
     model.links().isolate("n3");
     model.operations().operate("n2", 1);
     model.nodes().crash("n1");
-    assertThat(copied().getFirst()).containsSubsequence("manual off", "n1+1", "manual on", "isolate n3", "n2+1>m1", "crash n1");
+    assertThat(copied().getFirst())
+        .containsSubsequence(
+            "manual off", "n1+1", "manual on", "isolate n3", "n2+1>m1", "crash n1");
 
     for (int press = 0; press < 4; press++) {
       model.steps().back();
@@ -140,7 +140,10 @@ class StepsTest {
 
     model.operations().operate("n1", new Operation.Remove(Item.MILK));
     settle();
-    assertThat(lab.caption().text()).isEqualTo(Texts.of(StepTargets.class, "commands").get("sides.item", "n1", CartNames.item(Item.MILK)));
+    assertThat(lab.caption().text())
+        .isEqualTo(
+            Texts.of(StepTargets.class, "commands")
+                .get("sides.item", "n1", CartNames.item(Item.MILK)));
     twin().operations().operate("n2", new Operation.Add(Item.BREAD));
     settle();
     assertThat(waiting(now())).isEqualTo(waiting(twinNow())).hasSize(1);
@@ -212,7 +215,11 @@ class StepsTest {
   private List<String> labels() {
     lab.pulse();
     var list = model.steps().listProperty().get();
- return list.steps().stream().limit(list.taken()).map(Object::toString).map(it -> it.replaceAll("@\\d+", "")).toList();
+    return list.steps().stream()
+        .limit(list.taken())
+        .map(Object::toString)
+        .map(it -> it.replaceAll("@\\d+", ""))
+        .toList();
   }
 
   private List<String> copied() {
