@@ -142,10 +142,9 @@ class TimelineTest {
   @Test
   void whatWasArmedBeforeStaysArmedInThePast() {
     lab.model().operations().arm("n2", 1);
-    timeline.seek(0);
+    timeline.seek(5);
     lab.pulse();
 
-    lab.model().operations().fireArmed();
     timeline.backToLive();
     lab.pulse();
 
