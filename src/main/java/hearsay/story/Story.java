@@ -83,6 +83,21 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
     RuleFit.check(this, rule);
   }
 
+  /// Returns this story for another built-in rule, or for the rule in use if `rule` is null.
+  public Story withRule(@Nullable Rule rule) {
+    var other =
+        new Setup(
+            rule,
+            setup.nodes,
+            setup.topology,
+            setup.seed,
+            setup.isLogged,
+            setup.bug,
+            setup.consistency,
+            setup.isManual);
+    return new Story(other, entries, sources);
+  }
+
   /// Returns the entry at `index` and the concurrent ones that follow it.
   public List<Entry> group(int index) {
     int end = index + 1;

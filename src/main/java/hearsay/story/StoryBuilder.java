@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.base.text.Printable;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
@@ -67,7 +68,7 @@ final class StoryBuilder {
   /// Adds a command that was written as `text`.
   void add(Story.Source source, String text, boolean isMarkedConcurrent) throws StoryException {
     var command = source.written();
-    if (command.equals(new Command.Wait())) {
+    if (text.equals(new Command.Wait().toString())) {
       isAfterWait = true;
       return;
     }
@@ -87,7 +88,7 @@ final class StoryBuilder {
         resolved.add(command);
         offsetsMillis.clear();
       }
-      case Command _ -> throw StoryException.of("story.lesson", command.toString());
+      case Command _ -> throw StoryException.of("story.lesson", Printable.shortened(text));
     }
     boolean isAfterStart = !isEmpty() && sources.getLast().written() instanceof Command.StartOver;
     concurrent.add(isConcurrent && !isAfterStart);

@@ -3,10 +3,16 @@ package hearsay.story;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.StepLog;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.StoredText;
+import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.verdict.Settling;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,17 +20,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Plays a whole story on a cluster of its own, as fast as its gossip settles.
 public final class StoryRecorder implements AutoCloseable {
-  /// The total time that a story may spend waiting for gossip.
-  private static final Duration WAIT_LIMIT = Duration.ofSeconds(20);
+  /// A message delay that is long enough to see in playback, and short enough to wait for.
+  public static final ClusterSettings WATCHABLE =
+      new ClusterSettings(1, Rule.PN, Topology.MESH, 200_000_000L, 1);
+
+  /// The least message delay at which a step can catch a moving message.
+  private static final long MIN_INTERCEPT_HOP_NANOS = 20_000_000L;
+
+  /// How long gossip normally takes at most, apart from [#USUAL_HOPS] message delays.
+  private static final Duration USUAL_WAIT = Duration.ofMillis(300);
+
+  private static final int USUAL_HOPS = 15;
+
+  /// The total time that a story may wait beyond what is usual.
+  private static final Duration EXTRA_WAIT = Duration.ofSeconds(15);
+
+  /// The real time between two skips, in which the nodes can react.
+  private static final Duration SKIP_INTERVAL = Duration.ofMillis(5);
+
+  /// The least cluster time that one skip covers, which is one anti-entropy interval.
+  private static final long SKIP_NANOS = 200_000_000L;
 
   private final Story story;
   private final List<Bookmark> bookmarks = new ArrayList<>();
   private Cluster cluster;
-  private Duration waitLeft = WAIT_LIMIT;
+  private Duration waitLeft = EXTRA_WAIT;
   private int played;
 
   /// Starts the story's cluster.
@@ -33,7 +58,16 @@ public final class StoryRecorder implements AutoCloseable {
   public StoryRecorder(Story story, ClusterSettings base) throws IOException, StoryException {
     story.check(base.rule());
     this.story = story;
-    cluster = Cluster.start(story.setup().applyTo(base));
+    cluster = start(story.setup().applyTo(base));
+  }
+
+  private Cluster start(ClusterSettings settings) throws IOException {
+    var started = Cluster.start(settings);
+    if (settings.hopNanos() < MIN_INTERCEPT_HOP_NANOS
+        && story.entries().stream().anyMatch(it -> it.command() instanceof Step.Intercept)) {
+      started.time().setHopNanos(MIN_INTERCEPT_HOP_NANOS);
+    }
+    return started;
   }
 
   /// Plays a story and returns its [#session]. If a custom rule fails, the recording ends there.
@@ -43,7 +77,7 @@ public final class StoryRecorder implements AutoCloseable {
       try {
         recorder.play();
       } catch (StoryException refused) {
-        if (recorder.session().journal().latest().ruleFaults().isEmpty()) {
+        if (!recorder.hasRuleFailed()) {
           throw refused;
         }
       }
@@ -53,7 +87,8 @@ public final class StoryRecorder implements AutoCloseable {
 
   /// Plays all entries.
   ///
-  /// @throws StoryException if a step is refused, or if gossip does not settle in time
+  /// @throws StoryException if a step is refused, a custom rule fails, or gossip does not settle in
+  ///   time
   public void play() throws IOException, StoryException {
     while (played < story.entries().size()) {
       var group = story.group(played);
@@ -65,7 +100,7 @@ public final class StoryRecorder implements AutoCloseable {
                 .map(source -> source.written().toString())
                 .collect(Collectors.joining("; "));
         if (!(group.getFirst().command() instanceof Command.StartOver)) {
-          bookmarks.add(new Bookmark(cluster.journal().end(), name));
+          bookmarks.add(Bookmark.of(cluster.journal().end(), name));
         }
       }
       played += group.size();
@@ -85,11 +120,54 @@ public final class StoryRecorder implements AutoCloseable {
       int index = played + (int) Math.min(taken, group.size() - 1);
       throw story.error(index, "live.refused", String.valueOf(refused.getMessage()));
     }
+    int last = played + group.size() - 1;
+    if (!settle()) {
+      throw story.error(last, "live.unsettled");
+    }
+    var fault = cluster.journal().latest().ruleFaults().values().stream().findFirst();
+    if (fault.isPresent()) {
+      throw story.error(last, "live.refused", StoredText.translate(fault.get()));
+    }
+  }
+
+  public boolean hasRuleFailed() {
+    return !cluster.journal().latest().ruleFaults().isEmpty();
+  }
+
+  /// Waits for the consequences of a step, and returns false if they take too long.
+  private boolean settle() {
+    Predicate<ClusterSnapshot> isOver = now -> Settling.isSettled(now) || hasRuleFailed();
+    var usual = USUAL_WAIT.plusNanos(USUAL_HOPS * cluster.settings().hopNanos());
+    if (StoryRunner.await(cluster, isOver, usual)) {
+      return true;
+    }
     long startNanos = System.nanoTime();
-    if (!StoryRunner.await(cluster, Settling::isSettled, waitLeft)) {
-      throw story.error(played + group.size() - 1, "live.unsettled", WAIT_LIMIT.toSeconds());
+    while (!StoryRunner.await(cluster, isOver, SKIP_INTERVAL)) {
+      if (System.nanoTime() - startNanos > waitLeft.toNanos()
+          || Thread.currentThread().isInterrupted()) {
+        return false;
+      }
+      skip(cluster.journal().latest());
     }
     waitLeft = waitLeft.minusNanos(System.nanoTime() - startNanos);
+    return true;
+  }
+
+  /// Skips cluster time while gossip waits for a slow or lossy link, or a request for its timeout.
+  /// It never hastens the timeout of a request that could be answered.
+  private void skip(ClusterSnapshot now) {
+    boolean canBeAnswered =
+        now.requests().waiting().stream()
+            .anyMatch(it -> !now.withoutQuorum(it.required()).contains(it.node()));
+    if (!canBeAnswered) {
+      long nextNanos =
+          now.flights().values().stream()
+              .filter(it -> !it.waits() && now.wouldChangeReceiver(it))
+              .mapToLong(InFlightMessage::dueNanos)
+              .min()
+              .orElse(0);
+      cluster.clock().advanceTo(Math.max(nextNanos, cluster.nowNanos() + SKIP_NANOS));
+    }
   }
 
   private void startOver(Command.StartOver command) throws IOException {
@@ -100,7 +178,7 @@ public final class StoryRecorder implements AutoCloseable {
             .withTopology(cluster.topology())
             .withConsistency(cluster.consistency())
             .withManual(cluster.manual().isOn());
-    var next = Cluster.start(command.rule() == null ? kept : kept.withRule(command.rule()));
+    var next = start(command.rule() == null ? kept : kept.withRule(command.rule()));
     cluster.close();
     cluster = next;
     bookmarks.clear();

@@ -13,6 +13,7 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.Journal;
+import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -177,7 +178,8 @@ class StoryCopyPropertyTest {
     end.waiting().forEach(it -> facts.add(it.name() + " " + it.link() + " " + it.message().kind()));
     facts.add(end.requests().outcomes() + " " + end.requests().waiting().size());
     for (var entry : journal.read(0, Integer.MAX_VALUE)) {
-      if (entry.event() instanceof JournalEvent.RequestEnded(var it)) {
+      // A write that its node refused was no step.
+      if (entry.event() instanceof JournalEvent.RequestEnded(var it) && (it.isRead() || it.status() != ClientRequest.Status.FAILED)) {
         facts.add(List.of(it.node(), it.call(), it.status(), it.value()).toString());
       }
     }

@@ -3,9 +3,6 @@ package hearsay.cli.rule;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
-import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.Rule;
-import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.story.Story;
@@ -22,10 +19,6 @@ import picocli.CommandLine.Spec;
 
 /// The options that print a result as JSON, record a story and show it in the window.
 final class OutputOptions {
-  /// The message delay of a recording: long enough to see in playback, and short enough to wait
-  /// for.
-  private static final long RECORDED_HOP_NANOS = 200_000_000L;
-
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -78,16 +71,17 @@ final class OutputOptions {
     if (isOpened) {
       switch (rule) {
         case NamedRule.BuiltIn it ->
-            StoryWindow.open(it.rule(), story, command.getOut(), command.getErr());
+            StoryWindow.open(
+                it.rule(), story.withRule(it.rule()), command.getOut(), command.getErr());
         case NamedRule.Custom it ->
-            StoryWindow.open(it.source(), story, command.getOut(), command.getErr());
+            StoryWindow.open(it.source(), story.withRule(null), command.getOut(), command.getErr());
       }
     }
   }
 
   private static Session record(NamedRule rule, Story story)
       throws IOException, StoryException, InterruptedException {
-    var base = new ClusterSettings(1, Rule.PN, Topology.MESH, RECORDED_HOP_NANOS, 1);
+    var base = StoryRecorder.WATCHABLE;
     return switch (rule) {
       case NamedRule.BuiltIn it -> StoryRecorder.record(story, base.withRule(it.rule()));
       case NamedRule.Custom it -> {

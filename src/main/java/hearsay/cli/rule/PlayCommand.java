@@ -3,19 +3,21 @@ package hearsay.cli.rule;
 import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
-import hearsay.cli.support.CommandTexts;
-import hearsay.cli.support.ConsoleWriter;
-import hearsay.engine.net.http.Json;
+import hearsay.cli.option.StoryArgument;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
+import hearsay.story.Story;
 import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
+import hearsay.story.StoryRecorder;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.FailedCall;
-import hearsay.verify.rule.ModelStep;
 import hearsay.verify.rule.ModelStory;
+import hearsay.verify.rule.RuleFailure;
 import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.Subject;
-import hearsay.verify.rule.Value;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.ProgramSubject;
 import hearsay.verify.rule.program.RuleProgram;
@@ -27,20 +29,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.node.ObjectNode;
 
 /// `hearsay rule play`: prints what each node shows at the end of a story.
 @Command(name = "play")
 final class PlayCommand implements Callable<Integer> {
+  private static final Pattern NAMES_ITS_RULE = Pattern.compile("(?i)\\s*rule\\s[^;\\n]+[;\\n]");
+
   @Spec private CommandSpec spec;
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "RULE", descriptionKey = "merge-rule")
@@ -59,25 +63,20 @@ final class PlayCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var words = new ArrayList<>(rest);
-    NamedRule rule;
-    if (first != null && (program.command() == null || isFile(first))) {
-      rule = NamedRule.existing(spec, first, program);
-    } else {
-      rule = NamedRule.ofCommand(spec, program);
-      Optional.ofNullable(first).ifPresent(words::addFirst);
-    }
-    if (rule instanceof NamedRule.BuiltIn(var named)) {
-      rule = new NamedRule.BuiltIn(delivery.applyTo(spec, named));
-    } else {
-      delivery.refuse(spec, rule.name());
-    }
-    if (words.isEmpty()) {
-      throw RuleTexts.usage(spec, "story.missing");
+    Optional.ofNullable(first).ifPresent(words::addFirst);
+    var fileName = words.stream().filter(StoryFile::isStory).findFirst();
+    fileName.ifPresent(words::remove);
+    var file = fileName.map(name -> PathConverter.of(spec, name)).orElse(null);
+    var named = takeRule(words, file != null);
+    if (words.isEmpty() == (file == null)) {
+      throw RuleTexts.usage(spec, file == null ? "story.missing" : "story.twice");
     }
     try {
-      var story = hearsay.story.Story.parse(String.join(" ", words));
+      var story =
+          file == null ? Story.parse(String.join(" ", words)) : StoryArgument.read(spec, file);
+      var rule = withOrder(named, story);
       output.check();
-      var failure = play(rule, ModelStory.of(story).orElseThrow());
+      var failure = play(rule, story);
       if (failure.isPresent()) {
         return new OutcomeReport(spec, output, rule)
             .present(new NamedRule.Checked(failure.get(), Optional.empty()));
@@ -85,12 +84,42 @@ final class PlayCommand implements Callable<Integer> {
       output.show(rule, story);
       return ExitCode.OK;
     } catch (StoryException e) {
-      var message = String.valueOf(e.getMessage());
       if (e.isIncompleteStep() && words.stream().allMatch(PlayCommand::mayBeUnquoted)) {
-        message = RuleTexts.get("story.unquoted", message);
+        throw RuleTexts.usage(spec, "story.unquoted", String.valueOf(e.getMessage()));
       }
-      throw new ParameterException(spec.commandLine(), CommandTexts.withAsciiQuotes(message), e);
+      throw StoryArgument.error(spec, file, e);
     }
+  }
+
+  /// Removes the rule from the arguments. Returns null if the story is to name it.
+  private @Nullable NamedRule takeRule(List<String> words, boolean hasFile) {
+    if (program.command() != null) {
+      return !words.isEmpty() && (hasFile || isFile(words.getFirst()))
+          ? NamedRule.existing(spec, words.removeFirst(), program)
+          : NamedRule.ofCommand(spec, program);
+    }
+    if (words.isEmpty()) {
+      return hasFile ? null : NamedRule.ofCommand(spec, program);
+    }
+    return !hasFile && NAMES_ITS_RULE.matcher(words.getFirst()).lookingAt()
+        ? null
+        : NamedRule.existing(spec, words.removeFirst(), program);
+  }
+
+  /// Returns the rule to play, which has the order of `--delivery`.
+  private NamedRule withOrder(@Nullable NamedRule named, Story story) {
+    return switch (named) {
+      case null -> // only one rule has an order, so it need not be named
+          new NamedRule.BuiltIn(
+              delivery.isGiven()
+                  ? delivery.applyTo(spec, Rule.OPERATIONS_CAUSAL)
+                  : StoryArgument.rule(spec, story));
+      case NamedRule.BuiltIn(var rule) -> new NamedRule.BuiltIn(delivery.applyTo(spec, rule));
+      case NamedRule.Custom _ -> {
+        delivery.refuse(spec, named.name());
+        yield named;
+      }
+    };
   }
 
   private static boolean mayBeUnquoted(String word) {
@@ -109,23 +138,36 @@ final class PlayCommand implements Callable<Integer> {
     }
   }
 
-  /// Prints the nodes at the end of the story, or returns how the rule failed.
-  private Optional<CheckOutcome> play(NamedRule rule, ModelStory story) throws StoryException {
-    return switch (rule) {
-      case NamedRule.BuiltIn it -> {
-        var order = it.rule().deliveryOrder();
-        var report = order.isPresent() ? new DeliveryReport(order.get(), story) : null;
-        print(Situation.play(Subject.of(it.rule()), story), report);
-        yield Optional.empty();
-      }
-      case NamedRule.Custom it -> {
-        try (var running = RuleProgram.start(it.source())) {
-          yield play(running, story);
-        } catch (RuleFault fault) {
-          yield Optional.of(new CheckOutcome.NotLoaded(fault));
+  /// Prints the nodes at the end of the story, or returns how the rule failed. The checker's model
+  /// plays the story if it can, because it also knows what each node should show.
+  private Optional<CheckOutcome> play(NamedRule rule, Story story)
+      throws IOException, StoryException {
+    var model = ModelStory.of(story);
+    try {
+      switch (rule) {
+        case NamedRule.BuiltIn(var builtIn) when model.isPresent() -> {
+          story.check(builtIn);
+          var order = builtIn.deliveryOrder();
+          var report = order.isPresent() ? new DeliveryReport(order.get(), model.get()) : null;
+          print(Situation.play(Subject.of(builtIn), model.get()), report);
+        }
+        case NamedRule.BuiltIn(var builtIn) ->
+            playLive(story, ClusterSettings.of(1).withRule(builtIn));
+        case NamedRule.Custom it -> {
+          try (var running = RuleProgram.start(it.source())) {
+            if (model.isPresent()) {
+              return play(running, model.get());
+            }
+            playLive(story, ClusterSettings.of(1).withRule(running.live()));
+          }
         }
       }
-    };
+      return Optional.empty();
+    } catch (RuleFault fault) {
+      return Optional.of(new CheckOutcome.NotLoaded(fault));
+    } catch (StoryException wrong) {
+      throw story.locate(wrong);
+    }
   }
 
   private Optional<CheckOutcome> play(RuleProgram running, ModelStory story) throws StoryException {
@@ -135,63 +177,38 @@ final class PlayCommand implements Callable<Integer> {
       return Optional.empty();
     } catch (RuleFault fault) {
       call = FailedCall.ofEmpty(fault);
-    } catch (hearsay.verify.rule.RuleFailure e) {
-      call = e.call();
+    } catch (RuleFailure failure) {
+      call = failure.call();
     }
     return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), call));
   }
 
+  private void playLive(Story story, ClusterSettings base) throws IOException, StoryException {
+    try (var recorder = new StoryRecorder(story, base)) {
+      try {
+        recorder.play();
+      } catch (StoryException stopped) {
+        if (recorder.hasRuleFailed()) { // not a usage error
+          throw new IOException(stopped.getMessage(), stopped);
+        }
+        throw stopped;
+      }
+      var journal = recorder.session().journal();
+      print(Ending.of(journal), () -> ClockTable.of(journal));
+    }
+  }
+
   private void print(Situation<?> end, @Nullable DeliveryReport report) {
-    var story = end.story();
     IntUnaryOperator released = report == null ? _ -> 0 : report::released;
+    print(Ending.of(end, report), () -> StoryClocks.of(end.story(), released));
+  }
+
+  private void print(Ending ending, Supplier<StoryClocks> clocks) {
     var out = spec.commandLine().getOut();
     if (output.isJson()) {
-      var json = json(end);
-      if (report != null) {
-        addBuffers(json.putObject("buffered"), report, end.size());
-      }
-      if (hasClocks) {
-        ClockTable.addTo(json, StoryClocks.of(story, released));
-      }
-      ConsoleWriter.printJson(out, json);
-      return;
+      ending.printJson(out, hasClocks ? clocks.get() : null);
+    } else {
+      ending.print(out, hasClocks ? clocks.get() : null);
     }
-    if (hasClocks) {
-      ClockTable.lines(StoryClocks.of(story, released)).forEach(out::println);
-      out.println();
-    }
-    for (int node = 1; node <= end.size(); node++) {
-      var line = ModelStep.nodeName(node) + ": " + end.shown(node).text();
-      var expected = end.expected(node);
-      out.println(
-          end.shown(node).equals(expected)
-              ? line
-              : RuleTexts.get("play.unexpected", line, expected.text()));
-      if (report != null) {
-        report.details(node).forEach(detail -> out.println("  " + detail));
-      }
-    }
-  }
-
-  private static void addBuffers(ObjectNode buffers, DeliveryReport report, int nodes) {
-    for (int node = 1; node <= nodes; node++) {
-      var messages = report.buffered(node);
-      if (!messages.isEmpty()) {
-        messages.forEach(buffers.putArray(ModelStep.nodeName(node))::add);
-      }
-    }
-  }
-
-  private static ObjectNode json(Situation<?> end) {
-    var root = Json.object();
-    var nodes = root.putObject("nodes");
-    for (int node = 1; node <= end.size(); node++) {
-      var name = ModelStep.nodeName(node);
-      switch (end.shown(node)) {
-        case Value.Items items -> items.keywords().forEach(nodes.putArray(name)::add);
-        case Value.Total(var total) -> nodes.put(name, total);
-      }
-    }
-    return root;
   }
 }

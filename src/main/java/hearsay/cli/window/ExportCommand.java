@@ -3,11 +3,13 @@ package hearsay.cli.window;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.option.PointInTimeConverter;
+import hearsay.cli.option.StoryArgument;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.StopSignal;
 import hearsay.cli.support.Usage;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.export.TextFormat;
@@ -15,6 +17,9 @@ import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
+import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
+import hearsay.story.StoryRecorder;
 import hearsay.ui.export.page.PageExport;
 import hearsay.ui.export.picture.PictureExport;
 import hearsay.ui.model.format.PointInTime;
@@ -34,18 +39,21 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `hearsay export`: converts a recording to an image, a web page or a text format.
+/// `hearsay export`: converts a recording or a story to an image, a web page or a text format.
 @Command(name = "export")
 public final class ExportCommand implements Callable<Integer> {
   private static final String STANDARD_OUTPUT = "-";
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE.hearsay", descriptionKey = "session")
+  @Parameters(paramLabel = "FILE", descriptionKey = "session")
   private Path file;
 
   @Option(names = "--as", required = true, paramLabel = "FORMAT")
   private ExportFormat format;
+
+  @Option(names = "--rule", paramLabel = "RULE")
+  private @Nullable Rule rule;
 
   @Option(names = "--out", paramLabel = "F")
   private @Nullable Path out;
@@ -141,6 +149,9 @@ public final class ExportCommand implements Callable<Integer> {
     if (out != null && out.toString().isEmpty()) {
       throw Usage.error(spec, "out.file");
     }
+    if (rule != null && !isStory()) {
+      throw Usage.error(spec, "export.rule");
+    }
     if (labels != null) {
       var hasView = spec.commandLine().getParseResult().hasMatchedOption("--view");
       if (!format.isPicture() || (hasView && view != PictureExport.View.DIAGRAM)) {
@@ -174,9 +185,20 @@ public final class ExportCommand implements Callable<Integer> {
     return given == null ? fallback : given.positionIn(journal);
   }
 
+  private boolean isStory() {
+    return StoryFile.isStory(file.toString());
+  }
+
   private Session read() throws IOException {
     try {
+      if (isStory()) {
+        var story = StoryArgument.read(spec, file);
+        var chosen = rule == null ? StoryArgument.rule(spec, story) : rule;
+        return StoryRecorder.record(story, StoryRecorder.WATCHABLE.withRule(chosen));
+      }
       return SessionLoader.read(file, part -> {});
+    } catch (StoryException wrong) {
+      throw StoryArgument.error(spec, file, wrong);
     } catch (SessionException e) {
       throw new IOException(CommandTexts.get("unreadable", file, e.getMessage()), e);
     }
@@ -188,8 +210,9 @@ public final class ExportCommand implements Callable<Integer> {
 
   private String baseName() {
     var name = String.valueOf(file.getFileName());
-    return name.toLowerCase(Locale.ROOT).endsWith(SessionFile.EXTENSION)
-        ? name.substring(0, name.length() - SessionFile.EXTENSION.length())
+    var extension = isStory() ? StoryFile.EXTENSION : SessionFile.EXTENSION;
+    return name.toLowerCase(Locale.ROOT).endsWith(extension)
+        ? name.substring(0, name.length() - extension.length())
         : name;
   }
 

@@ -7,6 +7,7 @@ import hearsay.cli.option.HostConverter;
 import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.LessonArgument;
 import hearsay.cli.option.ProgramOptions;
+import hearsay.cli.option.StoryArgument;
 import hearsay.cli.option.TlsOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Display;
@@ -18,6 +19,9 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
 import hearsay.teach.classroom.Classroom;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.vote.LocalAddresses;
@@ -114,8 +118,11 @@ public final class LabArguments {
   @Option(names = "--speak", paramLabel = "COMMAND|-")
   private @Nullable String voice;
 
-  @Parameters(arity = "0..1", paramLabel = "FILE.hearsay", descriptionKey = "recording")
+  @Parameters(arity = "0..1", paramLabel = "FILE", descriptionKey = "recording")
   private @Nullable Path session;
+
+  /// The story to present, which takes the place of [#session].
+  private @Nullable Story story;
 
   @Mixin private MomentOptions moment;
 
@@ -127,16 +134,33 @@ public final class LabArguments {
   /// Minimum number of nodes that the kiosk demo needs to show divergence during a partition.
   private static final int MIN_KIOSK_NODES = 3;
 
+  /// The options that would contradict a story's setup.
+  private static final List<String> SETUP_OPTIONS =
+      List.of(
+          "--nodes",
+          "--topology",
+          "--manual",
+          "--bug",
+          "--consistency",
+          "--engine",
+          "--lesson",
+          "--class",
+          "--kiosk");
+
   /// The preset and the lesson that the options name.
   private record Opening(LabOptions.Look look, LabOptions.@Nullable FirstLesson lesson) {}
 
   private Consumer<LabWindow> windowSetup(CommandSpec spec) {
     var named = host;
+    var presented = story;
     Consumer<LabWindow> setup =
         window -> {
           window.viewModel().rules().usePython(program.python());
           if (named != null) {
             window.viewModel().lessons().votes().useHost(named);
+          }
+          if (presented != null) {
+            window.viewModel().storyPlayer().play(presented);
           }
         };
     if (voice == null) {
@@ -155,6 +179,9 @@ public final class LabArguments {
     }
     if (session != null && RuleFiles.isRuleFile(session.toString())) {
       throw Usage.error(spec, "rule.misplaced", session);
+    }
+    if (session != null && StoryFile.isStory(session.toString())) {
+      readStory(spec, session);
     }
     var opening = opening(spec);
     checkManual(spec, opening);
@@ -196,6 +223,36 @@ public final class LabArguments {
     }
     return launcher(spec, opening, listen, discoveryPort, home)
         .run(windowSetup(spec).andThen(isKiosk ? LabWindow::enterKioskMode : window -> {}));
+  }
+
+  /// Reads the story to present. It has its own setup, but a rule on the command line wins.
+  private void readStory(CommandSpec spec, Path file) throws IOException {
+    for (var option : SETUP_OPTIONS) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw Usage.error(spec, "story.option", option);
+      }
+    }
+    var read = StoryArgument.read(spec, file);
+    if (delivery.isGiven() && rule == null) {
+      rule = Rule.OPERATIONS_CAUSAL;
+    }
+    if (ruleFile == null && program.command() == null) {
+      rule = rule == null ? read.setup().rule() : delivery.applyTo(spec, rule);
+    }
+    try {
+      if (rule != null) {
+        read.check(rule);
+      }
+    } catch (StoryException unsuited) {
+      throw StoryArgument.error(spec, file, unsuited);
+    }
+    if (!Display.isConfigured()) {
+      throw new IOException(CommandTexts.get("display.session", file));
+    }
+    story = read.withRule(rule);
+    nodes = read.setup().nodes();
+    lesson = ""; // not even that of a preset
+    session = null;
   }
 
   private ListenConfig listenConfig() throws IOException {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /// @param nodes the nodes' names, in the order of a vector's entries
 /// @param events the events in the story's order
 public record StoryClocks(List<String> nodes, List<Event> events) {
-  public record Event(ModelStep step, String node, Timestamp time) {}
+  public record Event(String step, String node, Timestamp time) {}
 
   public StoryClocks {
     nodes = List.copyOf(nodes);
@@ -41,19 +41,20 @@ public record StoryClocks(List<String> nodes, List<Event> events) {
         case ModelStep.Apply _, ModelStep.Send _ -> {
           var time = clocks.tick(node).time();
           step.sent().ifPresent(message -> messages.put(message, time));
-          events.add(new Event(step, node, time));
+          events.add(new Event(step.toString(), node, time));
         }
         case ModelStep.Deliver(int message, _) -> {
           var sent = Objects.requireNonNull(messages.get(message), "the message was never sent");
-          events.add(new Event(step, node, clocks.tick(node, List.of(sent)).time()));
+          events.add(new Event(step.toString(), node, clocks.tick(node, List.of(sent)).time()));
           for (int left = released.applyAsInt(index); left > 0; left--) {
-            events.add(new Event(step, node, clocks.tick(node).time()));
+            events.add(new Event(step.toString(), node, clocks.tick(node).time()));
           }
         }
         case ModelStep.Merge(int from, _) -> {
           var send = clocks.tick(ModelStep.nodeName(from));
-          events.add(new Event(step, send.node(), send.time()));
-          events.add(new Event(step, node, clocks.tick(node, List.of(send.time())).time()));
+          events.add(new Event(step.toString(), send.node(), send.time()));
+          events.add(
+              new Event(step.toString(), node, clocks.tick(node, List.of(send.time())).time()));
         }
         case ModelStep.Restart _ -> {}
       }

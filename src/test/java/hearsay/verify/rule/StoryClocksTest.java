@@ -81,10 +81,9 @@ class StoryClocksTest {
     var earlier = events.get(from);
     var later = events.get(to);
     return earlier.node().equals(later.node())
-        || (later.step() instanceof ModelStep.Deliver(int message, _)
-            && earlier.step().sent().orElse(0) == message)
-        || (later.step() instanceof ModelStep.Merge(_, int node)
-            && later.node().equals(ModelStep.nodeName(node))
+        || (later.step().startsWith("m")
+            && earlier.step().endsWith(">" + later.step().split(">", -1)[0]))
+        || (later.step().matches("n\\d+>" + later.node())
             && from == to - 1);
   }
 }

@@ -150,7 +150,12 @@ final class ReferenceCheck {
       case Step.Heal(var links) -> checkLinks(command, links);
       case Step.Lose(_, var links) -> checkLinks(command, links);
       case Step.SetFaults(var groups) -> groups.forEach(it -> checkLinks(command, it.links()));
-      case Step.Intercept it -> checkLinks(command, Set.of(it.link()));
+      case Step.Intercept it -> {
+        checkLinks(command, Set.of(it.link()));
+        if (isManual) {
+          context.failAt(command, "no message moves in manual mode: name one, as in 'm1>n2'");
+        }
+      }
       case Step.SetManual(boolean isOn) -> setManual(command, isOn);
       case Command.StoryStep it -> checkMove(command, it.step().nodes());
       case Step.OnMessage it -> checkMove(command, it.nodes());

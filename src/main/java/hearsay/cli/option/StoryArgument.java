@@ -1,0 +1,49 @@
+package hearsay.cli.option;
+
+import hearsay.base.text.Printable;
+import hearsay.cli.support.CommandTexts;
+import hearsay.engine.crdt.Rule;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/// A story that the command line names. Whatever is wrong with it is a usage error.
+public final class StoryArgument {
+  private StoryArgument() {}
+
+  public static Story read(CommandSpec spec, Path file) {
+    try {
+      return StoryFile.read(file);
+    } catch (IOException unreadable) {
+      throw usage(spec, String.valueOf(unreadable.getMessage()));
+    } catch (StoryException wrong) {
+      throw error(spec, file, wrong);
+    }
+  }
+
+  /// Returns the rule that the story names, or else the PN-counter.
+  public static Rule rule(CommandSpec spec, Story story) {
+    var named = story.setup().rule();
+    var first = story.entries().stream().flatMap(it -> it.command().updates().stream()).findFirst();
+    if (named == null && first.filter(it -> !Rule.PN.type().accepts(it.operation())).isPresent()) {
+      throw usage(spec, CommandTexts.get("story.rule"));
+    }
+    return named == null ? Rule.PN : named;
+  }
+
+  /// Creates the error for a story, which is in `file` unless that is null.
+  public static ParameterException error(
+      CommandSpec spec, @Nullable Path file, StoryException wrong) {
+    return usage(spec, (file == null ? "" : file + ": ") + wrong.getMessage());
+  }
+
+  private static ParameterException usage(CommandSpec spec, String message) {
+    return new ParameterException(
+        spec.commandLine(), CommandTexts.withAsciiQuotes(Printable.line(message)));
+  }
+}
