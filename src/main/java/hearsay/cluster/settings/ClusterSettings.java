@@ -125,6 +125,10 @@ public record ClusterSettings(
     return copy(it -> it.nodes = count);
   }
 
+  public ClusterSettings withHopNanos(long nanos) {
+    return copy(it -> it.hopNanos = nanos);
+  }
+
   public ClusterSettings withManual(boolean manual) {
     return copy(it -> it.isManual = manual);
   }
@@ -200,7 +204,7 @@ public record ClusterSettings(
         it.nodes,
         it.rule,
         it.topology,
-        hopNanos,
+        it.hopNanos,
         it.seed,
         it.isLogged,
         it.discovery,
@@ -217,6 +221,7 @@ public record ClusterSettings(
     int nodes = nodes();
     Rule rule = rule();
     Topology topology = topology();
+    long hopNanos = hopNanos();
     long seed = seed();
     boolean isLogged = isLogged();
     DiscoveryChoice discovery = discovery();

@@ -19,6 +19,7 @@ import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.peer.PeerStatus;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.PeerAddress;
@@ -198,6 +199,11 @@ public final class NodeRunner implements AutoCloseable {
     quorums.setReplicas(change);
   }
 
+  /// Takes over the open calls of an earlier node. Call it after [#setReplicas] and before [#call].
+  public void inherit(List<PastInput> history, List<QuorumRequests.Inherited> calls) {
+    quorums.inherit(history, calls);
+  }
+
   /// Returns N, or 0 if the node has no list of replicas.
   public int replicaCount() {
     return replicaCount;
@@ -265,6 +271,12 @@ public final class NodeRunner implements AutoCloseable {
   /// Whether no event or operation is queued or in progress.
   public boolean isIdle() {
     return loop.isIdle() && operations.isIdle();
+  }
+
+  /// Whether the node [is idle][#isIdle], and no answer to a quorum request waits for the disk.
+  public boolean isSettled() {
+    // In this order, because the step that ends a log write may still be sending.
+    return !executor.published().isPersisting() && isIdle();
   }
 
   /// Waits until all currently queued events are handled. Returns false on timeout. If called from

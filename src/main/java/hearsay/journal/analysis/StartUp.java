@@ -8,17 +8,26 @@ import org.jspecify.annotations.Nullable;
 /// links, a fork's faults and crashes, and then its settings. A simulation journals its links and
 /// then its nodes, all at one time.
 final class StartUp {
-  /// The time that real nodes may take to start.
-  private static final long MAX_MILLIS = 1_000;
+  /// The time that real nodes may take to start on a busy machine. It is generous, because a
+  /// setting that the user chose before any other step may as well count as a part of the setup.
+  private static final long MAX_MILLIS = 10_000;
 
-  private final boolean isSimulated;
+  /// The time in which a fork takes over its faults and crashes.
+  private static final long MAX_FORK_MILLIS = 1_000;
+
+  private boolean isSimulated;
+  private boolean hasNodes;
   private boolean isOn;
   private boolean isFork;
   private @Nullable JournalEntry linked;
 
-  StartUp(boolean isOn, boolean isSimulated) {
+  StartUp(boolean isOn) {
     this.isOn = isOn;
-    this.isSimulated = isSimulated;
+  }
+
+  /// All events of a simulation's step have the same time.
+  boolean isSimulated() {
+    return isSimulated;
   }
 
   void end() {
@@ -35,18 +44,23 @@ final class StartUp {
     }
     if (!isOn || linked == null) {
       isFork |= event instanceof JournalEvent.Forked;
-      linked = event instanceof JournalEvent.TopologyChanged ? entry : linked;
+      hasNodes |= event instanceof JournalEvent.NodeStarted;
+      if (isOn && event instanceof JournalEvent.TopologyChanged) {
+        linked = entry;
+        isSimulated = !hasNodes;
+      }
       return isOn;
     }
+    long millis = entry.wallMillis() - linked.wallMillis();
     isOn =
         isSimulated
             ? entry.atNanos() == linked.atNanos()
-            : entry.wallMillis() - linked.wallMillis() < MAX_MILLIS
-                && !(event instanceof JournalEvent.DiscoveryStarted);
+            : millis < MAX_MILLIS && !(event instanceof JournalEvent.DiscoveryStarted);
     return isOn
         && switch (event) {
           case JournalEvent.NodeStarted _ -> isSimulated;
-          case JournalEvent.LinkFaultsChanged _, JournalEvent.NodeCrashed _ -> isFork;
+          case JournalEvent.LinkFaultsChanged _, JournalEvent.NodeCrashed _ ->
+              isFork && millis < MAX_FORK_MILLIS;
           case JournalEvent.ConsistencyChanged _ -> true;
           case JournalEvent.DeliveryChanged(boolean isManual) -> isManual;
           case JournalEvent _ -> false;

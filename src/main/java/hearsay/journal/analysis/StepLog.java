@@ -4,12 +4,14 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// The steps of one journal, read as it grows. Not thread-safe.
 ///
-/// A live cluster journals each step. Steps are inferred only in a finished run that has journalled
-/// none, so a step that is in progress is never guessed.
+/// A live cluster journals each step. Steps are inferred only for a finished run that has
+/// journalled none: a recording, or the part before a [JournalEvent.Continued]. So a step that is
+/// in progress is never guessed.
 public final class StepLog {
   private final Journal journal;
   private final List<TakenStep> steps = new ArrayList<>();
@@ -38,6 +40,8 @@ public final class StepLog {
     long begin = journal.begin();
     if (steps.size() > known || (!steps.isEmpty() && steps.getFirst().begin() < begin)) {
       steps.removeIf(it -> it.begin() < begin);
+      // An update on a slow node can end after a later step.
+      steps.sort(Comparator.comparingLong(TakenStep::begin));
       copy = List.copyOf(steps);
     }
     return copy;
@@ -46,7 +50,9 @@ public final class StepLog {
   private void read(JournalEntry entry) {
     if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
       mayInfer = false;
-      add(new TakenStep(step, begin, entry.position() + 1));
+      steps.add(new TakenStep(step, begin, entry.position() + 1));
+    } else if (entry.event() instanceof JournalEvent.Continued) {
+      inferBefore(entry.position());
     }
   }
 
@@ -55,14 +61,5 @@ public final class StepLog {
       mayInfer = false;
       steps.addAll(InferredSteps.before(journal, end));
     }
-  }
-
-  /// An update on a slow node can end after a later step.
-  private void add(TakenStep step) {
-    int index = steps.size();
-    while (index > 0 && steps.get(index - 1).begin() > step.begin()) {
-      index--;
-    }
-    steps.add(index, step);
   }
 }
