@@ -31,10 +31,16 @@ public class StoryException extends Exception {
 
   /// Creates the error for a step, whose position is counted from 1.
   public static StoryException atStep(String key, int position, String step, Object... details) {
+    return atStep(TEXTS, key, position, step, details);
+  }
+
+  /// Like the other overload, with a text from another bundle.
+  public static StoryException atStep(
+      Texts texts, String key, int position, String step, Object... details) {
     var arguments =
         Stream.concat(Stream.of(position, Printable.shortened(step)), Stream.of(details));
     return new StoryException(
-        TEXTS.get(key, arguments.toArray()), position, key.equals(INCOMPLETE));
+        texts.get(key, arguments.toArray()), position, key.equals(INCOMPLETE));
   }
 
   /// Returns this error with the number of its line, unless `line` is 0.

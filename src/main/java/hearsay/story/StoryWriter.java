@@ -137,7 +137,8 @@ public final class StoryWriter {
       line.append(lines.get(i).command());
       file.append(lines.get(i).command()).append('\n');
     }
-    return new Text(line.toString(), file.toString(), dependsOnTiming || !Settling.isSettled(end));
+    return new Text(
+        line.toString(), file.toString(), dependsOnTiming || Timing.isCutShort(journal, end));
   }
 
   private boolean isManual(TakenStep step) {

@@ -3,6 +3,8 @@ package hearsay.story;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
@@ -29,6 +31,14 @@ final class Timing {
         || (releasesMessages && (rule == Rule.VERSIONED || !before.requests().waiting().isEmpty()))
         || (rule == Rule.OPERATIONS_ARRIVAL && step.updates().isEmpty())
         || hasTie(after);
+  }
+
+  /// Whether the run ends, or was continued on new nodes, before its gossip had settled.
+  static boolean isCutShort(Journal journal, ClusterSnapshot end) {
+    return !Settling.isSettled(end)
+        || journal.read(0, (int) end.position()).stream()
+            .filter(entry -> entry.event() instanceof JournalEvent.Continued)
+            .anyMatch(entry -> !Settling.isSettled(journal.snapshotAt(entry.position())));
   }
 
   private static boolean isUnreliable(LinkSnapshot link) {

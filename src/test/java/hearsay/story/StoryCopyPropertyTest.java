@@ -179,7 +179,8 @@ class StoryCopyPropertyTest {
     facts.add(end.requests().outcomes() + " " + end.requests().waiting().size());
     for (var entry : journal.read(0, Integer.MAX_VALUE)) {
       // A write that its node refused was no step.
-      if (entry.event() instanceof JournalEvent.RequestEnded(var it) && (it.isRead() || it.status() != ClientRequest.Status.FAILED)) {
+      if (entry.event() instanceof JournalEvent.RequestEnded(var it)
+          && (it.isRead() || it.status() != ClientRequest.Status.FAILED)) {
         facts.add(List.of(it.node(), it.call(), it.status(), it.value()).toString());
       }
     }

@@ -10,6 +10,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.TestRules;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.StepLog;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,40 @@ class StoryWriterTest {
               "rule pn", "nodes 5", "n1+1>m1", "split n1 n2 | n3", "n2+1>m2", "keep m1 m2");
       assertThat(StoryWriter.of(journal, StepLog.of(journal).get(2).begin()).line())
           .isEqualTo("rule pn; nodes 5; n1+1>m1; keep m1");
+    }
+  }
+
+  @Test
+  void continuationNeedsNoStep() throws Exception {
+    var past = Stories.record(Rule.PN, "n1+1>m1 m1>n2 m1>n3").journal();
+
+    try (var cluster =
+        Cluster.resume(past, StepLog.of(past).get(1).begin(), ClusterSettings.of(1))) {
+      StepRunner.perform(cluster, new Step.Deliver("m1", "n3"));
+
+      assertThat(copy(cluster.journal()).line()).isEqualTo("rule pn; n1+1>m1 m1>n3; keep m1");
+      assertThat(copy(cluster.journal()).dependsOnTiming()).isFalse();
+    }
+  }
+
+  @Test
+  void continuationThatLosesAMessageDependsOnTiming() throws Exception {
+    var story = Story.parse("manual off; nodes 2; n1+1");
+    var settings = StoryRecorder.WATCHABLE.withRule(Rule.OPERATIONS_ARRIVAL);
+    var past = StoryRecorder.record(story, settings).journal();
+    long arrival =
+        past.read(0, Integer.MAX_VALUE).stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof JournalEvent.FrameDelivered it
+                        && !it.handlings().isEmpty())
+            .findFirst()
+            .orElseThrow()
+            .position();
+
+    try (var cluster = Cluster.resume(past, arrival, settings)) {
+      assertThat(copy(past).dependsOnTiming()).isFalse();
+      assertThat(copy(cluster.journal()).dependsOnTiming()).isTrue();
     }
   }
 

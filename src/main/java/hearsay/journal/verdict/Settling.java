@@ -24,6 +24,7 @@ public final class Settling {
     }
     return cluster.requests().waiting().isEmpty()
         && cluster.flights().values().stream()
+            .filter(flight -> !flight.waits())
             .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))
         && cluster.links().values().stream()
             .filter(LinkSnapshot::isPassable)
@@ -56,11 +57,15 @@ public final class Settling {
     };
   }
 
-  /// Whether the receiver lacks one of the author's operations that it has not missed for good.
+  /// Whether the receiver lacks one of the author's operations that it has not missed for good, and
+  /// that the user is not holding.
   private static boolean isExpecting(
       Broadcasts broadcasts, NodeSnapshot receiver, NodeSnapshot author) {
     var past = new HashSet<>(broadcasts.delivered(receiver));
     past.addAll(broadcasts.missed(receiver));
+    broadcasts.snapshot().waiting().stream()
+        .filter(held -> held.link().to().equals(receiver.name()))
+        .forEach(held -> past.addAll(held.message().operations()));
     return broadcasts.delivered(author).stream()
         .anyMatch(it -> it.author().equals(author.actor()) && !past.contains(it));
   }

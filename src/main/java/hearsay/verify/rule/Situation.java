@@ -170,7 +170,7 @@ public final class Situation<S> {
     if (step instanceof ModelStep.Apply(int node, var operation, _, _)) {
       var meaning = subject.meaning();
       if (!meaning.accepts(operation)) {
-        return Refusal.of(meaning.isCart() ? "step.cart" : "step.counter");
+        return Refusal.ofType(meaning);
       }
       if (!meaning.allows(shown(node), operation)) {
         var key = meaning.isCart() ? "step.absent" : "step.negative";

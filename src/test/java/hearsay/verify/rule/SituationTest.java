@@ -3,6 +3,7 @@ package hearsay.verify.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Stories;
@@ -46,6 +47,8 @@ class SituationTest {
   })
   void impossibleStepIsNamed(Rule rule, String story, String key, String step, String shown) {
     assertThatThrownBy(() -> play(rule, story))
-        .hasMessage(StoryException.atStep(key, 2, step, "n2", shown).getMessage());
+        .hasMessage(
+            Texts.of(key.matches("step.(cart|counter)") ? StoryException.class : Refusal.class)
+                .get(key, 2, step, "n2", shown));
   }
 }

@@ -83,7 +83,6 @@ class StoryClocksTest {
     return earlier.node().equals(later.node())
         || (later.step().startsWith("m")
             && earlier.step().endsWith(">" + later.step().split(">", -1)[0]))
-        || (later.step().matches("n\\d+>" + later.node())
-            && from == to - 1);
+        || (later.step().matches("n\\d+>" + later.node()) && from == to - 1);
   }
 }

@@ -3,6 +3,7 @@ package hearsay.verify.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Stories;
 import hearsay.story.Story;
@@ -78,7 +79,7 @@ class StoryNetworkTest {
     assertThat(after.story()).hasToString("n2+1 n2>m1 m1>n1");
     assertThat(after.shown(1).text()).isEqualTo("1");
     assertThatThrownBy(() -> before.then(delivery))
-        .hasMessage(StoryException.atStep("step.impossible", 2, "m1>n1").getMessage());
+        .hasMessage(Texts.of(Refusal.class).get("step.impossible", 2, "m1>n1"));
   }
 
   @Test
