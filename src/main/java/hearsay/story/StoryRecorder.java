@@ -37,6 +37,9 @@ public final class StoryRecorder implements AutoCloseable {
 
   private static final int USUAL_HOPS = 15;
 
+  /// The message delays for which redundant messages follow the last change.
+  private static final int TRAILING_HOPS = 2;
+
   /// The total time that a story may wait beyond what is usual.
   private static final Duration EXTRA_WAIT = Duration.ofSeconds(15);
 
@@ -139,6 +142,9 @@ public final class StoryRecorder implements AutoCloseable {
     Predicate<ClusterSnapshot> isOver = now -> Settling.isSettled(now) || hasRuleFailed();
     var usual = USUAL_WAIT.plusNanos(USUAL_HOPS * cluster.settings().hopNanos());
     if (StoryRunner.await(cluster, isOver, usual)) {
+      // Otherwise the next step could lose redundant messages, whose crosses clutter a diagram.
+      var trailing = Duration.ofNanos(TRAILING_HOPS * cluster.settings().hopNanos());
+      StoryRunner.await(cluster, now -> now.flights().size() == now.waiting().size(), trailing);
       return true;
     }
     long startNanos = System.nanoTime();
