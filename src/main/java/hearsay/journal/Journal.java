@@ -58,6 +58,7 @@ public final class Journal {
   private final NavigableMap<Long, Long> jumps = new ConcurrentSkipListMap<>();
 
   private boolean isCompactionPending;
+  private volatile boolean isSealed;
 
   /// Guards [#history], and must be acquired before [#appendLock]. Readers and compaction hold this
   /// lock for one segment of entries at a time. The lock is fair, so they take turns.
@@ -130,15 +131,17 @@ public final class Journal {
     jumps.putAll(past.jumps.headMap(last.position(), false));
   }
 
-  /// Returns a journal that can grow, with this one's entries before `position`, which is clamped
-  /// to the retained range. The two share their events and snapshots, so nothing is folded again.
+  /// Returns a journal that can grow, with the entries that led to `moment`, a snapshot of this
+  /// one. The two share their events and snapshots, so nothing is folded again. If the moment has
+  /// been evicted, the result ends at the base snapshot instead.
   ///
   /// @param ageMillis how long ago the last entry seems; all wall times are shifted alike
   public Journal continuedAt(
-      long position, long ageMillis, LongSupplier clusterNanos, Executor compactor) {
+      ClusterSnapshot moment, long ageMillis, LongSupplier clusterNanos, Executor compactor) {
     foldLock.lock();
     try {
-      return new Journal(this, snapshotAt(position), ageMillis, clusterNanos, compactor);
+      var last = moment.position() < begin() ? history.base() : moment;
+      return new Journal(this, last, ageMillis, clusterNanos, compactor);
     } finally {
       foldLock.unlock();
     }
@@ -189,11 +192,6 @@ public final class Journal {
     journal.correctTime =
         CorrectTime.ofRecording(base, journal.read(0, FORK_ENTRIES), journal.latest());
     return journal;
-  }
-
-  /// Whether this journal is read-only.
-  public boolean isRecorded() {
-    return isRecorded;
   }
 
   /// Returns the run's start time in epoch milliseconds, or 0 if the journal is empty.
@@ -259,6 +257,9 @@ public final class Journal {
   /// may also evict the oldest entries.
   public long append(JournalEvent event) {
     require(!isRecorded, "a recording is read-only");
+    if (isSealed) {
+      return end();
+    }
     // Read outside the lock, because the clock has its own lock.
     long now = clusterNanos.getAsLong();
     double fill;
@@ -308,10 +309,20 @@ public final class Journal {
     synchronized (appendLock) {
       lastNanos = Math.max(lastNanos, now);
       long wallMillis = wallClock.getAsLong();
-      for (var event : events) {
+      for (var event : isSealed ? List.<JournalEvent>of() : events) {
         store.append(new JournalEntry(store.end(), lastNanos, wallMillis, event));
       }
     }
+  }
+
+  /// Whether this journal is a read-only recording.
+  public boolean isRecorded() {
+    return isRecorded;
+  }
+
+  /// Ignores all further events, so that a cluster's shutdown does not become part of its run.
+  public void seal() {
+    isSealed = true;
   }
 
   private void compact() {

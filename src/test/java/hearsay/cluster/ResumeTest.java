@@ -96,11 +96,10 @@ class ResumeTest {
   @EnumSource(names = {"PN", "VERSIONED"})
   void startsAsTheMomentWasAndThenConverges(Rule rule) throws IOException {
     var source = started(4, rule);
-    source.steps().partition(List.of(Set.of("n1", "n2")), "Cut");
+    source.steps().partition(List.of(Set.of("n1", "n2")));
     source
         .steps()
-        .setFaults(
-            Map.of(new Link("n1", "n2"), new LinkFaults(false, 5, 6, 0.5, 0.25, 0.125)), "Rough");
+        .setFaults(Map.of(new Link("n1", "n2"), new LinkFaults(false, 5, 6, 0.5, 0.25, 0.125)));
     click(source, "n1", 3);
     click(source, "n3", 2);
     eventually().until(() -> value(source, "n2") == 3 && value(source, "n4") == 2);
@@ -130,7 +129,7 @@ class ResumeTest {
   void theLastWriterBeforeAResumeStillWins() throws IOException {
     var source =
         started(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1).withBug(InjectedBug.CLOCK));
-    source.steps().sever(source.links(), "Cut");
+    source.steps().sever(source.links());
     for (var number : List.of(5, 1, 4, 2, 3)) {
       click(source, "n" + number, number);
     }
@@ -161,7 +160,7 @@ class ResumeTest {
   @Test
   void theJournalKeepsThePastAndAddsNothingThatAViewShows() throws IOException {
     var source = started(ClusterSettings.of(3).withLog(true));
-    source.steps().partition(List.of(Set.of("n1")), "Cut");
+    source.steps().partition(List.of(Set.of("n1")));
     click(source, "n2", 1);
     source.crash("n3");
     source.time().pause();
@@ -263,7 +262,7 @@ class ResumeTest {
     var read = isLinearizable ? ConsistencyLevel.LINEARIZABLE : ConsistencyLevel.MAJORITY;
     var levels = new Consistency(ConsistencyLevel.MAJORITY, read);
     var source = started(ClusterSettings.of(5).withConsistency(levels));
-    source.steps().partition(List.of(Set.of("n1", "n2")), "Cut");
+    source.steps().partition(List.of(Set.of("n1", "n2")));
     StepRunner.perform(
         source, isWrite ? new Step.Operate("n1", Operation.of(1), null) : new Step.Read("n1"));
     eventually()
@@ -285,7 +284,7 @@ class ResumeTest {
         resumed(
             source.journal(), progress.position() + 1, source.settings().withHopNanos(5 * SECOND));
     next.crash("n2");
-    next.steps().heal(both("n1", "n3"), "Heal");
+    next.steps().heal(both("n1", "n3"));
     next.time().pause();
     eventually()
         .until(
@@ -328,6 +327,61 @@ class ResumeTest {
       assertThat(next.state("n1").history().version().longValue()).isEqualTo(updates);
       next.close();
     }
+  }
+
+  @Test
+  void everyPositionInsideAQuorumWriteResumes() throws IOException {
+    var source = started(ClusterSettings.of(3).withConsistency(Consistency.MAJORITY));
+    click(source, "n1", 1);
+    eventually().until(() -> source.journal().latest().requests().confirmed() == 1);
+    source.manual().setOn(true);
+    long begin = source.journal().end();
+    click(source, "n1", 1);
+    source.manual().play(new Step.Deliver("m1", "n2"));
+    source.manual().play(new Step.Deliver("m2", "n1"));
+    assertThat(source.journal().latest().requests().confirmed()).isEqualTo(2);
+
+    for (long position = begin; position <= source.journal().end(); position++) {
+      long writes = source.journal().snapshotAt(position).operations().value().longValueExact();
+      try (var next = Cluster.resume(source.journal(), position, source.settings())) {
+        next.manual().setOn(false);
+
+        eventually().until(() -> next.journal().latest().requests().open().isEmpty());
+        assertThat(next.journal().latest().requests().confirmed()).isEqualTo(writes);
+        awaitConverged(next, writes);
+      }
+    }
+  }
+
+  @Test
+  void aMessageHeldInAutomaticModeStays() throws IOException {
+    var source = started(2, Rule.OPERATIONS_ARRIVAL);
+    source.time().pause();
+    click(source, "n1", 1);
+    eventually()
+        .until(
+            () ->
+                source.journal().latest().flights().keySet().stream()
+                    .anyMatch(source.manual()::hold));
+
+    var next = resumed(source);
+    next.manual().play(new Step.Deliver("m1", "n2"));
+
+    assertThat(value(next, "n2")).isOne();
+    assertThat(next.manual().nextMessageNumber()).isEqualTo(2);
+  }
+
+  @Test
+  void aLinkThatATopologyRemovedReturnsAsItWas() throws IOException {
+    var source = started(3, Rule.PN);
+    var lossy = LinkFaults.NONE.withLoss(0.5);
+    source.steps().setFaults(Map.of(new Link("n1", "n3"), lossy), "Lose");
+    source.setTopology(Topology.parse("line"));
+
+    var next = resumed(resumed(source));
+    next.setTopology(Topology.MESH);
+
+    assertThat(next.faults(new Link("n1", "n3"))).isEqualTo(lossy);
   }
 
   private static boolean hasConverged(Verdict verdict) {
@@ -378,7 +432,7 @@ class ResumeTest {
   @EnumSource(names = {"PN", "VERSIONED"})
   void aPartitionStays(Rule rule) throws IOException {
     var source = started(3, rule);
-    source.steps().partition(List.of(Set.of("n1")), "Cut");
+    source.steps().partition(List.of(Set.of("n1")));
     click(source, "n1", 2);
 
     var next = resumed(source);
@@ -395,7 +449,7 @@ class ResumeTest {
   void aCrashedNodeIsCrashedAndComesBackWithWhatItsLogHolds(Rule rule, boolean isLogged)
       throws IOException {
     var source = started(new ClusterSettings(3, rule, Topology.MESH, 0, 1).withLog(isLogged));
-    source.steps().partition(List.of(Set.of("n2")), "Cut");
+    source.steps().partition(List.of(Set.of("n2")));
     click(source, "n2", 4);
     source.crash("n2");
     var moment = source.journal().latest();
@@ -448,8 +502,8 @@ class ResumeTest {
     click(source, "n1", 3);
     awaitConverged(source, 3);
     source.setAmnesia(true);
-    source.steps().sever(Set.copyOf(both("n1", "n2")), "Cut");
-    source.steps().sever(Set.copyOf(both("n1", "n3")), "Cut");
+    source.steps().sever(Set.copyOf(both("n1", "n2")));
+    source.steps().sever(Set.copyOf(both("n1", "n3")));
     source.crash("n1");
     source.restart("n1");
     click(source, "n1", 1);
