@@ -122,6 +122,11 @@ final class LogWriter {
     }
   }
 
+  /// Waits until no write is pending, and returns false on timeout. Thread-safe.
+  boolean awaitIdle(long limitNanos) {
+    return loop.awaitIdle(limitNanos);
+  }
+
   void cancelTimer() {
     if (flushTimer != null) {
       flushTimer.cancel();

@@ -311,6 +311,13 @@ public final class NodeRunner implements AutoCloseable {
         () -> log.close(executor.published().actor(), executor.published().state()));
   }
 
+  /// Logs the updates from peers now instead of after their delay. Returns false on timeout.
+  public boolean flushLog() {
+    isLogDue = true;
+    loop.run();
+    return loop.awaitIdle(EVENT_TIMEOUT_NANOS) && log.awaitIdle(LogWriter.CLOSE_TIMEOUT_NANOS);
+  }
+
   /// Simulates a process crash: resets the sockets and starts no further log write. Operations that
   /// are being logged get an unknown outcome. Waits up to 2 seconds for the log to be unlocked.
   /// Idempotent.
