@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import hearsay.base.text.Detail;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.Command;
@@ -125,10 +126,10 @@ public final class StepRunner {
       case Step.Lose(double loss, var links) -> lose(loss, links);
       case Step.SetFaults(var groups) -> setFaults(groups);
       case Step.Rewire(var topology) -> engine.asCluster().setTopology(topology);
-      case Step.Crash(var node) -> engine.crash(node);
+      case Step.Crash(var node) -> crash(node);
       case Step.Restart(var node) -> engine.restart(node);
       case Step.Reset(var node) -> {
-        engine.crash(node);
+        crash(node);
         engine.restart(node);
       }
       case Step.Leave(var nodes) -> engine.removeNodes(nodes);
@@ -235,6 +236,19 @@ public final class StepRunner {
 
   private Collection<Link> orAll(Collection<Link> links) {
     return links.isEmpty() ? engine.links() : links;
+  }
+
+  /// A node logs what it receives after a delay, but in manual mode the user's pace must not
+  /// matter. The bug that acknowledges too early needs that delay.
+  private void crash(String node) {
+    var settings = engine.settings();
+    if (isManual()
+        && settings.isLogged()
+        && settings.bug() != InjectedBug.EARLY_ACK
+        && engine.asCluster().isRunning(node)) {
+      var _ = engine.asCluster().member(node).runner().flushLog(); // a stuck node can still crash
+    }
+    engine.crash(node);
   }
 
   private long clockMillis(@Nullable Long given) {

@@ -3,6 +3,7 @@ package hearsay.story;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
@@ -19,6 +20,12 @@ final class Timing {
   static boolean matters(Step step, ClusterSnapshot before, ClusterSnapshot after) {
     if (!Settling.isSettled(before) || step instanceof Step.Intercept) {
       return true;
+    }
+    var environment = before.environment();
+    if ((step instanceof Step.Crash || step instanceof Step.Reset)
+        && environment.isLogged()
+        && (!before.isManual() || environment.bug() == InjectedBug.EARLY_ACK)) {
+      return true; // the log may not yet have all that the node knows
     }
     if (after.isManual()) {
       return false;

@@ -73,6 +73,13 @@ class PlayStoryTest {
   }
 
   @Test
+  void nodeWithALogKeepsWhatItReceivedJustBeforeItsCrashInManualMode() {
+    var end = json("rule", "play", "pn", "log on; n1+1>m1 m1>n2 n2:restart", "--json");
+
+    assertThat(end.at("/nodes/n2").asInt()).isEqualTo(1);
+  }
+
+  @Test
   void readsAreListedWithNullForNoResult() {
     var story =
         "rule pn; nodes 3; manual off; consistency write 2 read 1; isolate n3; n1+1; read at n3;"
