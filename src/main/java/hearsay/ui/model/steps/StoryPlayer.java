@@ -108,27 +108,26 @@ public final class StoryPlayer {
     };
   }
 
-  /// Opens a story with the rule that it names, or else with the rule in use.
   private void open(Story story) throws StoryException {
-    var rule = Objects.requireNonNullElse(story.setup().rule(), choice.ruleProperty().get());
+    var rule = ruleOf(story);
     story.check(rule);
     if (rule == running.settings().rule()) {
       for (var side : running.engines()) {
         story.check(side.settings().rule());
       }
     }
-    start(story, rule);
+    play(story);
   }
 
-  /// Opens a story with the running cluster's rule, which it must suit.
+  private Rule ruleOf(Story story) {
+    return Objects.requireNonNullElse(story.setup().rule(), choice.ruleProperty().get());
+  }
+
+  /// Opens a story with the rule that it names, or else with the rule in use, which it must suit.
   public void play(Story story) {
-    start(story, running.settings().rule());
-  }
-
-  private void start(Story story, Rule rule) {
     if (!running.abilities().isBuiltIn()) {
       captions.showText(TEXTS.phrase("mode.engine"));
-    } else if (choice.startOver(rule, story.setup()::applyTo, () -> opening = null)) {
+    } else if (choice.startOver(ruleOf(story), story.setup()::applyTo, () -> opening = null)) {
       opening = story.entries();
     }
   }
