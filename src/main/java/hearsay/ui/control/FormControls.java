@@ -4,7 +4,6 @@ import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -12,17 +11,6 @@ import javafx.scene.layout.VBox;
 /// Factory methods for the controls of forms and toolbars.
 public final class FormControls {
   private FormControls() {}
-
-  public static Region section(Node... parts) {
-    return column("section", parts);
-  }
-
-  public static ScrollPane sections(Node... sections) {
-    var scroll = new ScrollPane(column("sections", sections));
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    return scroll;
-  }
 
   public static VBox column(String style, Node... parts) {
     var column = new VBox(parts);
