@@ -312,32 +312,17 @@ public final class Cluster implements Engine {
   }
 
   @Override
-  public CompletableFuture<Outcome> operate(String node, Operation operation) {
-    return manual.isOn()
-        ? operate(node, operation, nextClockMillis())
-        : operations.operate(node, operation, clocks::nextMillis);
-  }
-
-  @Override
   public CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis) {
     return manual.isOn()
         ? CompletableFuture.completedFuture(manual.operate(node, operation, clockMillis))
-        : operations.operate(node, operation, () -> clockMillis);
-  }
-
-  @Override
-  public CompletableFuture<Map<String, Outcome>> operateConcurrently(
-      Map<String, Operation> byNode) {
-    return manual.isOn()
-        ? operateConcurrently(byNode, nextClockMillis())
-        : operations.operateConcurrently(byNode, clocks::nextMillis);
+        : operations.operate(node, operation, clockMillis);
   }
 
   @Override
   public CompletableFuture<Map<String, Outcome>> operateConcurrently(
       Map<String, Operation> byNode, long clockMillis) {
     if (!manual.isOn()) {
-      return operations.operateConcurrently(byNode, () -> clockMillis);
+      return operations.operateConcurrently(byNode, clockMillis);
     }
     byNode.forEach(operations::target);
     var outcomes = new LinkedHashMap<String, Outcome>();

@@ -54,36 +54,38 @@ public interface Engine extends AutoCloseable {
 
   LinkEditor steps();
 
+  /// Returns the correct time that an update would get now, or 0 without clocks. It does not block.
+  default long nextClockMillis() {
+    return 0;
+  }
+
   /// Journals and applies an operation. The future completes once the node has applied it. The
   /// outcome of a quorum write follows later, in the journal.
   ///
+  /// @param clockMillis the correct time, so that two clusters can give it the same timestamp. It
+  ///   should be at least [#nextClockMillis]. The nodes' clocks are advanced to it.
   /// @throws IllegalArgumentException if the operation does not suit the data type
-  CompletableFuture<Outcome> operate(String node, Operation operation);
+  CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis);
+
+  /// Applies an operation now.
+  default CompletableFuture<Outcome> operate(String node, Operation operation) {
+    return operate(node, operation, nextClockMillis());
+  }
 
   /// Applies [Operation#of] the amount to a counter.
   default CompletableFuture<Outcome> operate(String node, long amount) {
     return operate(node, Operation.of(amount));
   }
 
-  /// Applies one operation per node. No node receives another's update until all are applied.
-  CompletableFuture<Map<String, Outcome>> operateConcurrently(Map<String, Operation> operations);
-
-  /// Returns the correct time that an update would get now, or 0 without clocks. It does not block.
-  default long nextClockMillis() {
-    return 0;
-  }
-
-  /// Applies an operation at a given correct time, so that two clusters give it the same timestamp.
-  /// The time should be at least [#nextClockMillis]. The nodes' clocks are advanced to it.
-  default CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis) {
-    return operate(node, operation);
-  }
-
   /// Applies one operation per node at a given correct time; see [#operate(String, Operation,
-  /// long)].
+  /// long)]. No node receives another's update until all are applied.
+  CompletableFuture<Map<String, Outcome>> operateConcurrently(
+      Map<String, Operation> operations, long clockMillis);
+
+  /// Applies one operation per node now.
   default CompletableFuture<Map<String, Outcome>> operateConcurrently(
-      Map<String, Operation> operations, long clockMillis) {
-    return operateConcurrently(operations);
+      Map<String, Operation> operations) {
+    return operateConcurrently(operations, nextClockMillis());
   }
 
   /// Sets a node's clock ahead of the correct time, or behind it if the offset is negative.

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /// Dispatcher that journals each user operation and submits it to its node. Thread-safe.
@@ -52,9 +51,9 @@ final class OperationDispatcher {
     batches.set(lastBatch);
   }
 
-  CompletableFuture<Outcome> operate(String node, Operation operation, LongSupplier time) {
+  CompletableFuture<Outcome> operate(String node, Operation operation, long timeMillis) {
     var member = target(node, operation);
-    return inBatch(time, batch -> operate(member, operation, batch));
+    return inBatch(timeMillis, batch -> operate(member, operation, batch));
   }
 
   /// Applies operations while the cluster clock is frozen, so that no message is delivered between
@@ -63,7 +62,7 @@ final class OperationDispatcher {
   ///
   /// @throws ClusterTimeout if a node stays busy with earlier work; no operation is then submitted
   CompletableFuture<Map<String, Outcome>> operateConcurrently(
-      Map<String, Operation> operations, LongSupplier time) {
+      Map<String, Operation> operations, long timeMillis) {
     var chosen = new LinkedHashMap<Member, Operation>();
     operations.forEach((node, operation) -> chosen.put(target(node, operation), operation));
     Map<String, CompletableFuture<Outcome>> outcomes;
@@ -74,7 +73,7 @@ final class OperationDispatcher {
       if (!busy.isEmpty()) {
         throw deadline.missed("timeout.batch.refused", busy);
       }
-      outcomes = inBatch(time, batch -> operateAll(chosen, batch));
+      outcomes = inBatch(timeMillis, batch -> operateAll(chosen, batch));
     } catch (RuntimeException e) {
       clock.unfreeze();
       throw e;
@@ -87,7 +86,7 @@ final class OperationDispatcher {
 
   /// Applies an operation with a given timestamp, whatever the node's clock shows.
   CompletableFuture<Outcome> operateAt(String node, Operation operation, long timestampMillis) {
-    return operate(node, operation, () -> timestampMillis - clocks.offsetMillis(node));
+    return operate(node, operation, timestampMillis - clocks.offsetMillis(node));
   }
 
   /// Journals an operation as requested and refused, without passing it to the node.
@@ -115,12 +114,11 @@ final class OperationDispatcher {
   /// Operations that are made together. `timeMillis` is the correct time, or 0 without timestamps.
   private record Batch(long number, long timeMillis) {}
 
-  private <T> T inBatch(LongSupplier time, Function<Batch, T> submit) {
+  private <T> T inBatch(long timeMillis, Function<Batch, T> submit) {
     if (!rule.type().isReplicatedWhole()) {
       return submit.apply(new Batch(batches.incrementAndGet(), 0));
     }
     synchronized (this) { // so that a node gets its updates in the order of their times
-      long timeMillis = time.getAsLong();
       clocks.reach(timeMillis);
       return submit.apply(new Batch(batches.incrementAndGet(), timeMillis));
     }

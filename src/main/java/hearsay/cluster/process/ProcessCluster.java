@@ -244,14 +244,14 @@ final class ProcessCluster implements Engine {
   }
 
   @Override
-  public CompletableFuture<Outcome> operate(String node, Operation operation) {
+  public CompletableFuture<Outcome> operate(String node, Operation operation, long clockMillis) {
     return submit(node, operation, batches.incrementAndGet());
   }
 
   /// Submits the operations in parallel, without guaranteeing that they are causally concurrent.
   @Override
   public CompletableFuture<Map<String, Outcome>> operateConcurrently(
-      Map<String, Operation> operations) {
+      Map<String, Operation> operations, long clockMillis) {
     var batch = batches.incrementAndGet();
     var outcomes = new LinkedHashMap<String, CompletableFuture<Outcome>>();
     operations.forEach((node, operation) -> outcomes.put(node, submit(node, operation, batch)));
