@@ -4,12 +4,8 @@ import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.RequestJournaler;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
-import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.Link;
+import hearsay.journal.verdict.Settling;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -74,14 +70,6 @@ record StepCondition(
         && to.isPresent()
         && from.get().isRunning()
         && to.get().isRunning()
-        && hasUpdates(from.get().state(), to.get().state());
-  }
-
-  private static boolean hasUpdates(ReplicaState sender, ReplicaState receiver) {
-    return switch (receiver) {
-      case PnCounter _, CartState _, CustomCounterState _ ->
-          !receiver.history().covers(sender.history());
-      case VersionedCounter _ -> sender.version().compareTo(receiver.version()) > 0;
-    };
+        && Settling.changes(from.get().state(), to.get().state());
   }
 }

@@ -45,7 +45,8 @@ public final class Settling {
         .orElseGet(() -> changes(from.get().state(), to.get().state()));
   }
 
-  private static boolean changes(ReplicaState sent, ReplicaState known) {
+  /// Whether a replica in the state `known` would change on receiving the state `sent`.
+  public static boolean changes(ReplicaState sent, ReplicaState known) {
     return switch (sent) {
       case PnCounter _, CartState _, CustomCounterState _ ->
           !known.history().covers(sent.history());
