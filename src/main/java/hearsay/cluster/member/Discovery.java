@@ -241,23 +241,9 @@ public final class Discovery {
     if (choice instanceof DiscoveryChoice.Embedded) {
       registrations.values().forEach(Registration::abandon);
     } else {
-      deregister(List.copyOf(registrations.values()));
+      // Each client limits its own wait, and logs a timeout.
+      Members.forEachInParallel(List.copyOf(registrations.values()), Registration::close);
     }
     registrations.clear();
-  }
-
-  /// Deregisters in parallel. Each client limits its own wait, and logs a timeout.
-  private static void deregister(List<Registration> leaving) {
-    var threads =
-        leaving.stream()
-            .map(registration -> Thread.startVirtualThread(registration::close))
-            .toList();
-    try {
-      for (var thread : threads) {
-        thread.join();
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

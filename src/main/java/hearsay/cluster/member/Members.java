@@ -353,6 +353,7 @@ public final class Members {
     waiting.forEach(Prepared::abandon);
     waiting.clear();
     forEachInParallel(
+        all(),
         member -> {
           member.runner().crash();
           member.releasePort();
@@ -362,11 +363,9 @@ public final class Members {
     recovery.deleteLogs();
   }
 
-  private void forEachInParallel(Consumer<Member> action) {
+  static <T> void forEachInParallel(Collection<T> items, Consumer<T> action) {
     var threads =
-        all().stream()
-            .map(member -> Thread.startVirtualThread(() -> action.accept(member)))
-            .toList();
+        items.stream().map(item -> Thread.startVirtualThread(() -> action.accept(item))).toList();
     try {
       for (var thread : threads) {
         thread.join();
