@@ -35,7 +35,6 @@ public final class TimeSeries implements JournalCursor.Reader {
   private final BucketedMetric cuts = new BucketedMetric(BucketedMetric.Merge.LAST, 0);
   private final BucketedMetric positions = new BucketedMetric(BucketedMetric.Merge.LAST, 0);
   private final Set<Link> cutLinks = new HashSet<>();
-  private long position;
   private long startMillis = -1;
   private long bucketMillis = FIRST_BUCKET_MILLIS;
   private int bucket;
@@ -44,7 +43,6 @@ public final class TimeSeries implements JournalCursor.Reader {
   /// counted.
   @Override
   public void begin(ClusterSnapshot base, long wallMillis) {
-    position = base.position();
     moveTo(wallMillis);
     nodes.reset(base, bucket);
     cutLinks.clear();
@@ -55,8 +53,7 @@ public final class TimeSeries implements JournalCursor.Reader {
   @Override
   public void accept(JournalEntry entry) {
     moveTo(entry.wallMillis());
-    position = entry.position() + 1;
-    positions.put(bucket, (double) position);
+    positions.put(bucket, (double) (entry.position() + 1));
     switch (entry.event()) {
       case JournalEvent.ClusterStarted _ -> {
         nodes.clear(bucket);
@@ -121,10 +118,6 @@ public final class TimeSeries implements JournalCursor.Reader {
       nodes.halve();
     }
     bucket = (int) ((lastMillis - startMillis) / bucketMillis);
-  }
-
-  public long position() {
-    return position;
   }
 
   /// Returns the epoch time of the first entry, or -1 if there is none.

@@ -72,8 +72,8 @@ class SeriesTest {
     var cursor = new JournalCursor(Integer.MAX_VALUE, series);
     var random = new Random(seed);
 
-    while (series.position() < journal.end()) {
-      cursor.advance(journal, series.position() + 1 + random.nextInt(700));
+    while (cursor.position() < journal.end()) {
+      cursor.advance(journal, cursor.position() + 1 + random.nextInt(700));
     }
 
     assertThat(figures(series)).as("seed %d", seed).isEqualTo(figures(whole(journal)));
@@ -103,7 +103,7 @@ class SeriesTest {
 
     var series = whole(journal);
 
-    assertThat(series.position()).isEqualTo(journal.end());
+    assertThat(series.positionAfter(series.size() - 1)).isEqualTo(journal.end());
     for (var node : journal.latest().running()) {
       assertThat(series.value(node.name(), series.size() - 1))
           .isEqualTo(node.shownValue().doubleValue());
@@ -137,7 +137,7 @@ class SeriesTest {
 
     new JournalCursor(Integer.MAX_VALUE, series).advance(journal, moment);
 
-    assertThat(series.position()).isEqualTo(moment);
+    assertThat(series.positionAfter(series.size() - 1)).isEqualTo(moment);
     assertThat(series.value("n1", series.size() - 1)).isEqualTo(1);
   }
 
