@@ -42,7 +42,13 @@ final class LooseMesh implements Mesh {
       var peers = addresses.stream().filter(address -> !address.equals(own)).toList();
       runners.add(
           NodeRunner.start(
-              settings, peers, transports.get(i), SystemClock.shared(), NodeObserver.NONE, i + 1));
+              settings,
+              peers,
+              transports.get(i),
+              SystemClock.shared(),
+              NodeObserver.NONE,
+              i + 1,
+              null));
     }
   }
 

@@ -72,11 +72,7 @@ public final class Journal {
   /// @param capacity the number of entries to retain, provided that they fit in [#MAX_BYTES]. It is
   ///   rounded up to a multiple of 1,024, and to at least 2,048.
   public Journal(LongSupplier clusterNanos, int capacity) {
-    this(clusterNanos, capacity, MAX_BYTES);
-  }
-
-  public Journal(LongSupplier clusterNanos, int capacity, long maxBytes) {
-    this(clusterNanos, capacity, maxBytes, Runnable::run);
+    this(clusterNanos, capacity, MAX_BYTES, Runnable::run);
   }
 
   /// Creates a journal that is compacted on the given executor. Appending threads compact the
@@ -85,7 +81,7 @@ public final class Journal {
     this(clusterNanos, DEFAULT_CAPACITY, MAX_BYTES, compactor);
   }
 
-  private Journal(LongSupplier clusterNanos, int capacity, long maxBytes, Executor compactor) {
+  Journal(LongSupplier clusterNanos, int capacity, long maxBytes, Executor compactor) {
     require(capacity >= 1, "the capacity must be positive");
     require(maxBytes >= 1, "the memory limit must be positive");
     this.clusterNanos = clusterNanos;

@@ -110,7 +110,7 @@ public final class CartJournal {
   public CartJournal fork() {
     var from = snapshot();
     happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 2, false));
-    happens(new JournalEvent.Forked(from.position(), from.atNanos(), from.operations()));
+    happens(new JournalEvent.Forked(from.position(), from.atNanos(), from.operations(), null));
     nodes.forEach(this::announce);
     return connect();
   }

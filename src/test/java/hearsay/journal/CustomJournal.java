@@ -159,7 +159,7 @@ public final class CustomJournal {
   public CustomJournal fork() {
     var from = snapshot();
     happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 2, false, null, null, NAME));
-    happens(new JournalEvent.Forked(from.position(), from.atNanos(), from.operations()));
+    happens(new JournalEvent.Forked(from.position(), from.atNanos(), from.operations(), null));
     startNodes();
     return this;
   }

@@ -133,7 +133,7 @@ class JournalTest {
     }
     var state = states.stream().reduce(PnCounter.empty(), PnCounter::merge);
     long bytes = EntryWeight.BASE_BYTES + state.bytes();
-    var journal = new Journal(clock(), 100_000, 10_000 * bytes);
+    var journal = new Journal(clock(), 100_000, 10_000 * bytes, Runnable::run);
 
     for (int i = 0; i < 20_000; i++) {
       journal.append(new JournalEvent.OperationsApplied("n1", 1, 0, PnCounter.empty(), state));

@@ -153,7 +153,7 @@ public final class Story {
   public Story fork() {
     var from = snapshot();
     happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 2, from.environment().isLogged()));
-    happens(new JournalEvent.Forked(from.position(), from.atNanos(), from.operations()));
+    happens(new JournalEvent.Forked(from.position(), from.atNanos(), from.operations(), null));
     var own = from.nodes().values().stream().filter(node -> !node.isExternal()).toList();
     own.stream().map(NodeSnapshot::name).sorted(NodeNames.ORDER).forEach(this::recover);
     happens(new JournalEvent.TopologyChanged("mesh", from.links().keySet()));

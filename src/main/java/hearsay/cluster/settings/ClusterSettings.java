@@ -88,36 +88,7 @@ public record ClusterSettings(
         gossip,
         bug,
         Consistency.EVENTUAL,
-        null);
-  }
-
-  /// Creates settings for automatic delivery.
-  public ClusterSettings(
-      int nodes,
-      Rule rule,
-      Topology topology,
-      long hopNanos,
-      long seed,
-      boolean isLogged,
-      DiscoveryChoice discovery,
-      ListenConfig listenConfig,
-      GossipSettings gossip,
-      InjectedBug bug,
-      Consistency consistency,
-      @Nullable CustomRule custom) {
-    this(
-        nodes,
-        rule,
-        topology,
-        hopNanos,
-        seed,
-        isLogged,
-        discovery,
-        listenConfig,
-        gossip,
-        bug,
-        consistency,
-        custom,
+        null,
         false);
   }
 

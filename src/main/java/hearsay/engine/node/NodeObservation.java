@@ -37,11 +37,7 @@ public sealed interface NodeObservation {
   /// Local operations were refused; the state is unchanged. `operation` is null for a counter.
   record OperationsRefused(
       long increments, long decrements, Detail reason, @Nullable Operation operation)
-      implements NodeObservation {
-    public OperationsRefused(long increments, long decrements, Detail reason) {
-      this(increments, decrements, reason, null);
-    }
-  }
+      implements NodeObservation {}
 
   /// Local operations may or may not have reached the disk; the state is unchanged.
   record OperationsInDoubt(long increments, long decrements, Detail reason)

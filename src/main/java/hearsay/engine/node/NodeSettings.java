@@ -56,30 +56,6 @@ public record NodeSettings(
         "a custom rule needs its code, and no other rule has any");
   }
 
-  public NodeSettings(
-      ActorId actor,
-      PeerAddress address,
-      Rule rule,
-      long syncIntervalNanos,
-      int fanout,
-      int maxSyncPeers,
-      RecoveredState recovered,
-      InjectedBug bug) {
-    this(actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, recovered, bug, null);
-  }
-
-  public NodeSettings(
-      ActorId actor,
-      PeerAddress address,
-      Rule rule,
-      long syncIntervalNanos,
-      int fanout,
-      int maxSyncPeers,
-      RecoveredState recovered) {
-    this(
-        actor, address, rule, syncIntervalNanos, fanout, maxSyncPeers, recovered, InjectedBug.NONE);
-  }
-
   public static NodeSettings of(ActorId actor, PeerAddress address, Rule rule) {
     return new NodeSettings(
         actor,
@@ -88,7 +64,9 @@ public record NodeSettings(
         DEFAULT_SYNC_INTERVAL_NANOS,
         DEFAULT_FANOUT,
         DEFAULT_MAX_SYNC_PEERS,
-        RecoveredState.none(rule));
+        RecoveredState.none(rule),
+        InjectedBug.NONE,
+        null);
   }
 
   public NodeSettings with(RecoveredState other) {

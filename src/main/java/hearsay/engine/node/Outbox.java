@@ -55,7 +55,7 @@ final class Outbox {
     actions.add(new Effect.Refuse(reason));
     publish(
         new NodeObservation.OperationsRefused(
-            operation.increments(), operation.decrements(), reason));
+            operation.increments(), operation.decrements(), reason, null));
   }
 
   void refuse(Operation operation, Detail reason) {

@@ -35,12 +35,8 @@ public record RecoveredState(
     AMNESIA
   }
 
-  public RecoveredState(ReplicaState state, Kind kind, boolean isActorNew, long writtenNanos) {
-    this(state, kind, isActorNew, writtenNanos, null);
-  }
-
   public RecoveredState(ReplicaState state, Kind kind, boolean isActorNew) {
-    this(state, kind, isActorNew, 0);
+    this(state, kind, isActorNew, 0, null);
   }
 
   /// Creates the initial state of a node that reuses an existing replica ID.

@@ -108,16 +108,6 @@ public final class NodeRunner implements AutoCloseable {
     this.timer = new WakeTimer(clock, this::wake);
   }
 
-  public static NodeRunner start(
-      NodeSettings settings,
-      List<PeerAddress> peers,
-      Transport transport,
-      Clock clock,
-      NodeObserver observer,
-      long seed) {
-    return start(settings, peers, transport, clock, observer, seed, null);
-  }
-
   /// Starts a node. The node takes ownership of the log and of the already listening transport.
   ///
   /// @param log a log that already contains the recovered state, or null

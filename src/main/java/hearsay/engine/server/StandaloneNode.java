@@ -159,7 +159,8 @@ public final class StandaloneNode implements AutoCloseable {
         settings.fanout(),
         settings.maxSyncPeers(),
         log == null ? nothing : log.recovered(),
-        settings.bug());
+        settings.bug(),
+        null);
   }
 
   private static String listening(StandaloneSettings settings, int port, NodeSettings node) {

@@ -126,11 +126,7 @@ public sealed interface JournalEvent {
   /// position, without its messages. This event follows [ClusterStarted].
   record Forked(
       long fromPosition, long fromNanos, OperationLedger operations, @Nullable Requests requests)
-      implements ClusterEvent {
-    public Forked(long fromPosition, long fromNanos, OperationLedger operations) {
-      this(fromPosition, fromNanos, operations, null);
-    }
-  }
+      implements ClusterEvent {}
 
   /// The consistency levels changed. Waiting requests keep the levels that they started with.
   record ConsistencyChanged(Consistency consistency) implements ClusterEvent {}
@@ -321,17 +317,6 @@ public sealed interface JournalEvent {
       @Nullable TraceNote note,
       @Nullable List<Handling> handled)
       implements FrameEvent {
-    public FrameDelivered(
-        FrameKey frame,
-        Link link,
-        MessageKind kind,
-        Reception reception,
-        Detail reason,
-        ReplicaState before,
-        ReplicaState after,
-        @Nullable TraceNote note) {
-      this(frame, link, kind, reception, reason, before, after, note, null);
-    }
 
     public FrameDelivered(
         FrameKey frame,
@@ -341,7 +326,7 @@ public sealed interface JournalEvent {
         Detail reason,
         ReplicaState before,
         ReplicaState after) {
-      this(frame, link, kind, reception, reason, before, after, null);
+      this(frame, link, kind, reception, reason, before, after, null, null);
     }
 
     /// Returns [#handled], or an empty list.

@@ -18,11 +18,7 @@ public record TraceNote(
     clock = clock == null ? null : Map.copyOf(clock);
   }
 
-  public TraceNote(String text, @Nullable BigInteger value, boolean isOutcomeUnknown) {
-    this(text, value, isOutcomeUnknown, null);
-  }
-
   public static TraceNote of(String text) {
-    return new TraceNote(text, null, false);
+    return new TraceNote(text, null, false, null);
   }
 }

@@ -260,7 +260,8 @@ final class TraceJournal {
             Detail.NONE,
             before,
             after,
-            new TraceNote(text(frame.note(), event.text()), null, false, event.clock())));
+            new TraceNote(text(frame.note(), event.text()), null, false, event.clock()),
+            null));
     if (changesNode(event)) {
       addLocalEvent(event, "");
     }

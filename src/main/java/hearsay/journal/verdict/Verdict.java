@@ -185,10 +185,6 @@ public sealed interface Verdict {
       cameBack = Item.setOf(cameBack);
       neverAdded = Item.setOf(neverAdded);
     }
-
-    public CartAnomaly(Set<Item> items, Set<Item> lost, Set<Item> cameBack) {
-      this(items, lost, cameBack, Set.of());
-    }
   }
 
   /// The verdict when the nodes agree on the expected cart of the updates that they have seen, but

@@ -5,6 +5,7 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
+import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeCore;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
@@ -52,7 +53,9 @@ final class Replica {
             gossip.syncIntervalNanos(),
             NodeSettings.DEFAULT_FANOUT,
             NodeSettings.DEFAULT_MAX_SYNC_PEERS,
-            recovered);
+            recovered,
+            InjectedBug.NONE,
+            null);
     this.core = new NodeCore(settings, new SplittableRandom(random.nextLong()), nowNanos);
     this.log = log;
     this.batcher = new FrameBatcher(gossip.batchDelayNanos());

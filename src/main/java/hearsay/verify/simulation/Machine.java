@@ -166,7 +166,8 @@ final class Machine {
             NodeSettings.DEFAULT_FANOUT,
             NodeSettings.DEFAULT_MAX_SYNC_PEERS,
             memory,
-            settings.bug());
+            settings.bug(),
+            null);
     core = new NodeCore(own, new SplittableRandom(random.nextLong()), nowNanos());
     stalledUntilNanos = 0;
     wakeNanos = Long.MAX_VALUE;

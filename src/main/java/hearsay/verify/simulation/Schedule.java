@@ -17,10 +17,6 @@ public record Schedule(SimulationSettings settings, List<Planned> actions) {
 
   /// Generates a cluster and its actions from a seed. Each schedule uses a random subset of the
   /// fault types (Groce et al.: "Swarm Testing", 2012).
-  public static Schedule generate(long seed) {
-    return generate(seed, Constraints.NONE);
-  }
-
   public static Schedule generate(long seed, Constraints constraints) {
     var schedule = new ScheduleGenerator(seed, constraints).generate();
     return constraints.hasQuorums() ? QuorumWorkload.applyTo(schedule) : schedule;

@@ -147,7 +147,7 @@ class CustomReplicationTest {
       assertThat(apply(node, -10, 1))
           .containsExactly(
               new Effect.Publish(new NodeObservation.RuleFailed(reason)),
-              new Effect.Publish(new NodeObservation.OperationsRefused(0, 10, reason)),
+              new Effect.Publish(new NodeObservation.OperationsRefused(0, 10, reason, null)),
               new Effect.Refuse(reason));
     }
     assertThat(node.state().version()).isZero();

@@ -98,7 +98,7 @@ class LocalOperationsTest {
     assertThat(failed)
         .containsExactly(
             new Effect.Publish(
-                new NodeObservation.OperationsRefused(1, 0, Detail.literal("disk full"))),
+                new NodeObservation.OperationsRefused(1, 0, Detail.literal("disk full"), null)),
             new Effect.Refuse(Detail.literal("disk full")));
     assertThat(next).containsExactly(new Effect.Persist(actor(1), mine(1, 0)));
   }

@@ -44,7 +44,7 @@ class FloodedNodeTest {
     var watch = new Watch();
     var settings = NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN);
     try (var runner =
-        NodeRunner.start(settings, List.of(), transport, new SteppedClock(), watch, 1)) {
+        NodeRunner.start(settings, List.of(), transport, new SteppedClock(), watch, 1, null)) {
       Thread.startVirtualThread(() -> transport.bring(1, NEWS));
       awaitQuietly(watch.hasBegun);
       for (int i = 0; i < 1_000; i++) {

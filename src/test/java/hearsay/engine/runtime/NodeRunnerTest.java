@@ -86,7 +86,8 @@ class NodeRunnerTest {
   private NodeRunner start(Rule rule) {
     var settings = NodeSettings.of(ACTOR, RecordingTransport.ADDRESS, rule);
     started =
-        NodeRunner.start(settings, List.of(RecordingTransport.PEER), transport, clock, watch, 1);
+        NodeRunner.start(
+            settings, List.of(RecordingTransport.PEER), transport, clock, watch, 1, null);
     return started;
   }
 

@@ -16,7 +16,7 @@ class StepsTest {
     var clock = new SteppedClock();
     var settings = NodeSettings.of(new ActorId("n1", 1), RecordingTransport.ADDRESS, Rule.PN);
     var peers = List.of(RecordingTransport.PEER);
-    try (var _ = NodeRunner.start(settings, peers, transport, clock, NodeObserver.NONE, 1)) {
+    try (var _ = NodeRunner.start(settings, peers, transport, clock, NodeObserver.NONE, 1, null)) {
 
       clock.advance(TimeUnit.MINUTES.toNanos(1));
 

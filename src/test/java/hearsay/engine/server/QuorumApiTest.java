@@ -47,7 +47,7 @@ class QuorumApiTest {
     for (var name : List.of("a", "b", "c")) {
       var transport = TcpTransport.listen("127.0.0.1", 0, metrics);
       var settings = NodeSettings.of(new ActorId(name, 1), transport.address(), Rule.PN);
-      nodes.add(NodeRunner.start(settings, List.of(), transport, clock, metrics, 1));
+      nodes.add(NodeRunner.start(settings, List.of(), transport, clock, metrics, 1, null));
     }
     var replicas = nodes.stream().map(node -> node.settings().address()).toList();
     nodes.forEach(node -> node.setReplicas(replicas));

@@ -289,7 +289,7 @@ class EventWordsTest {
             new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false),
             ANALYSIS.text("cluster.fresh", "PN", StoredText.translate("mesh"))),
         arguments(
-            new JournalEvent.Forked(12, 3, OperationLedger.EMPTY),
+            new JournalEvent.Forked(12, 3, OperationLedger.EMPTY, null),
             ANALYSIS.text("cluster.forked", "12")),
         arguments(new JournalEvent.Paused(), ANALYSIS.text("paused")),
         arguments(new JournalEvent.DeliveryChanged(true), ANALYSIS.text("delivery.manual")),

@@ -178,7 +178,7 @@ class RoundTripTest {
             new JournalEvent.FrameSent(frame, LINK, new Message.Graft(List.of(ACTOR)), 9),
             new JournalEvent.FrameSent(
                 frame, LINK, new Message.Pull(new VersionedCounter(-2, -2L)), 9),
-            new JournalEvent.Forked(7, 8, OperationLedger.EMPTY),
+            new JournalEvent.Forked(7, 8, OperationLedger.EMPTY, null),
             new JournalEvent.Continued(
                 Map.of("n1", new PeerAddress("127.0.0.1", 9)), GossipSettings.DEFAULT),
             new JournalEvent.PaceChanged(1, Double.MIN_VALUE),

@@ -43,7 +43,7 @@ class CartVerdictTest {
         .isEqualTo(
             isExpected
                 ? new Verdict.CartConverged(2, items(shown))
-                : new Verdict.CartAnomaly(items(shown), items(lost), items(cameBack)));
+                : new Verdict.CartAnomaly(items(shown), items(lost), items(cameBack), Set.of()));
     assertThat(verdict.isConverged()).isEqualTo(isExpected);
   }
 
@@ -52,11 +52,12 @@ class CartVerdictTest {
     var milk = Item.MILK.label().text();
     var eggs = Item.EGGS.label().text();
 
-    assertThat(new Verdict.CartAnomaly(Set.of(), items("eggs"), Set.of()).text())
+    assertThat(new Verdict.CartAnomaly(Set.of(), items("eggs"), Set.of(), Set.of()).text())
         .isEqualTo(TEXTS.get("lost", eggs, 2));
-    assertThat(new Verdict.CartAnomaly(items("milk"), Set.of(), items("milk")).text())
+    assertThat(new Verdict.CartAnomaly(items("milk"), Set.of(), items("milk"), Set.of()).text())
         .isEqualTo(TEXTS.get("back", "", 1, milk, 1));
-    assertThat(new Verdict.CartAnomaly(items("milk"), items("eggs"), items("milk")).text())
+    assertThat(
+            new Verdict.CartAnomaly(items("milk"), items("eggs"), items("milk"), Set.of()).text())
         .isEqualTo(TEXTS.get("both", eggs, 2, milk, 1));
   }
 
@@ -68,7 +69,7 @@ class CartVerdictTest {
             .play("n1+milk n1>n2 n2+eggs n2>n1");
 
     assertThat(run.verdict())
-        .isEqualTo(new Verdict.CartAnomaly(items("milk"), items("eggs"), Set.of()));
+        .isEqualTo(new Verdict.CartAnomaly(items("milk"), items("eggs"), Set.of(), Set.of()));
   }
 
   @Test
@@ -138,7 +139,7 @@ class CartVerdictTest {
     run.fork().play("n2+eggs n1>n2 n2>n1");
 
     assertThat(run.verdict())
-        .isEqualTo(new Verdict.CartAnomaly(items("eggs milk"), Set.of(), items("milk")));
+        .isEqualTo(new Verdict.CartAnomaly(items("eggs milk"), Set.of(), items("milk"), Set.of()));
   }
 
   private static Set<Item> items(String names) {

@@ -151,7 +151,7 @@ record PlantedBug(String name, String finder, String file, List<String> change) 
   static final class BrokenLaw implements LongFunction<String> {
     @Override
     public String apply(long seed) {
-      return Simulation.run(Schedule.generate(seed))
+      return Simulation.run(Schedule.generate(seed, Schedule.Constraints.NONE))
           .violation()
           .map(violation -> violation.invariant().name())
           .orElse("");

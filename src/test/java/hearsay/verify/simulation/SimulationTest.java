@@ -48,8 +48,8 @@ class SimulationTest {
   @Tag("long")
   void aSeedGivesTheSameRunAgainToTheLastByte() {
     for (long seed = 0; seed < 20; seed++) {
-      var once = Simulation.record(Schedule.generate(seed)).entries();
-      var again = Simulation.record(Schedule.generate(seed)).entries();
+      var once = Simulation.record(Schedule.generate(seed, Schedule.Constraints.NONE)).entries();
+      var again = Simulation.record(Schedule.generate(seed, Schedule.Constraints.NONE)).entries();
 
       assertThat(again.toString()).as("seed %d", seed).isEqualTo(once.toString());
     }
@@ -93,7 +93,7 @@ class SimulationTest {
 
     // Among them runs with a rotten log, a log only suspected to be a copy, and joiners.
     for (long seed : List.of(3, 5, 16, 28, 30, 33, 42, 44, 73, 113)) {
-      var outcome = Simulation.record(Schedule.generate(seed));
+      var outcome = Simulation.record(Schedule.generate(seed, Schedule.Constraints.NONE));
       var lines = outcome.entries().stream().map(entry -> EventText.line(entry.event())).toList();
       for (var corner : outcome.coverage().keySet()) {
         if (shownBy.get(corner) instanceof String words) {

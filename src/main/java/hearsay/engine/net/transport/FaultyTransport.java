@@ -44,12 +44,6 @@ public final class FaultyTransport implements Transport {
   private final Set<PeerAddress> severedOutgoing = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Interceptor interceptor;
 
-  /// Wraps a transport. Each link's random seed is derived from the addresses of its two nodes.
-  public FaultyTransport(
-      Transport inner, Clock clock, LongSupplier hopNanos, TransportObserver observer, long seed) {
-    this(inner, clock, hopNanos, observer, seed, PeerAddress::toString);
-  }
-
   /// Wraps a transport.
   ///
   /// @param hopNanos supplies the base latency, as measured by the clock; called for each frame

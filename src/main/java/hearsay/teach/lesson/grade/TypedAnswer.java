@@ -57,10 +57,6 @@ record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize) {
   private static final Pattern EMPTY_CART =
       Pattern.compile("empty|nothing|none|leer|nichts|boş|bos|hiçbir şey|hiçbiri");
 
-  TypedAnswer(Form form, List<LocalizedText> options) {
-    this(form, options, 0);
-  }
-
   static TypedAnswer to(Page.Task.Question question, AnswerKey key) {
     return to(question, key.right() instanceof Value.Vector(var entries) ? entries.size() : 0);
   }

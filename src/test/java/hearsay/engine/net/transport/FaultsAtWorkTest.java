@@ -7,6 +7,7 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.Recorder.Delivered;
 import hearsay.engine.net.transport.Recorder.Held;
 import hearsay.engine.net.transport.Recorder.Lost;
+import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -23,7 +24,8 @@ class FaultsAtWorkTest extends WatchedFaults {
   /// Another node, with a seed of its own.
   private PlayedTransport played(long seed, LinkFaults wrong) {
     var played = new PlayedTransport(PEER);
-    var transport = new FaultyTransport(played, clock, hopNanos::get, recorder, seed);
+    var transport =
+        new FaultyTransport(played, clock, hopNanos::get, recorder, seed, PeerAddress::toString);
     transport.start(recorder.node());
     transport.setIncomingFaults(PEER, wrong);
     return played;

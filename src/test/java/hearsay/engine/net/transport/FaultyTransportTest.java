@@ -99,7 +99,8 @@ class FaultyTransportTest extends WatchedFaults {
     var isBusy = new CountDownLatch(1);
     var mayGoOn = new CountDownLatch(1);
     var slow = new PlayedTransport(PEER);
-    var transport = new FaultyTransport(slow, clock, hopNanos::get, recorder, 42);
+    var transport =
+        new FaultyTransport(slow, clock, hopNanos::get, recorder, 42, PeerAddress::toString);
     transport.start(
         new Transport.Receiver() {
           @Override
@@ -147,7 +148,7 @@ class FaultyTransportTest extends WatchedFaults {
           isQuiet.add(transport.get().awaitDeliveries(0));
           return 0;
         };
-    transport.set(new FaultyTransport(wire, clock, hop, recorder, 42));
+    transport.set(new FaultyTransport(wire, clock, hop, recorder, 42, PeerAddress::toString));
     transport.get().start(recorder.node());
     transport.get().setIncomingFaults(PEER, new LinkFaults(false, 0, 0, 0, 1, 0));
 
@@ -237,7 +238,7 @@ class FaultyTransportTest extends WatchedFaults {
 
   private FaultyTransport overTcp(Recorder watcher) throws Exception {
     var tcp = TcpTransport.listen("127.0.0.1", 0, watcher);
-    var transport = new FaultyTransport(tcp, clock, () -> 0, watcher, 7);
+    var transport = new FaultyTransport(tcp, clock, () -> 0, watcher, 7, PeerAddress::toString);
     transport.start(watcher.node());
     return transport;
   }

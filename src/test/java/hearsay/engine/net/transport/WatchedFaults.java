@@ -13,7 +13,8 @@ abstract class WatchedFaults {
   final AtomicLong hopNanos = new AtomicLong();
   final Recorder recorder = new Recorder();
   final PlayedTransport inner = new PlayedTransport(PEER);
-  final FaultyTransport faulty = new FaultyTransport(inner, clock, hopNanos::get, recorder, 42);
+  final FaultyTransport faulty =
+      new FaultyTransport(inner, clock, hopNanos::get, recorder, 42, PeerAddress::toString);
 
   @BeforeEach
   void start() {

@@ -40,7 +40,7 @@ class CartGradingTest {
         "2; unclear"
       })
   void typedCartIsReadOrLeftToTheTeacher(String typed, String reading) {
-    var answer = new TypedAnswer(Page.Form.CART, List.of()).parse(typed);
+    var answer = new TypedAnswer(Page.Form.CART, List.of(), 0).parse(typed);
 
     assertThat(answer.map(Value::text).orElse("unclear")).isEqualTo(reading);
   }

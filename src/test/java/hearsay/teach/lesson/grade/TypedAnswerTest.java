@@ -42,7 +42,7 @@ class TypedAnswerTest {
   void readsEverySpellingAndGuessesNothing(Form form, String expected, String spellings) {
     for (var typed : spellings.split("\\|", -1)) {
       var read =
-          new TypedAnswer(form, OPTIONS)
+          new TypedAnswer(form, OPTIONS, 0)
               .parse(typed)
               .map(value -> value instanceof Value.Count(var n) ? n.toString() : value.text());
       assertThat(read.orElse("?")).as(typed).isEqualTo(expected);
@@ -54,7 +54,8 @@ class TypedAnswerTest {
     var parser =
         new TypedAnswer(
             Form.CHOICE,
-            List.of(new LocalizedText(Map.of("en", "2")), new LocalizedText(Map.of("en", "1"))));
+            List.of(new LocalizedText(Map.of("en", "2")), new LocalizedText(Map.of("en", "1"))),
+            0);
 
     assertThat(parser.parse("2")).isEmpty();
     assertThat(parser.parse("B")).contains(new Value.Count(BigInteger.TWO));

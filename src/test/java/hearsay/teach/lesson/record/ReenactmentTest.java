@@ -99,7 +99,7 @@ class ReenactmentTest {
 
   @Test
   void simulatedNodesThatBeganWithAPastBeginWithItOnRealSocketsToo() throws Exception {
-    var drawn = Schedule.generate(14);
+    var drawn = Schedule.generate(14, Schedule.Constraints.NONE);
     assertThat(drawn.settings().historicalActors()).isPositive();
     var entries = Simulation.record(new Schedule(drawn.settings(), List.of())).entries();
 
