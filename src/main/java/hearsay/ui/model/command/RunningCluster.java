@@ -345,9 +345,19 @@ public final class RunningCluster implements AutoCloseable {
     return true;
   }
 
+  /// Whether a cluster is starting that will continue the run, possibly from an earlier moment.
+  public boolean isContinuing() {
+    return successor != null && isContinued();
+  }
+
   /// Whether the cluster that has just arrived continues an earlier run.
   public boolean isContinued() {
     return succession == Succession.CONTINUED;
+  }
+
+  /// Whether the cluster that has just arrived has repeated the steps of an earlier run.
+  public boolean isReplayed() {
+    return succession == Succession.REPLAYED;
   }
 
   /// Submits the commands that were deferred for a new cluster, and the waiting presses. Must be

@@ -333,7 +333,8 @@ public final class Lessons {
     votes.onFrame();
     pulseNanos = realNanos;
     var present = player;
-    if (present != null) {
+    // The old cluster still has the move that is being taken back, which must not reach the goal.
+    if (present != null && !running.isContinuing()) {
       var pagesLeft = present.progress().pagesCompleted();
       if (!isHeld(present.progress())) {
         unheldNanos = realNanos;
