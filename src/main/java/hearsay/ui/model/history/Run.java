@@ -214,7 +214,11 @@ public final class Run {
   }
 
   public boolean hasUnsavedBookmarks() {
-    return !savedBookmarks.containsAll(bookmarks);
+    return !unsavedBookmarks().isEmpty();
+  }
+
+  public List<Bookmark> unsavedBookmarks() {
+    return bookmarks.stream().filter(it -> !savedBookmarks.contains(it)).toList();
   }
 
   /// Whether there is nothing in this run to return to.

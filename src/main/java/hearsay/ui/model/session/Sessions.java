@@ -56,6 +56,9 @@ public final class Sessions {
   private final SavedFile savedFile = new SavedFile();
   private String seedLabel = "";
 
+  /// The runs that the user could reach when the displayed run last changed.
+  private List<Run> reachable;
+
   public Sessions(
       Timeline timeline,
       ClusterChoice choice,
@@ -72,6 +75,29 @@ public final class Sessions {
     this.shown = shown;
     this.captions = captions;
     this.notices = notices;
+    reachable = reachableRuns().toList();
+    timeline.runProperty().subscribe(this::offerDroppedRuns);
+  }
+
+  private Stream<Run> reachableRuns() {
+    return Stream.of(timeline.run(), timeline.liveRun()).flatMap(Run::withEarlier);
+  }
+
+  /// Offers to show each run whose unsaved bookmarks would otherwise be lost without a word.
+  private void offerDroppedRuns() {
+    var before = reachable;
+    reachable = reachableRuns().toList();
+    var kept = reachable.stream().flatMap(it -> it.unsavedBookmarks().stream()).toList();
+    for (var run : before) {
+      var lost = run.unsavedBookmarks().stream().filter(it -> !kept.contains(it)).findFirst();
+      lost.ifPresent(
+          mark ->
+              notices.add(
+                  new Notice(
+                      TEXTS.phrase("session.dropped", mark.name()),
+                      TEXTS.phrase("session.dropped.show"),
+                      () -> timeline.show(new Run.Place(run, mark.position())))));
+    }
   }
 
   /// The title of the open recording; empty if there is none.
@@ -232,6 +258,7 @@ public final class Sessions {
 
   private void closeNow() {
     confirmation.dismiss();
+    reachable = timeline.liveRun().withEarlier().toList(); // the user has given up the others
     timeline.showNow();
     if (!timeline.isLive()) {
       choice.startFirst();
@@ -241,9 +268,7 @@ public final class Sessions {
   /// Whether quitting now would lose bookmarks.
   public boolean hasUnsavedBookmarks() {
     return timeline.bookmarkModel().editingProperty().get() >= 0
-        || Stream.of(timeline.run(), timeline.liveRun())
-            .flatMap(Run::withEarlier)
-            .anyMatch(Run::hasUnsavedBookmarks);
+        || reachableRuns().anyMatch(Run::hasUnsavedBookmarks);
   }
 
   public interface RecordingTask {

@@ -9,7 +9,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Bookmark;
-import hearsay.journal.Story;
+import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.SessionFile;
@@ -18,6 +18,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.ShownSetup;
@@ -76,8 +77,8 @@ class SessionsTest {
     lab.pulse();
     assertThat(lab.value("n3")).isEqualTo(1);
     assertThat(lab.model().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
-    lab.model().operations().operate("n1", 1);
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("gate.recording"));
+    lab.model().pace().togglePause();
+    assertThat(lab.caption().text()).isEqualTo(LAB.text("gate.past"));
 
     lab.model().sessions().close();
     lab.until(() -> lab.model().timeline().isLive());
@@ -111,19 +112,6 @@ class SessionsTest {
   }
 
   @Test
-  void aForkWithACrashedNodeOffersTheRunThatItEnded() {
-    lab.model().cluster().crash("n2");
-    lab.until(() -> lab.lifecycle("n2") == NodeSnapshot.Lifecycle.CRASHED);
-    var before = lab.model().cluster();
-
-    lab.model().choice().askForFork(lab.now(), "0:01");
-    lab.model().gate().confirmation().confirm();
-    lab.until(() -> !lab.model().cluster().equals(before));
-
-    assertThat(lab.caption().action()).isEqualTo(new Caption.RestoreRun());
-  }
-
-  @Test
   void whoStartsOverTwiceGetsBackTheRunInWhichSomethingWasDone() {
     for (int click = 0; click < 2; click++) {
       var before = lab.model().cluster();
@@ -131,54 +119,119 @@ class SessionsTest {
       lab.until(() -> !lab.model().cluster().equals(before));
     }
 
-    lab.model().sessions().restore();
-    lab.until(() -> lab.model().timeline().isRecording());
+    back();
 
     assertThat(lab.value("n3")).isEqualTo(1);
   }
 
   @Test
-  void whoStartsOverWhileTheLastRunIsShownLosesNeitherOfTheTwo() {
-    var sessions = lab.model().sessions();
-    startOver();
+  void whoStartsOverWhileARecordingIsShownLosesNeitherOfTheTwo() {
+    var file = save();
     lab.model().operations().operate("n1", 5);
-    lab.until(() -> lab.value("n3") == 5);
-    sessions.restore();
-    lab.until(() -> lab.value("n3") == 1);
+    lab.until(() -> lab.value("n3") == 6);
+    open(file);
 
     startOver();
-    lab.model().captionActions().run(lab.caption().action());
-    lab.until(() -> lab.value("n3") == 1);
 
-    sessions.restore();
-    lab.until(() -> lab.value("n3") == 5);
+    back();
+    assertThat(lab.model().timeline().isRecording()).isTrue();
+    back();
+    assertThat(lab.value("n3")).isEqualTo(6);
   }
 
   @Test
-  void notesOnARecordingThatIsClosedComeBackUntilTheyAreSaved() {
+  void closingARecordingAsksFirstOnlyWhileItHasUnsavedBookmarks() {
     var sessions = lab.model().sessions();
-    var names = lab.model().timeline().bookmarkModel();
-    sessions.show(sessions.current(), "talk");
+    var timeline = lab.model().timeline();
+    var confirmation = lab.model().gate().confirmation();
+    timeline.bookmarkModel().put(1, "of the live run, which stays");
+    var file = save();
+    timeline.bookmarkModel().put(2, "also of the live run");
+    open(file);
     sessions.close();
-    assertThat(sessions.recentRuns().others()).as("nothing was written").isEmpty();
+    assertThat(timeline.isLive()).isTrue();
 
-    sessions.show(sessions.current(), "talk");
-    names.put(9, "nine");
+    open(file);
+    timeline.bookmarkModel().put(9, "nine");
     sessions.close();
-    assertThat(names.all()).isEmpty();
-    lab.model().captionActions().run(lab.caption().action());
-    lab.until(() -> names.at(9).isPresent());
+    assertThat(confirmation.questionProperty().get()).isEqualTo(LAB.text("session.unkept"));
+    confirmation.dismiss();
+    assertThat(timeline.bookmarkModel().at(9)).isPresent();
 
     var saved = new ArrayList<Path>();
     sessions.save(directory.resolve("talk"), saved::add);
     lab.until(() -> !saved.isEmpty());
     sessions.close();
-    assertThat(sessions.recentRuns().others()).isEmpty();
+    assertThat(timeline.isLive()).isTrue();
+  }
+
+  @Test
+  void confirmingClosesARecordingAndDropsItsUnsavedBookmarks() {
+    open(save());
+    lab.model().timeline().bookmarkModel().put(9, "nine");
+    lab.model().sessions().close();
+
+    lab.model().gate().confirmation().confirm();
+    lab.pulse();
+
+    assertThat(lab.model().timeline().isLive()).isTrue();
+    assertThat(lab.model().sessions().hasUnsavedBookmarks()).isFalse();
+    assertThat(lab.model().notices().shown()).isEmpty();
+  }
+
+  @Test
+  void unsavedBookmarksThatBackNoLongerReachesAreOfferedInANotice() {
+    lab.model().timeline().bookmarkModel().put(9, "nine");
+    var notices = lab.model().notices().shown();
+    for (int run = 0; run < 10 && notices.isEmpty(); run++) {
+      assertThat(lab.model().sessions().hasUnsavedBookmarks()).isTrue();
+      startOver();
+      lab.model().links().isolate("n1");
+      lab.pulse();
+    }
+
+    assertThat(notices).map(Notice::text).containsExactly(LAB.text("session.dropped", "nine"));
+    notices.getFirst().action().run();
+    lab.pulse();
+
+    assertThat(lab.model().timeline().bookmarks()).containsExactly(new Bookmark(9, "nine"));
+    assertThat(lab.model().sessions().hasUnsavedBookmarks()).isTrue();
+  }
+
+  @Test
+  void startingOverInAnEarlierRunTellsOfTheLaterOnesBookmarks() {
+    startOver();
+    lab.model().timeline().bookmarkModel().put(1, "later");
+    back();
+
+    startOver();
+
+    assertThat(lab.model().notices().shown())
+        .map(Notice::text)
+        .containsExactly(LAB.text("session.dropped", "later"));
+  }
+
+  @Test
+  void continuingKeepsTheEarlierBookmarksAndBackRestoresTheLaterOnes() {
+    var timeline = lab.model().timeline();
+    timeline.bookmarkModel().put(1, "early");
+    lab.model().choice().gossip(new GossipSettings(2, 500, 1));
+    lab.model().operations().operate("n1", 1);
+    lab.until(() -> lab.value("n3") == 2);
+    timeline.bookmarkModel().put(lab.now().position(), "late");
+    back();
+
+    lab.model().operations().operate("n2", 5);
+    lab.until(() -> lab.value("n3") == 6);
+    assertThat(timeline.bookmarks()).map(Bookmark::name).containsExactly("early");
+
+    back();
+    assertThat(timeline.bookmarks()).map(Bookmark::name).containsExactly("early", "late");
+    assertThat(lab.model().notices().shown()).isEmpty();
   }
 
   @Test
   void runsWithNotesOutlastLaterRunsAndAreAskedAboutAtTheEnd() {
-    var sessions = lab.model().sessions();
     var names = lab.model().timeline().bookmarkModel();
     assertThat(lab.model().run().mayQuit(() -> {})).isTrue();
     for (var note : List.of("first", "second")) {
@@ -189,12 +242,14 @@ class SessionsTest {
     lab.until(() -> lab.value("n3") == 1);
     startOver();
 
-    assertThat(sessions.recentRuns().others())
-        .map(RecentRuns.Item::text)
-        .map(words -> words.replaceFirst(LAB.text("session.earlier", "\\d.*") + " · ", ""))
-        .containsExactly("“second”", "“first”");
     assertThat(lab.model().run().mayQuit(() -> {})).isFalse();
     assertThat(lab.model().run().mayQuit(() -> {})).as("by a double click").isFalse();
+    back();
+    back();
+    for (var note : List.of("second", "first")) {
+      back();
+      assertThat(names.all()).map(Bookmark::name).containsExactly(note);
+    }
   }
 
   @Test
@@ -212,32 +267,23 @@ class SessionsTest {
   }
 
   @Test
-  void aNoticeWarnsBeforeTheOldestNotesGo() {
-    var sessions = lab.model().sessions();
-    for (var kept = 0; kept < RecentRuns.MAX_OTHERS; kept++) {
-      assertThat(lab.model().notices().shown()).isEmpty();
-      sessions.show(sessions.current(), "talk " + kept);
-      lab.model().timeline().bookmarkModel().put(1, "note " + kept);
-      sessions.close();
-    }
-
-    assertThat(lab.model().notices().shown()).hasSize(1);
-  }
-
-  @Test
   void notesWrittenOnTheLastRunStayWithIt() {
-    var sessions = lab.model().sessions();
     var names = lab.model().timeline().bookmarkModel();
     startOver();
-    sessions.restore();
-    lab.until(() -> lab.model().timeline().isRecording());
+    back();
     names.put(9, "nine");
-    sessions.close();
+    lab.model().steps().next();
+    lab.pulse();
+    assertThat(names.all()).isEmpty();
 
-    sessions.restore();
+    back();
 
-    lab.until(() -> names.at(9).isPresent());
-    assertThat(sessions.recentRuns().others()).isEmpty();
+    assertThat(names.at(9)).isPresent();
+  }
+
+  private void back() {
+    lab.model().steps().back();
+    lab.pulse();
   }
 
   private void startOver() {
@@ -247,22 +293,18 @@ class SessionsTest {
   }
 
   @Test
-  void aRunThatWasStartedOverCanBeBroughtBackAsARecording() {
+  void backAfterStartOverShowsTheRunWithItsUnsavedBookmarks() {
     lab.model().timeline().bookmarkModel().put(9, "nine");
-    assertThat(lab.model().sessions().hasLastRun()).isFalse();
 
-    lab.model().choice().startOver();
-    lab.until(() -> lab.value("n3") == 0);
-    assertThat(lab.caption().action()).isEqualTo(new Caption.RestoreRun());
-    lab.model().captionActions().run(lab.caption().action());
-    lab.until(() -> lab.model().timeline().isRecording());
-    assertThat(lab.model().sessions().recordingProperty().get())
-        .isEqualTo(LAB.text("session.last"));
+    startOver();
+    assertThat(lab.model().timeline().bookmarks()).isEmpty();
+    assertThat(lab.model().sessions().hasUnsavedBookmarks()).isTrue();
+    back();
 
     assertThat(lab.value("n3")).isEqualTo(1);
     assertThat(lab.lifecycle("n3")).isEqualTo(NodeSnapshot.Lifecycle.RUNNING);
     assertThat(lab.model().timeline().bookmarks()).containsExactly(new Bookmark(9, "nine"));
-    lab.model().sessions().close();
+    lab.model().timeline().backToLive();
     lab.until(() -> lab.value("n3") == 0);
   }
 
@@ -320,9 +362,7 @@ class SessionsTest {
 
       assertThat(model.timeline().isLive()).isFalse();
       assertThat(model.snapshotProperty().get().nodes()).hasSize(3);
-      model.operations().operate("n1", 1);
-      model.links().healAll();
-      model.nodes().runRound("");
+      model.pace().togglePause();
 
       model.sessions().close();
       var pulses = new long[] {1_000_000};
@@ -339,22 +379,41 @@ class SessionsTest {
   }
 
   @Test
-  void aForkOfARecordingGoesOnFromIt() {
-    open(save());
+  void anActionInARecordingGoesOnFromItAtTheWindowsDelay() {
+    var file = save();
+    lab.model().pace().setHopNanos(PaceScale.LIVELY_NANOS);
+    open(file);
     lab.model().timeline().backToLive();
-    lab.model().pace().setHopNanos(1_000_000_000);
     lab.pulse();
-    lab.model().choice().askForFork(lab.now(), "0:00");
-    lab.model().gate().confirmation().confirm();
 
-    lab.until(
-        () ->
-            lab.caption()
-                .text()
-                .equals(LAB.text("choice.forked.pace", "0:00", LAB.text("pace.real"))));
+    lab.model().operations().operate("n2", 1);
 
+    lab.until(() -> lab.value("n1") == 2 && lab.value("n3") == 2);
     assertThat(lab.model().sessions().recordingProperty().get()).isEmpty();
-    lab.until(() -> lab.value("n1") == 1 && lab.value("n3") == 1);
+    assertThat(lab.now().hopNanos()).isEqualTo(PaceScale.LIVELY_NANOS);
+  }
+
+  @Test
+  void anActionInARecordingStartsTheWindowsFirstCluster() throws Exception {
+    var session = SessionFile.read(save(), progress -> {});
+    try (var model = new LabViewModel(ClusterSettings.of(5), LabSettings.DEFAULT)) {
+      model.sessions().show(session, "lesson");
+      model.timeline().toEnd();
+      model.pulse(0);
+
+      model.operations().operate("n2", 1);
+
+      await()
+          .pollInSameThread()
+          .until(
+              () -> {
+                model.pulse(0);
+                return !model.isBusy();
+              });
+      assertThat(model.timeline().isLive()).isTrue();
+      assertThat(model.cluster().nodes()).hasSize(3);
+      assertThat(model.cluster().journal().latest().operations().value()).isEqualTo(2);
+    }
   }
 
   private Path save() {
@@ -373,21 +432,6 @@ class SessionsTest {
   }
 
   @Test
-  void aFileThatIsOpenedAgainTellsOfNotesThatWereNotSavedInIt() {
-    var file = save();
-    open(file);
-    lab.model().timeline().bookmarkModel().put(9, "nine");
-    lab.model().sessions().close();
-
-    open(file);
-
-    lab.until(
-        () ->
-            lab.model().notices().shown().stream()
-                .anyMatch(notice -> notice.text().matches(LAB.pattern("away.again", ANY))));
-  }
-
-  @Test
   void aFileThatIsAskedForWhileAnotherIsWrittenWaitsForItsTurn() {
     lab.model().sessions().save(directory.resolve("one"), saved -> {});
     lab.model().sessions().save(directory.resolve("two"), saved -> {});
@@ -397,10 +441,16 @@ class SessionsTest {
   }
 
   @Test
-  void aForkOfNodesThatKeptALogKeepsOne() {
-    lab.model().choice().askForFork(Story.logged(Rule.PN, "n1", "n2").snapshot(), "0:01");
-    lab.model().gate().confirmation().confirm();
+  void aRecordingOfNodesThatKeptALogContinuesWithOne() throws IOException {
+    try (var logged = new PulsedLab(SETTINGS.withLog(true))) {
+      lab.model().sessions().show(logged.model().sessions().current(), "logged");
+      lab.model().timeline().toEnd();
+      lab.pulse();
 
-    lab.until(() -> lab.model().choice().loggedProperty().get());
+      lab.model().operations().operate("n1", 1);
+      lab.pulse();
+
+      assertThat(lab.model().cluster().settings().isLogged()).isTrue();
+    }
   }
 }
