@@ -85,10 +85,19 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
 
   /// Returns this story for another built-in rule, or for the rule in use if `rule` is null.
   public Story withRule(@Nullable Rule rule) {
+    return with(rule, setup.nodes);
+  }
+
+  /// Returns this story on a cluster with more nodes than it needs.
+  public Story withNodes(int nodes) {
+    return with(setup.rule, nodes);
+  }
+
+  private Story with(@Nullable Rule rule, int nodes) {
     var other =
         new Setup(
             rule,
-            setup.nodes,
+            nodes,
             setup.topology,
             setup.seed,
             setup.isLogged,

@@ -77,11 +77,6 @@ public final class RuleFiles implements AutoCloseable {
     return RuleSource.isRuleFile(name);
   }
 
-  /// Returns the size of the cluster on which a rule file's story is played.
-  public static int nodesFor(ModelStory story) {
-    return Math.max(MIN_STORY_NODES, story.nodes());
-  }
-
   /// The state of the open file; null if the cluster runs a built-in rule.
   public ReadOnlyObjectProperty<@Nullable RuleStatus> statusProperty() {
     return status.getReadOnlyProperty();
@@ -164,14 +159,15 @@ public final class RuleFiles implements AutoCloseable {
       captions.showText(TEXTS.phrase("changed", loaded.source().name()));
       return;
     }
-    var next = new Detour(ownShape(), new Shape(nodesFor(story), Topology.MESH));
+    int nodes = Math.max(MIN_STORY_NODES, story.nodes());
+    var next = new Detour(ownShape(), new Shape(nodes, Topology.MESH));
     choice.endComparisonOfSameRule();
     start(
         loaded,
         next.story(),
         () -> {
           detour = next;
-          player.play(story.toStory());
+          player.play(story.toStory().withNodes(nodes));
         });
   }
 
@@ -223,8 +219,8 @@ public final class RuleFiles implements AutoCloseable {
     var arrived = starting;
     var before = open;
     starting = null;
-    detour = null;
     if (arrived != null) {
+      detour = null;
       adopt(arrived.loaded());
       arrived.then().run();
       return;
@@ -232,6 +228,7 @@ public final class RuleFiles implements AutoCloseable {
     cancelLoading();
     if (before != null && !running.settings().rule().isCustom()) {
       open = null;
+      detour = null;
       before.watch().close();
       before.loaded().closeAsync();
     }

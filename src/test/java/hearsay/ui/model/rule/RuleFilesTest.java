@@ -1,5 +1,6 @@
 package hearsay.ui.model.rule;
 
+import static hearsay.base.text.Wording.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -157,7 +158,6 @@ class RuleFilesTest {
     open(HUNDREDS);
     awaitStory("n1+1");
     model.choice().askFor(TwinVariant.of(Rule.PN));
-    model.gate().confirmation().confirm();
     lab.pulse();
 
     model.rules().askToPlay();
@@ -165,7 +165,7 @@ class RuleFilesTest {
     lab.until(() -> twinValue() == 1);
     assertThat(lab.value("n1")).isEqualTo(100);
 
-    model.steps().undo();
+    model.steps().back();
     lab.until(() -> twinValue() == 0);
     assertThat(lab.value("n1")).isZero();
   }
@@ -176,14 +176,15 @@ class RuleFilesTest {
   }
 
   @Test
-  void forkKeepsTheRuleButNoPresetSettingOrRecordingDoes() throws IOException {
+  void continuingKeepsTheRuleButNoPresetOrSettingDoes() throws IOException {
     open(HUNDREDS);
     incrementN1();
-    model.choice().askForFork(lab.now(), "now");
-    model.gate().confirmation().confirm();
+    incrementN1();
+    var first = model.cluster();
+    model.steps().back();
     lab.pulse();
-    assertThat(model.cluster().journal().isFork()).isTrue();
     assertThat(incrementN1()).isEqualTo(200);
+    assertThat(model.cluster()).isNotSameAs(first);
 
     model.start().toggle(LabSettings.DEFAULT.start().size());
     assertThat(model.settings().start().cluster().rule()).isEqualTo(Rule.VERSIONED);
@@ -195,13 +196,30 @@ class RuleFilesTest {
         .extracting(Notice::advice)
         .containsExactly(MODEL.phrase("preset.custom.why"));
     assertThat(WindowPreset.read(preset).start().cluster().rule()).isEqualTo(Rule.VERSIONED);
+  }
 
-    model.sessions().show(model.sessions().current(), "run");
-    model.timeline().backToLive();
+  @Test
+  void recordingSaysThatItCannotContinueWithoutItsRuleFile() throws IOException {
+    open(HUNDREDS);
+    incrementN1();
+    var saved = new ArrayList<Path>();
+    model.sessions().save(directory.resolve("run"), saved::add);
+    lab.until(() -> !saved.isEmpty());
+    model.choice().askFor(Rule.PN);
     lab.pulse();
-    model.choice().askForFork(lab.now(), "then");
-    assertThat(question()).isEmpty();
-    assertThat(lab.caption().content()).isEqualTo(MODEL.phrase("choice.fork.custom", "my_rule.py"));
+    var running = model.cluster();
+    model.sessions().open(saved.getFirst());
+    lab.until(model.timeline()::isRecording);
+    model.timeline().toEnd();
+    lab.pulse();
+
+    model.operations().operate("n1", 1);
+    lab.pulse();
+
+    assertThat(lab.caption().text()).isEqualTo(CLUSTER.text("resume.custom", "my_rule.py"));
+    assertThat(model.gate().canAct()).isFalse();
+    assertThat(model.cluster()).isSameAs(running);
+    assertThat(lab.value("n1")).isEqualTo(100);
   }
 
   @Test
@@ -260,11 +278,16 @@ class RuleFilesTest {
   }
 
   private void awaitEndOfStory() {
-    lab.until(() -> model.steps().listProperty().get().hasNext());
-    while (model.steps().listProperty().get().hasNext()) {
-      model.storyPlayer().next();
+    lab.until(this::hasNext);
+    while (hasNext()) {
+      model.steps().next();
       lab.pulse();
     }
+  }
+
+  private boolean hasNext() {
+    var list = model.steps().listProperty().get();
+    return list.taken() < list.steps().size();
   }
 
   private void awaitRunners(int count) {
