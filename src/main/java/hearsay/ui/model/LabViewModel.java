@@ -139,7 +139,16 @@ public final class LabViewModel implements AutoCloseable {
     twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
     var savedRule = settings.start().cluster().rule();
     choice =
-        new ClusterChoice(running, twin, twin.launcher(), gate, captions, notices, pace, savedRule);
+        new ClusterChoice(
+            running,
+            twin,
+            twin.launcher(),
+            gate,
+            captions,
+            notices,
+            pace,
+            savedRule,
+            timeline::place);
     delivery = new DeliveryMode(running, gate, captions);
     continuation = new Continuation(running, timeline, choice, notices);
     storyPlayer = new StoryPlayer(running, timeline, choice, gate, continuation, captions);

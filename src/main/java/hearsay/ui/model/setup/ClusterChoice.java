@@ -57,6 +57,7 @@ public final class ClusterChoice {
   private final Captions captions;
   private final Notices notices;
   private final PaceControl pace;
+  private final Supplier<Run.Place> shown;
   private final ReadOnlyObjectWrapper<Rule> rule = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyBooleanWrapper logged = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<InjectedBug> bug =
@@ -80,7 +81,9 @@ public final class ClusterChoice {
       Captions captions,
       Notices notices,
       PaceControl pace,
-      Rule savedRule) {
+      Rule savedRule,
+      Supplier<Run.Place> shown) {
+    this.shown = shown;
     this.running = running;
     this.twin = twin;
     this.launcher = launcher;
@@ -148,18 +151,12 @@ public final class ClusterChoice {
         .isPresent();
   }
 
-  /// Returns the moves of an operation-based counter, if a new cluster can repeat them. They suit
-  /// every order and the PN-counter, because no delivery causes another message.
+  /// Returns an operation-based counter's moves up to the moment shown, if they can be repeated.
+  /// They suit every order and the PN-counter, because no delivery causes another message.
   private Optional<Journal> repeatableRun() {
-    return running
-        .find()
-        .filter(
-            _ ->
-                rule.get().isOperationBased()
-                    && !running.isBusy()
-                    && gate.isLive()
-                    && gate.isOpen())
-        .map(Engine::journal)
+    return Optional.of(shown.get())
+        .filter(_ -> rule.get().isOperationBased() && !running.isBusy() && gate.isOpen())
+        .map(place -> place.run().journal().recordedUntil(place.position()))
         .filter(Replay::isRepeatable);
   }
 

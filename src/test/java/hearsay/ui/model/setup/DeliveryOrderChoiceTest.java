@@ -6,7 +6,6 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
-import hearsay.journal.analysis.ManualRun;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.story.StoryException;
@@ -60,15 +59,19 @@ class DeliveryOrderChoiceTest {
     choose(Rule.OPERATIONS_CAUSAL);
     assertThat(atN3(lab.now())).isEqualTo("0, 1 buffered");
 
-    model.storyPlayer().next();
+    model.steps().next();
     settle();
     assertThat(atN3(lab.now())).isEqualTo("0, 0 buffered");
-    model.steps().undo();
+    model.steps().back();
     settle();
     assertThat(atN3(lab.now())).isEqualTo("0, 1 buffered");
     var clipboard = new ArrayList<String>();
-    model.steps().copyStory(clipboard::add);
-    assertThat(clipboard).containsExactly(STORY);
+    model.storyPlayer().copy(clipboard::add);
+    assertThat(clipboard)
+        .singleElement()
+        .asString()
+        .contains("causal", STORY)
+        .doesNotContain("m1>n3");
   }
 
   @Test
@@ -83,7 +86,7 @@ class DeliveryOrderChoiceTest {
     assertThat(model.twin().mainTitle()).isEqualTo(ClusterChoice.name(Rule.OPERATIONS_FIFO));
     assertThat(model.twin().otherTitle()).isEqualTo(ClusterChoice.name(Rule.OPERATIONS_CAUSAL));
 
-    model.steps().undo();
+    model.steps().back();
     settle();
     choose(Rule.OPERATIONS_ARRIVAL);
     assertThat(other().rule()).isEqualTo(Rule.OPERATIONS_CAUSAL);
@@ -99,11 +102,11 @@ class DeliveryOrderChoiceTest {
     choose(Rule.OPERATIONS_FIFO);
     play(STORY, 4);
     compareWith(Rule.OPERATIONS_CAUSAL);
-    var moves = ManualRun.of(model.timeline().journal()).orElseThrow().moves();
+    var moves = model.timeline().run().steps();
     var n2 = new ArrayList<Integer>();
 
     for (var made : moves) {
-      model.timeline().seek(made.position());
+      model.timeline().seek(made.begin());
       lab.pulse();
       n2.add(other().node("n2").orElseThrow().state().version().intValue());
     }
@@ -122,27 +125,29 @@ class DeliveryOrderChoiceTest {
         .contains(Texts.of(StoryException.class).get("step.state", 2, "n1>n2", "m1>n2"));
 
     play("n1+1>m1 m1>n3 m1>n3", 3);
-    new MessageCommands(model.gate(), model.captions(), model.links()).send("n1", List.of("n2"));
+    model.links().messages().send("n1", "n2");
     settle();
 
     assertThat(lab.value("n3")).isEqualTo(1);
     assertThat(atN3(other())).isEqualTo("2, 0 buffered");
     assertThat(lab.now().waiting()).isEmpty();
-    assertThat(lab.caption().content())
-        .isEqualTo(Texts.of(MessageCommands.class).phrase("sending.operations"));
+    assertThat(lab.caption().text())
+        .isEqualTo(Texts.of(MessageCommands.class, "commands").get("sides.state"));
   }
 
   @Test
-  void forkKeepsTheOrderAndTheBuffer() {
+  void continuingKeepsTheOrderAndTheBuffer() {
     choose(Rule.OPERATIONS_CAUSAL);
     play(STORY, 4);
-    var moment = lab.now();
-    choose(Rule.OPERATIONS_FIFO);
+    choose(Rule.PN);
 
-    model.choice().askForFork(moment, "then");
-    model.gate().confirmation().confirm();
+    model.steps().back();
+    settle();
+    model.operations().operate("n1", 1);
     settle();
 
+    assertThat(model.timeline().isLive()).isTrue();
+    assertThat(lab.now().rule()).isEqualTo(Rule.OPERATIONS_CAUSAL);
     assertThat(atN3(lab.now())).isEqualTo("0, 1 buffered");
   }
 
@@ -209,7 +214,7 @@ class DeliveryOrderChoiceTest {
     assertThat(model.storyPlayer().open(story)).isEmpty();
     settle();
     for (int step = 0; step < steps; step++) {
-      model.storyPlayer().next();
+      model.steps().next();
     }
     settle();
   }
