@@ -254,6 +254,9 @@ public final class Twin implements Comparison, AutoCloseable {
   public void end() {
     launcher.cancel();
     ownRuns.clear();
+    Stream.of(timeline.run(), timeline.liveRun())
+        .flatMap(Run::withEarlier)
+        .forEach(run -> run.setCounterpart(null)); // frees the other side's journals
     detach();
   }
 

@@ -16,7 +16,6 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /// A ring of four beside a star around n1: each has links that the other has not.
 class TwinTest {
+  private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
   private static final Link OF_BOTH = new Link("n1", "n2");
   private static final Link OF_RING = new Link("n2", "n3");
   private static final Link OF_STAR = new Link("n1", "n3");
@@ -42,7 +42,6 @@ class TwinTest {
     lab = new PulsedLab(new ClusterSettings(4, Rule.PN, Topology.RING, 0, 1));
     ring = lab.model();
     ring.choice().askFor(TwinVariant.of(Topology.STAR));
-    ring.gate().confirmation().confirm();
     lab.until(() -> ring.twin().shownProperty().get() != null);
     star = Objects.requireNonNull(ring.twin().shownProperty().get());
   }
@@ -55,7 +54,6 @@ class TwinTest {
   @Test
   void aMistakeThatNeedsALogGivesBothSidesOne() {
     ring.choice().askFor(TwinVariant.of(InjectedBug.EARLY_ACK));
-    ring.gate().confirmation().confirm();
 
     lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
 
@@ -66,12 +64,11 @@ class TwinTest {
   @Test
   void aTwinEndsWhenTheFirstStartsOverAsItsLike() {
     ring.choice().askFor(TwinVariant.of(Rule.VERSIONED));
-    ring.gate().confirmation().confirm();
     lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
 
     ring.choice().askFor(Rule.VERSIONED);
     assertThat(ring.gate().confirmation().questionProperty().get())
-        .matches(LAB.pattern("choice.alone", ANY));
+        .isEqualTo(LAB.text("choice.alone"));
     ring.gate().confirmation().confirm();
 
     lab.until(() -> ring.choice().ruleProperty().get() == Rule.VERSIONED && !ring.isBusy());
@@ -172,17 +169,23 @@ class TwinTest {
   }
 
   @Test
-  void onlyTheFirstIsRewiredAndItsPartitionRemains() {
+  void rewiringWaitsForTheEndOfTheComparisonAndKeepsThePartition() {
     ring.links().isolate("n3");
 
     ring.choice().shape().setTopology(Topology.MESH);
     settle();
 
+    assertThat(ring.notices().shown().getFirst().text()).contains(COMMANDS.get("sides.setting"));
+    assertThat(of(ring).topology()).isEqualTo(Topology.RING.text());
+    assertThat(of(star).topology()).isEqualTo(Topology.STAR.text());
+
+    ring.twin().end();
+    ring.choice().shape().setTopology(Topology.MESH);
+    lab.pulse();
+
     assertThat(lab.caption().text())
         .isEqualTo(
-            Texts.of(CommandGate.class, "commands")
-                .get("partition.kept", LAB.text("choice.topology", LAB.text("topology.mesh"))));
-    assertThat(of(star).topology()).isEqualTo(Topology.STAR.text());
+            COMMANDS.get("partition.kept", LAB.text("choice.topology", LAB.text("topology.mesh"))));
   }
 
   @Test
@@ -197,18 +200,6 @@ class TwinTest {
   }
 
   @Test
-  void anUndoGoesOnceTheOtherSideHasDoneSomething() {
-    star.links().toggle(OF_STAR);
-    settle();
-    assertThat(star.captions().currentProperty().get().hasAction()).isTrue();
-
-    ring.links().toggle(OF_RING);
-    settle();
-
-    assertThat(star.captions().currentProperty().get()).isEqualTo(Caption.NONE);
-  }
-
-  @Test
   void faultsOfAllLinksReachThoseThatOnlyTheOtherHas() {
     var lossy = new LinkFaults(false, 0, 0, 0.5, 0, 0);
 
@@ -219,36 +210,42 @@ class TwinTest {
   }
 
   @Test
-  void undoingACutThatOnlyOneCouldMakeTakesNothingBackInTheOther() {
+  void aCutThatOnlyOneSideCouldMakeIsRefusedAndIsNoStep() {
     ring.links().toggle(OF_BOTH);
     ring.links().toggleDirection(OF_RING);
     star.links().toggle(OF_STAR);
-
-    ring.links().undo();
-    ring.links().undo();
     settle();
 
+    assertThat(lab.caption().text()).isEqualTo(COMMANDS.get("sides.link", "n2–n3"));
+    assertThat(star.captions().currentProperty().get().text())
+        .isEqualTo(COMMANDS.get("sides.link", "n1–n3"));
     assertThat(of(ring).cutLinks()).isEqualTo(Set.of(OF_BOTH, OF_BOTH.reversed()));
     assertThat(of(star).cutLinks()).isEqualTo(Set.of(OF_BOTH, OF_BOTH.reversed()));
+
+    ring.steps().back();
+    settle();
+
+    assertThat(lab.now().cutLinks()).isEmpty();
+    assertThat(star.snapshotProperty().get().cutLinks()).isEmpty();
   }
 
   @Test
   void whatOnlyTheOtherWouldLoseWithANodeIsNamedToo() {
-    star.links().toggle(OF_STAR);
-    ring.operations().operate("n3", 1);
+    star.links().toggle(OF_BOTH);
+    ring.operations().operate("n2", 1);
     lab.until(() -> lab.value("n1") == 1 && of(star).operations().value().signum() > 0);
 
-    assertThat(ring.nodes().heldOnlyBy("n3"))
-        .isEqualTo(LAB.text("held.alone", LAB.text("loss.beside", "+1"), "n3"));
+    assertThat(ring.nodes().heldOnlyBy("n2"))
+        .isEqualTo(LAB.text("held.alone", LAB.text("loss.beside", "+1"), "n2"));
   }
 
   @Test
-  void whatOnlyTheOtherCannotDoIsSaidOnItsSide() {
+  void whatOnlyTheOtherCannotDoIsSaid() {
     star.cluster().removeNode("n4");
 
     ring.nodes().crash("n4");
 
-    lab.until(() -> star.captions().currentProperty().get().text().contains("n4"));
+    lab.until(() -> lab.caption().text().contains("n4"));
   }
 
   @Test
@@ -308,7 +305,6 @@ class TwinTest {
   @Test
   void nobodyIsAskedToStartOverForALogThatTheTwinsMistakeForbids() {
     ring.choice().askFor(TwinVariant.of(InjectedBug.AMNESIA));
-    ring.gate().confirmation().confirm();
     lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
 
     ring.choice().askForLog(true);
