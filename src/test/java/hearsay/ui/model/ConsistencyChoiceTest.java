@@ -6,6 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
+import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.util.Objects;
@@ -50,13 +51,14 @@ class ConsistencyChoiceTest {
   }
 
   @Test
-  void comparedLevelStaysWhenTheMainLevelChanges() {
+  void comparedLevelsCannotBeChanged() {
     var other = compareWith(TwinVariant.of(Consistency.MAJORITY));
     choose(WRITE_TWO);
-    lab.until(() -> !other.isBusy() && lab.now().consistency().equals(WRITE_TWO));
 
+    assertThat(lab.caption().text())
+        .isEqualTo(Texts.of(CommandGate.class, "commands").get("sides.setting"));
     assertThat(other.cluster().consistency()).isEqualTo(Consistency.MAJORITY);
-    assertThat(model.twin().mainTitle()).isEqualTo(TEXTS.get("sizes", 2, 1));
+    assertThat(model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
   }
 
   @Test
@@ -74,7 +76,6 @@ class ConsistencyChoiceTest {
 
   private LabViewModel compareWith(TwinVariant variant) {
     model.choice().askFor(variant);
-    model.gate().confirmation().confirm();
     lab.until(() -> model.twin().shownProperty().get() != null);
     return Objects.requireNonNull(model.twin().shownProperty().get());
   }

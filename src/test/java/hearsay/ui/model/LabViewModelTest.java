@@ -76,7 +76,7 @@ class LabViewModelTest {
     assertThat(isSevered(LINK)).isTrue();
     assertThat(isSevered(LINK.reversed())).isTrue();
     assertThat(lab.caption())
-        .isEqualTo(new Caption(LAB.text("links.cut", "n1–n2"), new Caption.Undo()));
+        .isEqualTo(new Caption(LAB.text("links.cut", "n1–n2"), new Caption.Nothing()));
     assertThat(viewModel.links().somethingToHealProperty().get()).isTrue();
 
     viewModel.links().toggle(LINK);
@@ -100,16 +100,14 @@ class LabViewModelTest {
   void aKnifesCutIsOneStepToUndo() {
     viewModel.links().cut(Set.of(LINK, new Link("n1", "n3")));
     lab.pulse();
-    assertThat(viewModel.links().undoableProperty().get())
-        .isEqualTo(LAB.text("links.cut", "n1–n2, n1–n3"));
+    assertThat(lab.caption().text()).isEqualTo(LAB.text("links.cut", "n1–n2, n1–n3"));
 
-    viewModel.links().undo();
+    viewModel.steps().back();
     lab.pulse();
 
     assertThat(isSevered(LINK)).isFalse();
     assertThat(isSevered(new Link("n3", "n1"))).isFalse();
-    assertThat(viewModel.links().redoableProperty().get())
-        .isEqualTo(LAB.text("links.cut", "n1–n2, n1–n3"));
+    assertThat(viewModel.steps().listProperty().get().steps()).hasSize(1);
   }
 
   @Test
@@ -227,24 +225,9 @@ class LabViewModelTest {
   }
 
   @Test
-  void aChangeOfRuleIsAskedFirst() {
-    viewModel.operations().operate("n1", 1);
-    viewModel.choice().askFor(Rule.VERSIONED);
-
-    assertThat(viewModel.gate().confirmation().questionProperty().get())
-        .isEqualTo(LAB.text("choice.restart", LAB.text("rule.versioned")));
-
-    viewModel.gate().confirmation().dismiss();
-
-    assertThat(viewModel.gate().confirmation().questionProperty().get()).isEmpty();
-    lab.until(() -> lab.value("n1") == 1);
-  }
-
-  @Test
   void restartingWithAnotherRuleKeepsTheNumberOfNodesAndStartsAtZero() {
     viewModel.operations().operate("n1", 1);
     viewModel.choice().askFor(Rule.VERSIONED);
-    viewModel.gate().confirmation().confirm();
 
     assertThat(viewModel.gate().progressProperty().get()).isEqualTo(LAB.text("starting", 3));
     assertThat(lab.caption().text()).as("not before it did").isEmpty();
@@ -347,6 +330,7 @@ class LabViewModelTest {
     viewModel.panes().rightTabProperty().set(1);
 
     viewModel.start().resetToDefaults();
+    viewModel.run().resetAll();
 
     assertThat(viewModel.panes().rightTabProperty().get()).isZero();
     assertThat(viewModel.discovery().shownProperty().get()).isFalse();
@@ -354,7 +338,7 @@ class LabViewModelTest {
     assertThat(viewModel.choice().shape().topologyProperty().get()).isEqualTo(Topology.MESH);
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     assertThat(viewModel.appearance().projectorProperty().get()).isFalse();
-    assertThat(viewModel.sessions().hasLastRun()).isTrue();
+    assertThat(viewModel.steps().listProperty().get().hasEarlierRun()).isTrue();
     viewModel.appearance().levelProperty().set(DetailLevel.EXPERT);
     assertThat(viewModel.discovery().shownProperty().get()).isFalse();
   }
@@ -388,7 +372,7 @@ class LabViewModelTest {
   @Test
   void aClickAfterACutTakesTheCaptionAwayThatWouldHideItsStory() {
     viewModel.links().apply(viewModel.partitions().halves().cut());
-    lab.until(() -> lab.caption().action() instanceof Caption.Undo);
+    lab.until(() -> lab.caption().isShown());
 
     viewModel.operations().operate("n1", 1);
 

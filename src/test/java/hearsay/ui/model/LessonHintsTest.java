@@ -148,8 +148,7 @@ class LessonHintsTest {
             .filter(message -> message.link().to().equals(to))
             .filter(message -> name == null || message.name().equals(name))
             .toList();
-    new MessageCommands(user.model.gate(), user.model.captions(), user.model.links())
-        .deliver(waiting.getLast());
+    new MessageCommands(user.model.gate(), user.model.captions()).deliver(waiting.getLast());
   }
 
   private static void clickLink(LessonDriver user, MatchResult found) {

@@ -28,18 +28,18 @@ class MemoryTest {
   }
 
   @Test
-  void aLogIsAskedForBecauseCountersGoToZero() {
+  void onlyAChangeOfStorageStartsOver() {
     lab.model().operations().operate("n1", 1);
-    lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
-    lab.model().choice().askForLog(true);
+    lab.until(() -> lab.value("n1") == 1);
 
-    assertThat(question()).isEqualTo(LAB.text("choice.log", 1));
-    assertThat(isLogged()).isFalse();
-
-    lab.model().gate().confirmation().dismiss();
     lab.model().choice().askForLog(false);
+    lab.pulse();
+    assertThat(lab.value("n1")).isEqualTo(1);
 
-    assertThat(question()).as("it is so already").isEmpty();
+    lab.model().choice().askForLog(true);
+    lab.pulse();
+    assertThat(isLogged()).isTrue();
+    assertThat(lab.value("n1")).isZero();
   }
 
   @Test
@@ -81,7 +81,6 @@ class MemoryTest {
     startOverWithLog();
 
     lab.model().choice().askFor(Rule.VERSIONED);
-    lab.model().gate().confirmation().confirm();
 
     lab.until(() -> lab.now().rule() == Rule.VERSIONED);
     assertThat(isLogged()).isTrue();
@@ -125,17 +124,12 @@ class MemoryTest {
 
   private void startOverWithLog() {
     lab.model().choice().askForLog(true);
-    lab.model().gate().confirmation().confirm();
     lab.until(() -> lab.now().environment().isLogged() && lab.now().nodes().size() == 3);
     lab.until(this::isLogged);
   }
 
   private boolean isLogged() {
     return lab.model().choice().loggedProperty().get();
-  }
-
-  private String question() {
-    return lab.model().gate().confirmation().questionProperty().get();
   }
 
   private static ClusterSettings settings() {

@@ -6,14 +6,13 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import hearsay.teach.lesson.record.Rerun;
-import hearsay.ui.model.session.RecentRuns;
 import hearsay.verify.simulation.Counterexample;
 import hearsay.verify.simulation.Simulation;
 import java.io.IOException;
@@ -45,37 +44,16 @@ class ResumedRunTest {
   }
 
   @Test
-  void anEarlierRunThatWasLookedAtCanBeBroughtBackAgain() throws IOException {
-    try (var lab = new PulsedLab(ClusterSettings.of(1))) {
-      var sessions = lab.model().sessions();
-      lab.model().operations().operate("n1", 1);
-      lab.until(() -> lab.value("n1") == 1);
-      resume(lab, 300);
-      resume(lab, 400);
-      var earlier = sessions.recentRuns().others().getFirst();
-
-      sessions.restore(earlier);
-      lab.until(() -> lab.model().timeline().isRecording());
-      sessions.close();
-
-      assertThat(sessions.recentRuns().others())
-          .map(RecentRuns.Item::text)
-          .containsExactly(earlier.text());
-    }
-  }
-
-  @Test
   void aCutCanBeTakenBackAndMadeAgainAfterNewGossip() throws IOException {
     try (var lab = new PulsedLab(ClusterSettings.of(2))) {
       lab.model().links().isolate("n1");
       lab.until(() -> !lab.now().cutLinks().isEmpty());
 
       resume(lab, 300);
-      lab.model().links().undo();
+      lab.model().steps().back();
       lab.until(() -> lab.now().cutLinks().isEmpty());
 
-      resume(lab, 400);
-      lab.model().links().redo();
+      lab.model().steps().next();
       lab.until(() -> lab.now().cutLinks().size() == 2);
     }
   }
@@ -87,9 +65,11 @@ class ResumedRunTest {
       resume(lab, 300);
       SessionFile.write(file, lab.model().sessions().current(), _ -> {});
       resume(lab, 400);
-      var saved = SessionFile.read(file, _ -> {}).journal();
+      var session = SessionFile.read(file, _ -> {});
+      var saved = session.journal();
+      lab.model().sessions().show(session, "tuned");
 
-      fork(lab, saved.latest());
+      incrementAt(lab, saved.end(), 1);
 
       var tuned = new GossipSettings(3, 300, 2);
       assertThat(lab.model().choice().gossipProperty().get()).isEqualTo(tuned);
@@ -105,50 +85,53 @@ class ResumedRunTest {
       lab.model().sessions().showEnd(() -> LAB.text("rule.versioned"), run, List.of());
       lab.until(() -> lab.model().timeline().isRecording());
 
-      fork(lab, lab.model().timeline().journal().latest());
+      incrementAt(lab, lab.model().timeline().run().steps().getFirst().begin(), 1);
+      assertThat(lab.model().timeline().isLive()).isTrue();
+      lab.model().steps().back();
+      lab.pulse();
 
-      assertThat(lab.model().sessions().recentRuns().others())
-          .map(RecentRuns.Item::text)
-          .containsExactly(LAB.text("rule.versioned"));
+      assertThat(lab.model().sessions().recordingProperty().get())
+          .isEqualTo(LAB.text("rule.versioned"));
     }
   }
 
   @Test
-  void thatAForkMakesNoLessonIsSaidBeforeAFileIsNamed() throws IOException {
+  void aContinuedRunCanBecomeALessonButOneWithABugSaysWhyNot() throws IOException {
     try (var lab = new PulsedLab(ClusterSettings.of(1))) {
+      resume(lab, 300);
       assertThat(lab.model().sessions().canSaveAsLesson()).isTrue();
 
-      resume(lab, 300);
+      lab.model().choice().askFor(InjectedBug.ADDITION);
+      lab.pulse();
 
       assertThat(lab.model().sessions().canSaveAsLesson()).isFalse();
-      assertThat(lab.caption().text()).contains(LESSON_RECORD.text("record.forked"));
+      assertThat(lab.caption().text()).contains(LESSON_RECORD.text("record.broken"));
     }
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void whoHeardWhatAForkLeftBehindSwallowsNoneOfItsClicks(boolean isLogged) throws IOException {
+  void anUpdateInThePastTakesThePlaceOfTheLaterOnes(boolean isLogged) throws IOException {
     try (var lab = new PulsedLab(ClusterSettings.of(2).withLog(isLogged))) {
       lab.model().operations().operate("n1", 1);
       lab.until(() -> lab.value("n2") == 1);
       var moment = lab.now();
       lab.model().operations().operate("n1", 3);
       lab.until(() -> lab.value("n2") == 4);
-      var heard = PnOperations.stored(lab.now());
 
-      fork(lab, moment);
-      lab.model().operations().operate("n1", 2);
+      incrementAt(lab, moment.position(), 2);
 
       lab.until(() -> Verdict.of(lab.now()).text().equals(VERDICT.text("converged", 3)));
-      assertThat(PnOperations.stored(lab.now()).merge(heard).value()).isEqualTo(6);
     }
   }
 
-  private static void fork(PulsedLab lab, ClusterSnapshot moment) {
+  private static void incrementAt(PulsedLab lab, long position, int amount) {
     var old = lab.model().cluster();
-    lab.model().choice().askForFork(moment, "then");
-    lab.model().gate().confirmation().confirm();
-    lab.until(() -> lab.model().cluster() != old && !lab.model().isBusy());
+    lab.model().timeline().seek(position);
+    lab.pulse();
+    lab.model().operations().operate("n1", amount);
+    lab.pulse();
+    assertThat(lab.model().cluster()).as(lab.caption().text()).isNotSameAs(old);
   }
 
   private static void resume(PulsedLab lab, int intervalMillis) {

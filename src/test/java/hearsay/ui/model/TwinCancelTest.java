@@ -14,7 +14,6 @@ class TwinCancelTest {
       var model = lab.model();
       var old = model.cluster();
       model.choice().askFor(TwinVariant.of(Topology.STAR));
-      model.gate().confirmation().confirm();
 
       model.twin().end();
       lab.pulse();

@@ -15,7 +15,6 @@ class TwinTreeTest {
       var model = lab.model();
       model.selection().treeShownProperty().set(true);
       model.choice().askFor(TwinVariant.of(Topology.STAR));
-      model.gate().confirmation().confirm();
       lab.until(() -> model.twin().shownProperty().get() != null);
       var other = Objects.requireNonNull(model.twin().shownProperty().get());
 

@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -11,6 +12,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
+import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.steps.Continuation;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,16 +49,19 @@ class WarningsTest {
       lab.model().cluster().asCluster().time().pause();
       lab.model().operations().operate("n1", 1);
       lab.until(() -> isNewsHeld(lab));
-      choice.askForFork(lab.now(), "0:01");
-      assertThat(question(lab)).matches(LAB.pattern("choice.fork", ANY, 1));
 
       lab.model().nodes().crash("n1");
       lab.until(() -> lab.lifecycle("n1") == Lifecycle.CRASHED);
 
       choice.gossip(choice.gossipProperty().get());
       assertThat(lab.caption().text()).startsWith(LAB.text("choice.gossip.wait", "+1"));
-      choice.askForFork(lab.now(), "0:01");
-      assertThat(question(lab)).matches(LAB.pattern("choice.adrift", ANY, "+1"));
+      lab.model().timeline().seek(lab.now().position());
+      lab.pulse();
+      lab.model().operations().operate("n2", 1);
+      lab.pulse();
+      assertThat(lab.model().notices().shown())
+          .map(Notice::text)
+          .containsExactly(Texts.of(Continuation.class).get("continue.lost", "+1"));
     }
   }
 
@@ -65,9 +71,11 @@ class WarningsTest {
       lab.model().operations().operate("n1", 1);
       lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
       lab.model().choice().askFor(InjectedBug.CLOCK);
-      assertThat(question(lab)).containsPattern(LAB.pattern("choice.break.log", ANY, 0));
+      lab.pulse();
+      assertThat(lab.caption().text()).matches(LAB.pattern("choice.fresh", ANY, 0));
       lab.model().choice().askFor(InjectedBug.EARLY_ACK);
-      assertThat(question(lab)).matches(LAB.pattern("choice.break", ANY));
+      lab.pulse();
+      assertThat(lab.caption().text()).matches(LAB.pattern("choice.fresh", ANY, 1));
     }
   }
 

@@ -27,7 +27,6 @@ class CartCommandsTest {
     try (var lab = start(Rule.LWW)) {
       var model = lab.model();
       model.choice().askFor(TwinVariant.of(Rule.OR_SET));
-      model.gate().confirmation().confirm();
       lab.until(model.twin()::isRunning);
       model.nodes().setClockOffset("n2", 10_000);
       lab.pulse();
@@ -108,7 +107,7 @@ class CartCommandsTest {
   }
 
   @Test
-  void rewindShowsTheCartBeforeTheLatestUpdate() throws IOException {
+  void backShowsTheCartBeforeTheLatestUpdate() throws IOException {
     try (var lab = start(Rule.OR_SET)) {
       lab.model().operations().operate("n1", new Operation.Add(MILK));
       settle(lab, 1);
@@ -116,7 +115,7 @@ class CartCommandsTest {
       settle(lab, 2);
       lab.until(() -> items(lab.now(), "n2").isEmpty());
 
-      lab.model().timeline().rewind();
+      lab.model().steps().back();
       lab.pulse();
 
       assertThat(items(lab.now(), "n2")).containsExactly(MILK);

@@ -129,7 +129,7 @@ class HandoverTest {
   }
 
   @Test
-  void whoeverCanCutCanHealAndTakeItBack() {
+  void whoeverCanCutCanHeal() {
     model.lessons().next();
     played.until(Phase.TURN);
 
@@ -137,8 +137,6 @@ class HandoverTest {
     lab.until(this::isCut);
     model.links().toggle(LINK);
     lab.until(() -> !isCut());
-    model.links().undo();
-    lab.until(this::isCut);
 
     isRefused(() -> model.operations().operate("n1", 1));
   }
@@ -160,7 +158,11 @@ class HandoverTest {
     model.links().toggle(LINK);
     played.until(Phase.READY);
 
-    isRefused(model.links()::undo);
+    model.steps().back();
+    lab.pulse();
+    model.steps().next();
+    lab.pulse();
+    assertThat(isCut()).isTrue();
     model.lessons().next();
     played.until(Phase.ASKING);
     isRefused(model.links()::healAll);

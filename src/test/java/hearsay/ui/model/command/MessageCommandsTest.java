@@ -2,7 +2,6 @@ package hearsay.ui.model.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.model.PulsedLab;
@@ -16,16 +15,18 @@ class MessageCommandsTest {
   private static final ClusterSettings MANUAL = ClusterSettings.of(2).withManual(true);
 
   @Test
-  void historyRefusesADelivery() throws IOException {
+  void aMessageThatWaitsInThePastCanBeReceivedThere() throws IOException {
     try (var lab = new PulsedLab(MANUAL)) {
       var message = waiting(lab);
-      lab.model().momentLinks().seek(lab.now().position() - 1, 0);
-      lab.until(() -> !lab.model().timeline().isLive());
+      commands(lab).drop(message);
+      lab.model().steps().back();
+      lab.pulse();
 
-      commands(lab).deliver(message);
+      commands(lab).deliver(lab.now().waiting().getFirst());
+      lab.pulse();
 
-      assertThat(lab.caption().text()).isEqualTo(Texts.of(CommandGate.class).get("gate.past"));
-      assertThat(lab.model().isBusy()).isFalse();
+      assertThat(lab.model().timeline().isLive()).isTrue();
+      assertThat(lab.value("n2")).isEqualTo(1);
     }
   }
 
@@ -45,11 +46,10 @@ class MessageCommandsTest {
   @Test
   void theFaultsTabCanDropAWaitingMessage() throws IOException {
     try (var lab = new PulsedLab(MANUAL)) {
-      lab.model().links().dropFrame(waiting(lab).frame(), "m1");
+      lab.model().links().messages().drop(waiting(lab));
 
       lab.until(() -> !lab.model().isBusy());
       assertThat(lab.model().cluster().journal().latest().waiting()).isEmpty();
-      assertThat(lab.caption().hasAction()).as("offers to undo a link change").isFalse();
     }
   }
 
@@ -74,6 +74,6 @@ class MessageCommandsTest {
   }
 
   private static MessageCommands commands(PulsedLab lab) {
-    return new MessageCommands(lab.model().gate(), lab.model().captions(), lab.model().links());
+    return new MessageCommands(lab.model().gate(), lab.model().captions());
   }
 }

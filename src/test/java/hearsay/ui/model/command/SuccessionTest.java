@@ -1,49 +1,52 @@
 package hearsay.ui.model.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
-import java.util.List;
+import hearsay.journal.snapshot.DiscoverySnapshot;
+import hearsay.ui.model.PulsedLab;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SuccessionTest {
   private static final ClusterSettings THREE = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
 
   @Test
-  void aRunEndsBeforeItsTeardownButAfterItsLastClick() throws Exception {
-    try (var old = Cluster.start(THREE)) {
-      var succession = new ClusterReplacement(List.of(old));
-      succession.start(() -> Cluster.start(THREE)).close();
+  void aRunEndsAfterItsLastClick() throws Exception {
+    try (var lab = new PulsedLab(THREE)) {
+      lab.model().operations().operate("n1", 1);
+      lab.model().choice().startOver();
+      lab.model().steps().back();
+      lab.pulse();
 
-      old.crash("n3");
-      assertThat(succession.finalSnapshot(old.journal().latest()).down()).isEmpty();
-
-      old.operate("n1", 1).join();
-      await().until(() -> old.journal().latest().operations().increments().signum() > 0);
-      assertThat(succession.finalSnapshot(old.journal().latest()).operations().increments())
-          .isOne();
+      assertThat(lab.model().timeline().isLive()).isFalse();
+      assertThat(lab.value("n1")).isEqualTo(1);
     }
   }
 
   @Test
-  void whatIsKeptOfARunLacksTheTeardownThatTheWindowSaw() throws Exception {
-    var old = Cluster.start(THREE);
-    try (var running = new RunningCluster(old)) {
-      running.replace(
-          "",
-          () -> {
-            old.crash("n3");
-            return Cluster.start(THREE);
-          },
-          reason -> {});
-      await().pollInSameThread().until(() -> !running.read().snapshot().down().isEmpty());
-      await().pollInSameThread().until(running::runCallbacks);
+  void backShowsARunAsItWasBeforeItsTeardown() throws Exception {
+    try (var lab = new PulsedLab(THREE.withDiscovery(new DiscoveryChoice.Embedded(0)))) {
+      lab.model().operations().operate("n1", 1);
+      lab.until(() -> lab.value("n3") == 1 && registered(lab) == 3);
 
-      assertThat(running.ended().orElseThrow().last().down()).isEmpty();
+      lab.model().choice().startOver();
+      lab.model().steps().back();
+      lab.pulse();
+
+      assertThat(lab.value("n3")).isEqualTo(1);
+      assertThat(lab.now().down()).isEmpty();
+      assertThat(registered(lab)).isEqualTo(3);
     }
+  }
+
+  private static long registered(PulsedLab lab) {
+    return Stream.ofNullable(lab.now().environment().discovery())
+        .flatMap(found -> found.contacts().values().stream())
+        .filter(DiscoverySnapshot.Contact::isRegistered)
+        .count();
   }
 }

@@ -3,7 +3,6 @@ package hearsay.ui.model.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
-import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
@@ -24,7 +23,7 @@ class LastingWordsTest {
       lab.model().verdict().whyShownProperty().set(true);
       lab.model().operations().operate("n1", 1);
       lab.until(() -> !lab.model().story().costProperty().get().text().isEmpty());
-      lab.model().choice().askFor(Rule.VERSIONED);
+      lab.model().choice().askToEndRun(() -> {});
 
       assertThat(words(lab.model())).noneMatch(LastingWordsTest::isPseudo);
 

@@ -87,7 +87,7 @@ class LessonRemoteTest {
       user.until(Phase.TURN);
       user.model.operations().operate("n3", 5);
       user.until(() -> user.lessons.cluster().waiting().size() == 2);
-      new MessageCommands(user.model.gate(), user.model.captions(), user.model.links())
+      new MessageCommands(user.model.gate(), user.model.captions())
           .deliver(user.lessons.cluster().waiting().getFirst());
       user.until(() -> user.progress().visits().getLast().moves() == 2);
 

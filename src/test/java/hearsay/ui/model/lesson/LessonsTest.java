@@ -13,7 +13,6 @@ import hearsay.ui.model.PlayedLesson;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Lessons.View;
-import hearsay.ui.model.message.Caption;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -192,22 +191,31 @@ class LessonsTest {
   }
 
   @Test
-  void workThatALessonEndsCanBeBroughtBackButNotWhatALessonDid() throws IOException {
+  void workThatALessonEndsCanBeBroughtBackAfterIt() throws IOException {
     lab.model().operations().operate("n1", 7);
     lab.until(() -> lab.value("n1") == 7);
 
     playToItsQuestion();
-    assertThat(lab.caption().action()).isInstanceOf(Caption.RestoreRun.class);
-
     lessons.restart();
     played.until(Phase.TURN);
     assertThat(lab.caption().isShown()).isFalse();
+    lessons.close();
+    lab.pulse();
+
+    for (int press = 0; press < 5; press++) {
+      lab.model().steps().back();
+      lab.pulse();
+      if (lab.value("n1") == 7) {
+        break;
+      }
+    }
+    assertThat(lab.value("n1")).isEqualTo(7);
   }
 
   @Test
   void anAnswerIsGivenInSightAlthoughARecordingWasShown() throws IOException {
     playToItsQuestion();
-    lab.model().sessions().restore();
+    lab.model().sessions().show(lab.model().sessions().current(), "talk");
     lab.until(lab.model().timeline()::isRecording);
 
     lessons.answer().press(2);

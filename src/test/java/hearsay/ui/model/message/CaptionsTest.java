@@ -7,9 +7,7 @@ import org.junit.jupiter.api.Test;
 class CaptionsTest {
   @Test
   void feedbackYieldsToTheNextActionButOtherOffersStay() {
-    assertThat(survivesTheNextAction(new Caption.RestoreRun())).isFalse();
     assertThat(survivesTheNextAction(new Caption.Nothing())).isFalse();
-    assertThat(survivesTheNextAction(new Caption.Undo())).isFalse();
     assertThat(survivesTheNextAction(new Caption.StartDiscovery())).isTrue();
   }
 

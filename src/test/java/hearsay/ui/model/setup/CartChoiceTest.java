@@ -84,14 +84,11 @@ class CartChoiceTest {
     try (var lab = new PulsedLab()) {
       var model = lab.model();
       model.choice().askFor(TwinVariant.of(Rule.VERSIONED));
-      model.gate().confirmation().confirm();
       lab.until(model.twin()::isRunning);
 
       model.choice().askFor(Rule.OR_SET);
       assertThat(model.gate().confirmation().questionProperty().get())
-          .isEqualTo(
-              LAB.text(
-                  "choice.alone", LAB.text("choice.cart", ClusterChoice.name(Rule.OR_SET), 3)));
+          .isEqualTo(LAB.text("choice.alone"));
       model.gate().confirmation().confirm();
       lab.until(() -> lab.now().rule().equals(Rule.OR_SET));
 
@@ -100,17 +97,20 @@ class CartChoiceTest {
   }
 
   @Test
-  void cartIsForkedWhileALargeLoggedCounterRuns() throws IOException {
+  void cartIsContinuedWhileALargeLoggedCounterRuns() throws IOException {
     try (var cart = new PulsedLab(CART);
         var lab = new PulsedLab(ClusterSettings.of(13).withLog(true))) {
       cart.model().operations().operate("n1", new Operation.Add(Item.EGGS));
       cart.until(() -> cart.now().node("n1").orElseThrow().state().version().signum() > 0);
       var moment = cart.now();
 
-      lab.model().choice().askForFork(moment, "0:01");
-      lab.model().gate().confirmation().confirm();
-      lab.until(() -> lab.now().rule().equals(Rule.LWW));
+      lab.model().sessions().show(cart.model().sessions().current(), "cart");
+      lab.model().timeline().toEnd();
+      lab.pulse();
+      lab.model().links().isolate("n1");
+      lab.pulse();
 
+      assertThat(lab.model().timeline().isLive()).isTrue();
       assertThat(lab.now().nodes()).hasSize(3);
       assertThat(lab.now().node("n1").orElseThrow().state())
           .isEqualTo(moment.node("n1").orElseThrow().state());
@@ -119,7 +119,6 @@ class CartChoiceTest {
 
   private static void choose(PulsedLab lab, Rule rule) {
     lab.model().choice().askFor(rule);
-    lab.model().gate().confirmation().confirm();
     lab.until(() -> lab.now().rule().equals(rule));
   }
 

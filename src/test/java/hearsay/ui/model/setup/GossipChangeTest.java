@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.GossipSettings;
 import hearsay.ui.model.PulsedLab;
-import hearsay.ui.model.session.RecentRuns;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +46,7 @@ class GossipChangeTest {
   }
 
   @Test
-  void startingOverKeepsTheRunsBeforeAndAfterTheChange() {
+  void startingOverKeepsTheStepsBeforeAndAfterTheChange() {
     var model = lab.model();
     model.links().apply(model.partitions().halves().cut());
     lab.until(() -> !lab.now().cutLinks().isEmpty());
@@ -57,18 +56,18 @@ class GossipChangeTest {
     lab.until(() -> model.choice().gossipProperty().get().fanout() == 2 && !model.isBusy());
     model.links().healAll();
     lab.until(() -> lab.now().cutLinks().isEmpty() && lab.now().isAgreed());
-    var counted = model.sessions().recentRuns().lastRun().orElseThrow();
 
     model.choice().startOver();
 
     lab.until(() -> lab.value("n1") == 0);
-    var away = model.sessions().recentRuns();
-    assertThat(away.lastRun().orElseThrow()).isNotSameAs(counted);
-    assertThat(away.others()).map(RecentRuns.Item::session).containsExactly(counted.session());
+    model.steps().back();
+    lab.pulse();
+    assertThat(lab.value("n1")).isEqualTo(1);
+    assertThat(model.steps().listProperty().get().steps()).hasSize(3);
   }
 
   @Test
-  void theRunWithUpdatesIsKeptAfterTwoChangesWithANodeDown() {
+  void theStepsAreKeptAfterTwoChangesWithANodeDown() {
     var model = lab.model();
     model.operations().operate("n1", 1);
     lab.until(() -> lab.value("n3") == 1);
@@ -80,9 +79,9 @@ class GossipChangeTest {
       lab.until(() -> model.choice().gossipProperty().get().fanout() == fanout && !model.isBusy());
     }
 
-    assertThat(model.sessions().recentRuns().others())
-        .map(run -> run.session().get().journal().latest().operations().recent())
-        .singleElement()
-        .satisfies(counted -> assertThat(counted).hasSize(1));
+    assertThat(model.steps().listProperty().get().steps())
+        .map(Object::toString)
+        .containsExactly("add 1 at n1", "crash n2");
+    assertThat(lab.now().down()).hasSize(1);
   }
 }

@@ -76,7 +76,7 @@ class QuorumEffectTest {
   }
 
   @Test
-  void gossipSettingsAskBeforeAbandoningAWaitingWrite() {
+  void aWaitingWriteSurvivesAChangeOfGossipSettings() {
     var model = lab.model();
     var cluster = model.cluster();
     choice.consistency().set(Consistency.MAJORITY);
@@ -87,11 +87,12 @@ class QuorumEffectTest {
 
     choice.gossip(choice.gossipProperty().get());
     lab.pulse();
-    assertThat(model.cluster()).isSameAs(cluster);
-
-    model.gate().confirmation().confirm();
-    lab.pulse();
     assertThat(model.cluster()).isNotSameAs(cluster);
+    assertThat(lab.now().requests().pending()).isEqualTo(1);
+
+    model.pace().togglePause();
+    lab.until(() -> lab.now().requests().pending() == 0);
+    assertThat(lab.now().requests().confirmed()).isEqualTo(1);
   }
 
   private String caption() {
