@@ -80,7 +80,7 @@ final class HistoryChapter {
     driver.checkAndCapture(
         "20-timeline-past",
         "stepped back two updates with Page Up",
-        now -> !driver.isLive() && acknowledged(now) == 3);
+        now -> !driver.isLive() && acknowledged(now) == 2);
     driver.captureDark("20-timeline-past");
     driver.robot().clickAt("scrubber", 0.5);
     driver.checkAndCapture(
@@ -90,8 +90,7 @@ final class HistoryChapter {
   private void showCausality() {
     driver.robot().type(KeyCode.END);
     driver.until("the live cluster is shown", now -> driver.isLive());
-    driver.robot().type(KeyCode.PAGE_UP);
-    driver.robot().type(KeyCode.PAGE_UP);
+    driver.showUpdate(3);
     driver.until("the middle update is shown", now -> !driver.isLive() && acknowledged(now) == 3);
     driver.robot().clickSelectedRow();
     driver.robot().click("tab-spaceTime");

@@ -3,6 +3,7 @@ package hearsay.ui.tour;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -102,6 +103,19 @@ final class TourDriver {
     FxThread.run(() -> dark.set(true));
     screenshots.take(picture + "-dark", scene);
     FxThread.run(() -> dark.set(false));
+  }
+
+  /// Shows the moment at which an update of this run was applied. The first has the number 1.
+  void showUpdate(int number) {
+    FxThread.run(
+        () -> {
+          var timeline = viewModel().timeline();
+          timeline.seekTo(
+              timeline.journal().read(0, Integer.MAX_VALUE).stream()
+                  .filter(entry -> entry.event() instanceof JournalEvent.OperationsApplied)
+                  .toList()
+                  .get(number - 1));
+        });
   }
 
   boolean isLive() {

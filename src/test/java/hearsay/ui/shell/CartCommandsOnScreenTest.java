@@ -71,7 +71,7 @@ class CartCommandsOnScreenTest {
   void searchFindsTheRulesAndSetsAClock() {
     var found = find("orset").getFirst();
     lab.run(found.action()::run);
-    confirm(Rule.OR_SET);
+    untilRuns(Rule.OR_SET);
 
     lab.run(find(SHELL.text("node.clock") + " n2").getFirst().action()::run);
 
@@ -84,11 +84,10 @@ class CartCommandsOnScreenTest {
 
   private void choose(Rule rule) {
     lab.choose("#rule", SHELL.text("rule." + rule.keyword(), ClusterChoice.name(rule)));
-    confirm(rule);
+    untilRuns(rule);
   }
 
-  private void confirm(Rule rule) {
-    lab.confirmIfAsked();
+  private void untilRuns(Rule rule) {
     lab.untilSnapshot(now -> now.rule().equals(rule) && now.running().size() == 3);
   }
 

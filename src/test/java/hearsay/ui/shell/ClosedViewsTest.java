@@ -48,7 +48,6 @@ class ClosedViewsTest {
     var model = lab.viewModel();
     lab.run(() -> model.appearance().levelProperty().set(DetailLevel.EXPERT));
     lab.run(() -> model.choice().askFor(TwinVariant.of(Topology.STAR)));
-    lab.confirmIfAsked();
     watch("#twin");
     lab.run(
         () -> {

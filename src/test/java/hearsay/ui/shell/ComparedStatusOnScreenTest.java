@@ -26,10 +26,7 @@ class ComparedStatusOnScreenTest {
   @BeforeEach
   void compare() {
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
-    lab.until(() -> lab.isShown("#twin") || lab.isShown("#restart"));
-    if (!lab.isShown("#twin")) {
-      lab.click("#restart");
-    }
+
     lab.until(() -> lab.isShown("#twin #words"));
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.settings.DetailLevel;
@@ -36,9 +35,6 @@ class DistinctLabelsTest {
     var choice = model.choice();
     lab.increment();
     check("lecture", () -> {});
-    check("switch prompt", () -> choice.askFor(Rule.VERSIONED));
-    check("storage prompt", () -> choice.askForLog(true));
-    check("bug prompt", () -> choice.askFor(InjectedBug.SUMS));
     check("end prompt", () -> choice.askToEndRun(() -> {}));
     check("partition menu", () -> lab.window().actions().get("partition.choose").run());
     check("partition", () -> lab.robot().lookup("#halves").queryButton().fire());
@@ -47,10 +43,9 @@ class DistinctLabelsTest {
     check("crash", () -> model.nodes().crash("n2"));
     check("paused", model.pace()::togglePause);
     check("history", () -> model.timeline().seek(model.timeline().journal().end() - 1));
-    check("fork prompt", () -> choice.askForFork(lab.now(), "0:01"));
     check("live", model.timeline()::backToLive);
-    check("comparison prompt", () -> choice.askFor(TwinVariant.of(Rule.VERSIONED)));
-    check("comparison", model.gate().confirmation()::confirm);
+    check("comparison", () -> choice.askFor(TwinVariant.of(Rule.VERSIONED)));
+    check("switch prompt", () -> choice.askFor(Rule.OR_SET));
     check("stop prompt", choice::askToEndTwin);
     check("lesson list", model.lessons()::choose);
     lab.run(model.lessons()::startNextLesson);

@@ -34,10 +34,9 @@ class EngineOnScreenTest {
           twin.setOtherEngines(List.of(new OtherEngine("Tiny 1", engine)));
           lab.viewModel().choice().askFor(twin.variants().getLast());
         });
-    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
 
-    lab.until(() -> lab.node("#pause").isDisabled() && lab.node("#step").isDisabled());
+    lab.until(() -> lab.node("#pause").isDisabled() && lab.node("#pace").isDisabled());
     assertThat(lab.text("#twinHere")).isEqualTo("Hearsay");
     assertThat(lab.text("#twinThere")).isEqualTo("Tiny 1");
     assertThat(lab.text("#twin #engineWords"))

@@ -1,6 +1,5 @@
 package hearsay.ui.shell;
 
-import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
@@ -24,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Checks the whole action list, so that a new command is covered without a new test.
 class EveryActionTest {
   /// Commands whose name says that they end the partition.
-  private static final Set<String> ENDING = Set.of("name.healAll", "link.heal", "name.startOver");
+  private static final Set<String> ENDING =
+      Set.of("name.healAll", "link.heal", "name.startOver", "name.resetAll");
 
   /// Commands that leave the window, or change the texts by which the other commands are found.
   private static final Set<String> SKIPPED =
@@ -43,7 +43,7 @@ class EveryActionTest {
 
   @Test
   @Tag("long")
-  void noCommandEndsAPartitionOrAWaitingWriteUnasked() {
+  void noCommandEndsAPartitionOrAWaitingWriteUnlessBackRestoresThem() {
     var cluster = prepare();
     var titles = List.copyOf(lab.onFx(this::commands).keySet());
     assertThat(titles).hasSizeGreaterThan(100);
@@ -59,11 +59,12 @@ class EveryActionTest {
       var isBridged =
           now.groups().stream().anyMatch(side -> side.members().containsAll(Set.of("n1", "n3")));
       var isReplaced = !cluster.equals(lab.onFx(lab.viewModel()::cluster));
-      if (isBridged || isReplaced || !cluster.isRunning("n1")) {
+      if (isReplaced ? !isRestoredByBack() : isBridged || !cluster.isRunning("n1")) {
         surprises.add(title);
       }
       lab.run(lab.viewModel().gate().confirmation()::dismiss);
-      lab.run(lab.viewModel().timeline()::closeRecording);
+      lab.run(lab.viewModel().timeline()::backToLive);
+      lab.run(lab.viewModel().twin()::end);
       if (isReplaced || isChanged(cluster)) {
         cluster = prepare();
       }
@@ -83,8 +84,7 @@ class EveryActionTest {
 
     lab.until(() -> lab.node("#addNode").isDisabled());
     assertThat(lockable).allMatch(id -> lab.node(id).isDisabled());
-    assertThat(lab.onFx(lab.window().actions().get("name.undo").text()::get))
-        .isEqualTo(SHELL.text("name.undo"));
+
     assertThat(lab.node("#pause").isDisabled()).isFalse();
   }
 
@@ -100,6 +100,13 @@ class EveryActionTest {
     cluster.operate("n1", 1).join();
     lab.untilSnapshot(now -> now.requests().pending() == 1);
     return cluster;
+  }
+
+  private boolean isRestoredByBack() {
+    lab.run(lab.viewModel().steps()::back);
+    settle();
+    var shown = lab.onFx(lab.viewModel().timeline()::shown);
+    return shown.cutLinks().size() == 4 && shown.requests().pending() == 1;
   }
 
   private static boolean isChanged(Cluster cluster) {

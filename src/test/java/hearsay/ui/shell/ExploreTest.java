@@ -72,7 +72,6 @@ class ExploreTest {
     expert();
 
     lab.choose("#rule", SHELL.text("rule.inject"), BUGS.text("sums.name"));
-    lab.confirmIfAsked();
 
     lab.untilSnapshot(now -> now.environment().bug() == InjectedBug.SUMS);
     lab.until(() -> lab.isShown("#mistake"));
@@ -133,7 +132,6 @@ class ExploreTest {
 
   private void keepLogs() {
     lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("log.with"));
-    lab.confirmIfAsked();
     lab.untilSnapshot(now -> now.environment().isLogged() && now.nodes().size() == 5);
     lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
   }

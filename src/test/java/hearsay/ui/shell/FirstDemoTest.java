@@ -114,7 +114,7 @@ class FirstDemoTest {
     var name = ClusterChoice.name(rule);
     used.addAll(List.of(lab.onFx(() -> lab.text("#rule")), name));
     lab.choose("#rule", SHELL.text("rule." + rule.keyword(), name));
-    click("#restart");
+
     lab.untilSnapshot(
         now ->
             now.rule().equals(rule)

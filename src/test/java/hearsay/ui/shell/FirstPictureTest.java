@@ -84,7 +84,7 @@ class FirstPictureTest {
     shown(() -> lab.viewModel().selection().selectedNodeProperty().set("n2"));
     shown(() -> lab.viewModel().discovery().toggle());
     shown(() -> appearance.projectorProperty().set(true));
-    shown(() -> lab.viewModel().timeline().stepBack());
+    shown(() -> lab.viewModel().steps().back());
     shown(() -> appearance.projectorProperty().set(false));
     shown(() -> lab.stage().setWidth(1000));
   }

@@ -59,7 +59,7 @@ class GestureTest {
   }
 
   @Test
-  void theKnifeCutsWhatItCrossesAndOneUndoTakesThatBack() {
+  void theKnifeCutsWhatItCrossesAndOneBackTakesThatBack() {
     lab.run(() -> lab.viewModel().choice().shape().setTopology(Topology.RING));
     lab.untilSnapshot(now -> now.links().size() == 10);
     var one = lab.middle(LINK);
@@ -68,9 +68,9 @@ class GestureTest {
     lab.drag(one.interpolate(other, -0.2), one.interpolate(other, 1.2));
 
     lab.until(() -> lab.severed().equals(Set.of(LINK, LINK.reversed(), NEXT, NEXT.reversed())));
-    lab.click("#captionAction");
+    lab.click("#stepBack");
     lab.until(() -> lab.severed().isEmpty());
-    assertThat(lab.onFx(() -> lab.viewModel().links().undoableProperty().get())).isEmpty();
+    assertThat(lab.onFx(() -> lab.now().links())).as("still a ring").hasSize(10);
   }
 
   @Test

@@ -29,6 +29,7 @@ import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.PopupWindow;
@@ -152,15 +153,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     letGo();
   }
 
-  /// Confirms the pending prompt. An empty cluster is replaced without one.
-  public void confirmIfAsked() {
-    WaitForAsyncUtils.waitForFxEvents();
-    if (!onFx(viewModel().gate().confirmation().questionProperty()::get).isEmpty()) {
-      click("#restart");
-    }
-  }
-
-  /// Gives the cluster something to lose, so that replacing it needs a confirmation.
+  /// Takes a step, which gives the cluster something to lose.
   public void increment() {
     run(() -> viewModel().operations().operate("n1", 1));
     untilSnapshot(now -> !now.operations().acknowledged().isEmpty());
@@ -186,6 +179,20 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
         .filter(PopupWindow.class::isInstance)
         .flatMap(popup -> popup.getScene().getRoot().lookupAll(".menu-item .label").stream())
         .filter(node -> node instanceof Labeled label && label.getText().equals(text))
+        .findFirst();
+  }
+
+  /// Presses keys together in the notes window, which must be open.
+  void pushInNotes(KeyCode... keys) {
+    var notes = onFx(LabOnScreen::notes).orElseThrow();
+    run(notes::requestFocus);
+    until(notes::isFocused);
+    robot.targetWindow(notes).push(keys);
+  }
+
+  static Optional<Window> notes() {
+    return Window.getWindows().stream()
+        .filter(window -> window.getScene().lookup("#teacherNotes") != null)
         .findFirst();
   }
 

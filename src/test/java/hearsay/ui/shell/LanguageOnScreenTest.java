@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Language;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.Topology;
 import hearsay.ui.Clipped;
 import hearsay.ui.Untranslated;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.PaneChoice;
-import hearsay.ui.model.setup.TwinVariant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +92,7 @@ class LanguageOnScreenTest {
       see(tab, () -> press("#tab-" + tab));
     }
     see("a node", () -> model.selection().selectedNodeProperty().set("n1"));
-    see("the past", () -> model.timeline().stepBack(StepSize.OPERATION));
+    see("the past", model.steps()::back);
     lab.run(model.timeline()::backToLive);
     lab.run(() -> model.panes().toggleMaximized(PaneChoice.Maximized.BOTTOM));
     for (var tab : List.of("values", "traffic", "events", "spaceTime")) {
@@ -107,7 +105,7 @@ class LanguageOnScreenTest {
       lab.run(() -> press("#" + panel));
     }
     lab.increment();
-    see("a question", () -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    see("a question", () -> model.choice().askToEndRun(() -> {}));
     lab.run(model.gate().confirmation()::dismiss);
     lab.run(model.lessons()::choose);
     lab.until(() -> lab.isShown("#lesson-one-click"));

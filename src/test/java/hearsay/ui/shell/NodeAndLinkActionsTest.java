@@ -17,7 +17,7 @@ class NodeAndLinkActionsTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
-  void paletteTracesCutsOneDirectionRemovesAndRewinds() {
+  void paletteTracesCutsOneDirectionRemovesAndGoesBack() {
     run("node.increment", "n1");
     lab.until(() -> lab.values().stream().allMatch(value -> value == 1));
     run("node.trace", "n1");
@@ -27,7 +27,7 @@ class NodeAndLinkActionsTest {
     lab.until(() -> lab.severed().equals(Set.of(new Link("n3", "n1"))));
     run("node.remove", "n2");
     lab.untilSnapshot(now -> now.nodes().keySet().equals(Set.of("n1", "n3", "n4", "n5")));
-    run("view.history", "");
+    run("menu.edit", SHELL.text("command.back"));
     lab.until(() -> !lab.viewModel().timeline().isLive());
   }
 

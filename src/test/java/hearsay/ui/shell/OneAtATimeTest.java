@@ -21,17 +21,19 @@ class OneAtATimeTest {
       new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
-  void whatIsArmedWaitsWhileThePastIsShown() {
+  void whatIsArmedIsFiredAtTheMomentShown() {
+    lab.increment();
     lab.robot().press(KeyCode.CONTROL).type(KeyCode.DIGIT1).release(KeyCode.CONTROL);
     lab.until(() -> lab.isShown("#fire"));
 
     lab.robot().type(KeyCode.HOME);
-    lab.until(() -> lab.isShown("#pastBanner") && !lab.isShown("#fire"));
-    lab.robot().type(KeyCode.ENTER, KeyCode.END);
+    lab.until(() -> lab.isShown("#pastBanner") && lab.isShown("#fire"));
+    lab.robot().type(KeyCode.ENTER);
 
-    lab.until(() -> lab.isShown("#fire"));
+    lab.until(() -> lab.viewModel().timeline().isLive() && !lab.isShown("#fire"));
+    lab.until(() -> lab.values().equals(List.of(1L, 1L, 1L, 1L, 1L)));
     assertThat(lab.viewModel().notices().shown()).isEmpty();
-    assertThat(lab.values()).containsOnly(0L);
+    assertThat(lab.onFx(() -> lab.now().operations().value())).isEqualTo(1);
   }
 
   @Test

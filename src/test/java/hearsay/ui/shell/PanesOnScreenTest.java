@@ -57,7 +57,7 @@ class PanesOnScreenTest {
     lab.robot().type(KeyCode.F);
     lab.until(() -> !lab.isShown("#graph"));
     lab.increment();
-    lab.run(() -> lab.viewModel().choice().askFor(Rule.VERSIONED));
+    lab.run(() -> lab.viewModel().choice().askToEndRun(() -> {}));
     lab.until(() -> lab.isShown("#graph"));
   }
 

@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.SHELL;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.selection.Selection;
@@ -12,6 +13,7 @@ import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.steps.Steps;
 import java.nio.file.Path;
 import java.util.Set;
 import javafx.scene.input.KeyCode;
@@ -28,17 +30,16 @@ class PresenterTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
-  void whatARemoteSendsNeverLeavesALecturePausedWithoutAWayBackByTheRemote() {
+  void whatARemoteSendsNeverPausesALecture() {
     lab.untilWords(LAB.text("invite"));
     lab.robot().type(KeyCode.PAGE_DOWN);
-    lab.until(() -> lab.text("#captionText").startsWith(LAB.text("pace.nothing")));
+    lab.until(() -> lab.text("#captionText").equals(Texts.of(Steps.class).get("next.none")));
     assertThat(lab.now().isPaused()).isFalse();
 
     lab.robot().type(KeyCode.SPACE);
     lab.until(() -> lab.isShown("#paused"));
     assertThat(lab.areApart("#paused", "#node-n1")).isTrue();
-    lab.robot().type(KeyCode.PAGE_UP);
-
+    lab.robot().type(KeyCode.SPACE);
     lab.untilSnapshot(now -> !now.isPaused());
     lab.until(() -> !lab.isShown("#paused"));
   }
@@ -59,6 +60,7 @@ class PresenterTest {
   @Test
   void theRemoteWorksWhileABookmarkIsBeingNamed() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE));
+    lab.increment();
     lab.robot().type(KeyCode.B);
     lab.until(() -> lab.isShown(".bookmark-name"));
 
@@ -225,15 +227,17 @@ class PresenterTest {
     makeSmallest();
     lab.click("#projector");
     lab.run(() -> choice.askFor(TwinVariant.of(Rule.VERSIONED)));
-    lab.confirmIfAsked();
+
     lab.until(() -> lab.isShown("#twin"));
 
-    lab.run(() -> choice.askForFork(lab.viewModel().snapshotProperty().get(), "0:01"));
+    lab.increment();
+    lab.run(() -> choice.askToEndRun(() -> {}));
+    var question = lab.onFx(lab.viewModel().gate().confirmation().questionProperty()::get);
 
     lab.until(
         () ->
             lab.node("#questionText .text") instanceof Text drawn
-                && drawn.getText().endsWith(LAB.text("choice.fork", "0:01", 2))
+                && drawn.getText().equals(question)
                 && lab.isInside("#questionText")
                 && lab.areApart("#questionText", "#restart")
                 && lab.areApart("#questionText", "#words"));

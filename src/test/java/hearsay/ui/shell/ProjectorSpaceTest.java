@@ -116,7 +116,6 @@ class ProjectorSpaceTest {
   private void compareCarts() {
     startCarts(Rule.LWW);
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.OR_SET)));
-    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin") && !lab.viewModel().isBusy());
   }
 

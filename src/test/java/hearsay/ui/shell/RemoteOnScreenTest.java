@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Window;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,9 +63,9 @@ class RemoteOnScreenTest {
   }
 
   @Test
-  void arrowsPlayAndUndoAStoryInFullScreen() {
+  void arrowsPlayAndTakeBackAStoryInFullScreen() {
     lab.run(() -> lab.viewModel().storyPlayer().open(STORY));
-    lab.until(() -> lab.viewModel().storyPlayer().isOpen() && !lab.viewModel().isBusy());
+    lab.until(() -> lab.viewModel().storyPlayer().ownsRun() && !lab.viewModel().isBusy());
     enterFullScreen();
 
     lab.robot().type(KeyCode.RIGHT);
@@ -151,40 +150,27 @@ class RemoteOnScreenTest {
     start(PAGES, Phase.READY);
     lab.fillScreen();
     lab.robot().type(KeyCode.N);
-    lab.until(() -> notes().isPresent());
+    lab.until(() -> LabOnScreen.notes().isPresent());
 
     for (var blank : new KeyCode[] {KeyCode.PERIOD, KeyCode.B}) {
-      typeInNotes(blank);
+      lab.pushInNotes(blank);
       lab.until(() -> lab.isShown(".blank"));
-      typeInNotes(blank);
+      lab.pushInNotes(blank);
       lab.until(() -> !lab.isShown(".blank"));
     }
-    typeInNotes(KeyCode.RIGHT);
+    lab.pushInNotes(KeyCode.RIGHT);
     untilPage(1);
-    typeInNotes(KeyCode.PAGE_UP);
+    lab.pushInNotes(KeyCode.PAGE_UP);
     untilPage(0);
-    typeInNotes(KeyCode.F5);
+    lab.pushInNotes(KeyCode.F5);
     lab.until(lab.stage()::isFullScreen);
-    typeInNotes(KeyCode.ESCAPE);
+    lab.pushInNotes(KeyCode.ESCAPE);
     lab.until(() -> !lab.stage().isFullScreen());
-    typeInNotes(KeyCode.ESCAPE);
-    assertThat(lab.onFx(RemoteOnScreenTest::notes)).isPresent();
+    lab.pushInNotes(KeyCode.ESCAPE);
+    assertThat(lab.onFx(LabOnScreen::notes)).isPresent();
 
-    typeInNotes(KeyCode.N);
-    lab.until(() -> notes().isEmpty());
-  }
-
-  private void typeInNotes(KeyCode key) {
-    var window = lab.onFx(RemoteOnScreenTest::notes).orElseThrow();
-    lab.run(window::requestFocus);
-    lab.until(window::isFocused);
-    lab.robot().targetWindow(window).type(key);
-  }
-
-  private static Optional<Window> notes() {
-    return Window.getWindows().stream()
-        .filter(window -> window.getScene().lookup("#teacherNotes") != null)
-        .findFirst();
+    lab.pushInNotes(KeyCode.N);
+    lab.until(() -> LabOnScreen.notes().isEmpty());
   }
 
   private Optional<Node> focusedCard() {

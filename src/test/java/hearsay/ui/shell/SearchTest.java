@@ -51,7 +51,7 @@ class SearchTest {
     "tr, yavaş, boz, geri git"
   })
   void everydayWordsFindCommands(String language, String slow, String damage, String back) {
-    var expected = Map.of(slow, "network.faults", damage, "node.crash", back, "history.rewind");
+    var expected = Map.of(slow, "network.faults", damage, "node.crash", back, "command.back");
     lab.run(
         () -> {
           lab.viewModel().appearance().setLanguage(language);

@@ -207,20 +207,17 @@ class SelectionOnScreenTest {
   }
 
   @Test
-  void cardsOfThePastSayWhatWasThenAndCanNotBePressed() {
+  void cardsOfThePastSayWhatWasThen() {
     lab.click("#plus-n1");
     lab.until(() -> lab.text("#value-n1").equals("1"));
-    assertThat(lab.node("#plus-n1").isDisabled()).isFalse();
 
     lab.run(
         () -> lab.viewModel().timeline().seek(lab.viewModel().timeline().journal().begin() + 30));
 
-    lab.until(() -> lab.node("#plus-n1").isDisabled() && lab.node("#minus-n1").isDisabled());
     lab.until(() -> lab.text("#value-n1").equals("0"));
 
     lab.run(() -> lab.viewModel().timeline().backToLive());
-    lab.until(() -> !lab.node("#plus-n1").isDisabled());
-    assertThat(lab.text("#value-n1")).isEqualTo("1");
+    lab.until(() -> lab.text("#value-n1").equals("1"));
   }
 
   @Test

@@ -2,10 +2,14 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.steps.StepList;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -13,7 +17,7 @@ import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Makes a run by hand from the first screen, and then undoes, copies and replays it.
+/// Makes a run by hand from the first screen, and then takes back, copies and replays it.
 class StoryOnScreenTest {
   private static final List<String> STEPS = List.of("n1+1>m1", "m1>n2", "n2-1>m2", "m2>n3");
 
@@ -22,11 +26,15 @@ class StoryOnScreenTest {
       new LabOnScreen(
           () -> StartedLab.viewModel(LabOptions.NONE, LabSettings.DEFAULT), DetailLevel.LECTURE);
 
+  /// The labels that precede [#STEPS] in the strip.
+  private List<String> opening = List.of();
+
   @Test
-  void runIsMadeUndoneCopiedAndReplayedInFourPresses() {
+  void runIsMadeTakenBackCopiedAndReplayedInFourPresses() {
     lab.untilSnapshot(now -> !now.flights().isEmpty()); // idle gossip
     lab.click("#manual");
-    lab.until(() -> lab.isShown("#stepStrip"));
+    lab.untilSnapshot(now -> now.isManual());
+    opening = List.of(StepList.label(new Step.SetManual(true)));
     clickOnCard("plus", "n1");
     untilSteps(1);
     deliver("m1", "n2");
@@ -38,7 +46,7 @@ class StoryOnScreenTest {
     untilValues("1", "0", "−1");
     var place = lab.center("n3");
 
-    lab.click("#stepUndo");
+    lab.click("#stepBack");
     untilSteps(3);
     untilValues("1", "0", "0");
     lab.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
@@ -51,10 +59,12 @@ class StoryOnScreenTest {
     untilSteps(4);
 
     lab.click("#storyCopy");
-    lab.until(() -> String.join(" ", STEPS).equals(Clipboard.getSystemClipboard().getString()));
-    lab.click("#storyOpen");
+    lab.until(
+        () -> ("" + Clipboard.getSystemClipboard().getString()).endsWith(String.join(" ", STEPS)));
+    lab.run(lab.window().actions().get("story.play")::run);
     lab.until(() -> lab.node("#storyText").isFocused());
     lab.robot().type(KeyCode.DELETE).push(KeyCode.SHORTCUT, KeyCode.V).type(KeyCode.ENTER);
+    opening = List.of(StepList.label(new Command.StartOver(null)));
     untilSteps(0);
     untilValues("0", "0", "0");
     for (int press = 1; press <= 4; press++) {
@@ -93,14 +103,16 @@ class StoryOnScreenTest {
   }
 
   private void untilSteps(int count) {
+    var steps = STEPS.stream().limit(count).map(step -> step.replace(">", " > "));
+    var expected = Stream.concat(opening.stream(), steps).toList();
     lab.until(
         () ->
             ((Pane) lab.node("#steps"))
                 .getChildren().stream()
-                    .filter(chip -> chip.getStyleClass().contains("step"))
-                    .map(chip -> ((Label) chip).getText().replace(" ", ""))
+                    .filter(chip -> chip.getStyleClass().contains("taken"))
+                    .map(chip -> ((Label) chip).getText())
                     .toList()
-                    .equals(STEPS.subList(0, count)));
+                    .equals(expected));
   }
 
   private void untilValues(String... values) {

@@ -49,7 +49,6 @@ class TwinOnScreenTest {
   @BeforeEach
   void startBesidePart0() {
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
-    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
   }
 
@@ -130,13 +129,12 @@ class TwinOnScreenTest {
 
   @Test
   void arrowsStayAmongTheAnswersToAQuestion() {
-    lab.increment();
-    lab.run(() -> lab.viewModel().choice().askForLog(true));
+    lab.run(() -> lab.viewModel().choice().askToEndTwin());
     lab.until(() -> "keep".equals(lab.stage().getScene().getFocusOwner().getId()));
 
     lab.robot().type(KeyCode.RIGHT, KeyCode.LEFT, KeyCode.LEFT, KeyCode.ENTER);
 
-    lab.until(() -> lab.viewModel().choice().loggedProperty().get());
+    lab.until(() -> !lab.isShown("#twin"));
   }
 
   @Test
@@ -279,7 +277,6 @@ class TwinOnScreenTest {
                     .filter(its -> twin.label(its).equals(LAB.text("topology.ring")))
                     .findAny());
     lab.run(() -> lab.viewModel().choice().askFor(ring.orElseThrow()));
-    lab.confirmIfAsked();
     lab.until(
         () -> lab.isShown("#twin") && lab.text("#twinThere").equals(LAB.text("topology.ring")));
 
@@ -295,7 +292,6 @@ class TwinOnScreenTest {
   void aFrameThatIsDroppedHereIsDroppedThere() {
     lab.run(() -> lab.viewModel().twin().end());
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(InjectedBug.SUMS)));
-    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
     var link = new Link("n1", "n2");
     var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));
@@ -305,7 +301,8 @@ class TwinOnScreenTest {
     lab.until(() -> clusters.stream().allMatch(cluster -> news(cluster, link).isPresent()));
     var picked = news(clusters.getFirst(), link).orElseThrow();
 
-    lab.run(() -> lab.viewModel().links().dropFrame(picked, "delta n1→n2"));
+    var message = clusters.getFirst().journal().latest().flights().get(picked);
+    lab.run(() -> lab.viewModel().links().messages().drop(message));
 
     lab.until(() -> clusters.stream().allMatch(cluster -> news(cluster, link).isEmpty()));
   }
@@ -354,16 +351,6 @@ class TwinOnScreenTest {
     lab.run(() -> twin().selection().trace(applied.position()));
 
     lab.until(() -> lab.isShown(".right-pane .twin-name.other"));
-  }
-
-  @Test
-  void whoForksIsToldThatBothEnd() {
-    var choice = lab.viewModel().choice();
-
-    lab.run(() -> choice.askForFork(lab.viewModel().snapshotProperty().get(), "0:01"));
-
-    assertThat(lab.onFx(() -> lab.viewModel().gate().confirmation().questionProperty().get()))
-        .endsWith(LAB.text("choice.fork", "0:01", 2));
   }
 
   @Test

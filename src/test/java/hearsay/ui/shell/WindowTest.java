@@ -133,7 +133,8 @@ class WindowTest {
     lab.increment();
     lab.run(
         () -> {
-          lab.viewModel().choice().askFor(Rule.VERSIONED);
+          var choice = lab.viewModel().choice();
+          choice.askToEndRun(() -> choice.askFor(Rule.VERSIONED));
         });
     lab.until(() -> lab.node("#keep").isFocused());
     assertThat(lab.onFx(() -> lab.node("#why").isDisabled())).as("while it asks").isTrue();
@@ -209,13 +210,11 @@ class WindowTest {
   }
 
   @Test
-  void undoTakesACutBack() {
+  void backTakesACutBack() {
     lab.click("#partition");
     lab.click("#isolate-n3");
     lab.untilSnapshot(now -> now.groups().size() == 2);
-    lab.until(() -> lab.isShown("#captionAction"));
-
-    lab.click("#captionAction");
+    lab.click("#stepBack");
 
     lab.untilSnapshot(now -> now.groups().size() == 1);
   }

@@ -143,7 +143,7 @@ class PastOnScreenTest {
   private List<Bounds> places() {
     return lab.onFx(
         () ->
-            Stream.of("#node-n1", "#node-n4", "#pill", "#stepBack", "#playPast", "#fork")
+            Stream.of("#node-n1", "#node-n4", "#pill", "#stepBack", "#playPast")
                 .map(id -> lab.node(id).localToScene(boundsOf(id)))
                 .toList());
   }

@@ -81,6 +81,7 @@ class ScaleWindowTest {
         model.sessions(),
         new FileMenu(
             model.sessions(),
+            model.storyPlayer(),
             model.lessons(),
             model.question(),
             model.timeline(),
