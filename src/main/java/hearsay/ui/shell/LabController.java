@@ -123,10 +123,10 @@ public final class LabController {
             });
     var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons());
     strips.setBottom(steps);
-    viewModel
-        .appearance()
-        .hiddenProperty()
-        .subscribe(it -> Visibility.set(steps, !it.contains("step")));
+    var hidden = viewModel.appearance().hiddenProperty();
+    var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
+    // The strip also holds the field for a story.
+    Visibility.bind(steps, isWanted.or(viewModel.storyPlayer().enteringProperty()));
   }
 
   private void onRecordingChanged(String recording) {

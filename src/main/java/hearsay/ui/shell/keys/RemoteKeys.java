@@ -1,6 +1,5 @@
 package hearsay.ui.shell.keys;
 
-import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
@@ -19,8 +18,8 @@ import javafx.stage.Window;
 /// The keys of presentation remotes, and their effect on the main window while the notes window has
 /// the focus.
 public final class RemoteKeys {
-  private static final Set<KeyCommand> FORWARDED =
-      Set.of(KeyCommand.FORWARD, KeyCommand.BACK, KeyCommand.BLANK, KeyCommand.NOTES);
+  private static final Set<String> FORWARDED =
+      Set.of("command.forward", "command.back", "command.blank", "command.notes");
 
   private final ActionList actions;
   private final Overlays panels;
@@ -57,7 +56,7 @@ public final class RemoteKeys {
   }
 
   private void pressed(KeyEvent event) {
-    if (Modifiers.of(event) != Modifiers.NONE) {
+    if (Modifiers.of(event) == Modifiers.OTHER) {
       return;
     }
     var code = reader.translate(event);
@@ -74,13 +73,13 @@ public final class RemoteKeys {
 
   /// A remote's start button sends F5 and Esc in turn, so Esc must not close the notes.
   private Optional<Runnable> action(KeyEvent event, KeyCode code) {
-    if (code == KeyCode.F5 || code == KeyCode.ESCAPE) {
+    if (Modifiers.of(event) == Modifiers.NONE && (code == KeyCode.F5 || code == KeyCode.ESCAPE)) {
       return Optional.of(() -> main.setFullScreen(code == KeyCode.F5));
     }
-    return meaning(event, code)
-        .or(() -> KeyChoice.current().find(code.getName()).filter(FORWARDED::contains))
-        .flatMap(command -> actions.find(Shortcut.of(command)))
-        .filter(Action::isEnabled)
+    var pressed = meaning(event, code).map(Shortcut::of).orElse(Shortcut.of(event, code));
+    return actions
+        .find(pressed)
+        .filter(action -> FORWARDED.contains(action.id()) && action.isEnabled())
         .map(Action::handler);
   }
 }

@@ -67,12 +67,13 @@ public final class TeacherPen {
     selectColour((colour + 1) % COLOURS.size());
   }
 
-  /// Removes the last stroke if the pen is active. Returns whether the pen is active.
+  /// Removes the last stroke if the pen is active. Returns whether it has removed one.
   public boolean undo() {
-    if (writing.get()) {
+    boolean hasStroke = writing.get() && !ink.isEmpty();
+    if (hasStroke) {
       ink.undo();
     }
-    return writing.get();
+    return hasStroke;
   }
 
   /// Turns off the pen and pointer and erases all strokes. Returns whether anything changed.

@@ -46,7 +46,14 @@ public final class StepStrip {
   private final Lessons lessons;
   private final Label count = new Label();
   private final Label hint = new Label();
-  private final HBox chips = new HBox();
+  private final HBox chips =
+      new HBox() {
+        @Override
+        protected void layoutChildren() {
+          super.layoutChildren();
+          scrollToLatest();
+        }
+      };
   private final ScrollPane scroll = new ScrollPane(chips);
   private final HBox buttons;
   private final Button copy;
@@ -74,7 +81,6 @@ public final class StepStrip {
     hint.getStyleClass().add("step-hint");
     chips.setId("steps");
     chips.getStyleClass().add("step-row");
-    chips.needsLayoutProperty().subscribe(this::scrollToLatest);
     scroll.viewportBoundsProperty().map(Bounds::getWidth).subscribe(_ -> scrollToLatest());
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
