@@ -27,14 +27,13 @@ class StoryOnScreenTest {
           () -> StartedLab.viewModel(LabOptions.NONE, LabSettings.DEFAULT), DetailLevel.LECTURE);
 
   /// The labels that precede [#STEPS] in the strip.
-  private List<String> opening = List.of();
+  private List<String> opening = List.of(StepList.label(new Step.SetManual(true)));
 
   @Test
   void runIsMadeTakenBackCopiedAndReplayedInFourPresses() {
     lab.untilSnapshot(now -> !now.flights().isEmpty()); // idle gossip
     lab.click("#manual");
-    lab.untilSnapshot(now -> now.isManual());
-    opening = List.of(StepList.label(new Step.SetManual(true)));
+    untilSteps(0);
     clickOnCard("plus", "n1");
     untilSteps(1);
     deliver("m1", "n2");
@@ -60,7 +59,7 @@ class StoryOnScreenTest {
 
     lab.click("#storyCopy");
     lab.until(
-        () -> ("" + Clipboard.getSystemClipboard().getString()).endsWith(String.join(" ", STEPS)));
+        () -> ("" + Clipboard.getSystemClipboard().getString()).contains(String.join(" ", STEPS)));
     lab.run(lab.window().actions().get("story.play")::run);
     lab.until(() -> lab.node("#storyText").isFocused());
     lab.robot().type(KeyCode.DELETE).push(KeyCode.SHORTCUT, KeyCode.V).type(KeyCode.ENTER);

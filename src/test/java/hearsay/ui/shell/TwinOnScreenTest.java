@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -20,6 +21,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -267,7 +269,7 @@ class TwinOnScreenTest {
   }
 
   @Test
-  void theHeadingFollowsWhenTheFirstIsRewired() {
+  void rewiringIsRefusedWhereTheSidesDifferInTopology() {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();
     var ring =
@@ -282,10 +284,10 @@ class TwinOnScreenTest {
 
     lab.run(() -> lab.viewModel().choice().shape().setTopology(Topology.LINE));
 
-    lab.until(
-        () ->
-            lab.text("#twinHere").equals(LAB.text("topology.line"))
-                && lab.text("#twinThere").equals(LAB.text("topology.ring")));
+    var reason = Texts.of(CommandGate.class, "commands").get("sides.setting");
+    lab.until(() -> lab.text("#captionText").contains(reason));
+    assertThat(lab.text("#twinHere")).isEqualTo(LAB.text("topology.mesh"));
+    assertThat(lab.text("#twinThere")).isEqualTo(LAB.text("topology.ring"));
   }
 
   @Test

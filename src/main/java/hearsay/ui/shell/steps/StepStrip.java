@@ -41,6 +41,9 @@ public final class StepStrip {
   /// Where the latest step stands in a list that is too long for the strip, from left to right.
   private static final double LATEST_PLACE = 0.6;
 
+  /// A narrower strip leaves *Copy story* to the menu, and its room to the steps.
+  private static final double WIDTH_FOR_COPY_EM = 40;
+
   private final Steps steps;
   private final StoryPlayer player;
   private final Lessons lessons;
@@ -82,6 +85,7 @@ public final class StepStrip {
     chips.setId("steps");
     chips.getStyleClass().add("step-row");
     scroll.viewportBoundsProperty().map(Bounds::getWidth).subscribe(_ -> scrollToLatest());
+    scroll.hvalueProperty().subscribe((_, _) -> hideCutSteps());
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.setFitToHeight(true);
@@ -95,6 +99,8 @@ public final class StepStrip {
     strip.setId("stepStrip");
     strip.getStyleClass().add("step-strip");
     strip.setMinWidth(0);
+    strip.widthProperty().subscribe((_, _) -> showCopy());
+    count.fontProperty().subscribe((_, _) -> showCopy());
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
@@ -124,7 +130,7 @@ public final class StepStrip {
     int total = list.steps().size();
     Visibility.set(row, !isEntering);
     Visibility.set(buttons, !lessons.isPlaying());
-    Visibility.set(copy, !lessons.isPlaying() && total > 0);
+    showCopy();
     Visibility.set(count, list.taken() < total);
     Visibility.set(
         retry,
@@ -133,6 +139,12 @@ public final class StepStrip {
     count.setText(TEXTS.get("count", list.taken(), total));
     hint.setText(TEXTS.get(list.isManual() ? "hint.manual" : "hint"));
     chips.getChildren().setAll(chips(list));
+  }
+
+  private void showCopy() {
+    boolean hasRoom = strip.getWidth() >= WIDTH_FOR_COPY_EM * count.getFont().getSize();
+    boolean hasSteps = !steps.listProperty().get().steps().isEmpty();
+    Visibility.set(copy, hasRoom && hasSteps && !lessons.isPlaying());
   }
 
   private List<Label> chips(StepList list) {
@@ -173,7 +185,20 @@ public final class StepStrip {
   private void scrollToLatest() {
     double visible = scroll.getViewportBounds().getWidth();
     double hidden = chips.getWidth() - visible;
-    double right = latest == null ? 0 : latest.getLayoutX() + latest.getWidth();
-    scroll.setHvalue(hidden <= 0 ? 0 : Math.clamp((right - LATEST_PLACE * visible) / hidden, 0, 1));
+    double left =
+        latest == null ? 0 : latest.getLayoutX() - LATEST_PLACE * (visible - latest.getWidth());
+    scroll.setHvalue(hidden <= 0 ? 0 : Math.clamp(left / hidden, 0, 1));
+    hideCutSteps();
+  }
+
+  /// Shows only whole steps, because a cut one can read as another: "n1+10" as "n1+1".
+  private void hideCutSteps() {
+    double visible = scroll.getViewportBounds().getWidth();
+    double left = scroll.getHvalue() * Math.max(0, chips.getWidth() - visible);
+    for (var chip : chips.getChildren()) {
+      var bounds = chip.getBoundsInParent();
+      boolean isWhole = bounds.getMinX() >= left - 1 && bounds.getMaxX() <= left + visible + 1;
+      chip.setVisible(isWhole || chip.equals(latest) || chip.equals(hint));
+    }
   }
 }
