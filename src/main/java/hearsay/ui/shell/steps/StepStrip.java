@@ -57,7 +57,12 @@ public final class StepStrip {
           scrollToLatest();
         }
       };
-  private final ScrollPane scroll = new ScrollPane(chips);
+  private final ScrollPane scroll =
+      new ScrollPane(chips) {
+        /// A click on the list leaves the focus with the graph.
+        @Override
+        public void requestFocus() {}
+      };
   private final HBox buttons;
   private final Button copy;
   private final Button retry;
