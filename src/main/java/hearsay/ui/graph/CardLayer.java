@@ -23,6 +23,7 @@ import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import javafx.collections.MapChangeListener;
 
@@ -119,7 +120,7 @@ final class CardLayer {
     var uiState =
         new CardModels.UiState(
             model.operations().armedProperty().getValue(),
-            model.operations().refusals(),
+            now.isLive() ? model.operations().refusals() : Map.of(),
             model.selection().selectedNodeProperty().get(),
             model.appearance().levelProperty().get() != DetailLevel.LECTURE,
             !model.gate().canAct(),

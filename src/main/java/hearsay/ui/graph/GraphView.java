@@ -52,7 +52,8 @@ import javafx.scene.layout.Region;
 /// The drawing is derived from the current [ShownMoment], so the same point in history always looks
 /// the same, except that a waiting message keeps the place that it was given. Selection,
 /// highlights, hover, focus, the open popover and dragged positions are independent of the time
-/// being shown. Queued updates and rejections appear only in the live view.
+/// being shown. Rejections appear only in the live view, and queued updates wherever the user can
+/// act.
 ///
 /// Layout, links and groups are expensive to compute, so they are recomputed only when they may
 /// have changed. JavaFX thread only.
@@ -154,6 +155,7 @@ public final class GraphView extends Region {
             model.question().stateHiddenProperty(),
             model.discovery().shownProperty(),
             model.timeline().speedProperty(),
+            model.gate().obstacleProperty(),
             widthProperty(),
             heightProperty())
         .forEach(cause -> cause.addListener(any -> requestLayout()));

@@ -48,6 +48,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The inspector rows for an event's fields. The fields are read by reflection, so new fields
@@ -172,6 +173,10 @@ final class EventFields {
       case Message message -> message.kind().toString();
       case LinkFaults faults -> FaultText.of(faults, context.snapshot().clockRate());
       case Collection<?> many -> list(context, many);
+      case Map<?, ?> named ->
+          list(
+              context,
+              named.entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).toList());
       case MessageKind kind -> kind.toString();
       case Rule rule -> ClusterChoice.name(rule);
       case ClientRequest request -> RequestText.label(request);

@@ -11,9 +11,14 @@ import hearsay.ui.model.pulse.ShownMoment;
 
 /// The displayed point in time, with the journal data needed to describe it.
 ///
+/// @param isRecording whether the run is a recording, in which someone else may have acted
 /// @param canAct whether a step can be taken at the moment shown
 record InspectionContext(
-    ShownMoment showing, JournalTimes times, StartTimeIndex startTimes, boolean canAct) {
+    ShownMoment showing,
+    JournalTimes times,
+    StartTimeIndex startTimes,
+    boolean isRecording,
+    boolean canAct) {
   private static final Texts TEXTS = Texts.of(InspectionContext.class);
 
   private static final long MILLI_NANOS = 1_000_000;
@@ -54,10 +59,10 @@ record InspectionContext(
   String cutText(Link link) {
     var since = startTimes.severedSince(link, end());
     if (since.isEmpty()) {
-      return TEXTS.get(canAct ? "severed.you" : "severed");
+      return TEXTS.get(isRecording ? "severed" : "severed.you");
     }
     var ago =
         TimeFormat.since(Math.max(0, showing.wallNanos() / MILLI_NANOS - since.getAsLong()), 1_000);
-    return TEXTS.get(canAct ? "severed.you.since" : "severed.since", ago);
+    return TEXTS.get(isRecording ? "severed.since" : "severed.you.since", ago);
   }
 }

@@ -47,6 +47,7 @@ public final class InspectorViewModel implements PulseListener {
       long tenths,
       long seconds,
       boolean isLive,
+      boolean canAct,
       Selection selection,
       SelectionState.Highlight light,
       String compared,
@@ -128,7 +129,9 @@ public final class InspectorViewModel implements PulseListener {
     if (needsRefresh(key, showing)) {
       shownKey = key;
       refreshedAtNanos = showing.wallNanos();
-      var context = new InspectionContext(showing, timeline.times(), startTimes, nodes.canAct());
+      var context =
+          new InspectionContext(
+              showing, timeline.times(), startTimes, timeline.isRecording(), key.canAct());
       var now = withOverlays(inspect(context, selection), context);
       if (!now.equals(inspection.get())) {
         inspection.set(now);
@@ -146,6 +149,7 @@ public final class InspectorViewModel implements PulseListener {
         isTimeless ? 0 : showing.clusterNanos() / TENTH_NANOS,
         isTimeless ? 0 : showing.wallNanos() / SECOND_NANOS,
         showing.isLive(),
+        nodes.canAct(),
         selection,
         light,
         compared,

@@ -40,12 +40,12 @@ final class SummaryInspection {
     sections.add(traffic(context, totals));
     sections.add(groups(context));
     var isPaused = context.snapshot().isPaused();
+    var isLive = context.showing().isLive();
     return new Inspection(
         TEXTS.get("cluster"),
         TEXTS.get("cluster.nodes", context.snapshot().nodes().size()),
-        TEXTS.get(
-            isPaused ? "cluster.paused" : context.canAct() ? "cluster.running" : "cluster.ran"),
-        isPaused || !context.canAct() ? Tone.QUIET : Tone.PLAIN,
+        TEXTS.get(isPaused ? "cluster.paused" : isLive ? "cluster.running" : "cluster.ran"),
+        isPaused || !isLive ? Tone.QUIET : Tone.PLAIN,
         sections,
         List.of());
   }

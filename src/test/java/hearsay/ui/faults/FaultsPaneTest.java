@@ -2,11 +2,11 @@ package hearsay.ui.faults;
 
 import static hearsay.base.text.Wording.ANALYSIS;
 import static hearsay.base.text.Wording.FAULTS;
-import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
 import hearsay.journal.event.Link;
+import hearsay.ui.BlockedHistory;
 import hearsay.ui.Untranslated;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
@@ -92,7 +92,6 @@ class FaultsPaneTest {
     assertThat(lab.cluster().faults(LINK).loss()).isEqualTo(0.2);
     assertThat(((ListView<?>) pane.lookup("#faultyLinks")).getItems()).hasSize(1);
     assertThat(button("#faultsApply").isDisabled()).isTrue();
-    assertThat(button("#faultsUndo").isDisabled()).isFalse();
   }
 
   @Test
@@ -111,15 +110,16 @@ class FaultsPaneTest {
   }
 
   @Test
-  void inThePastAllIsDisabledAndItSaysWhy(FxRobot robot) {
+  void whereTheRunCannotContinueAllIsDisabledAndItSaysWhy(FxRobot robot) {
     robot.interact(
         () -> {
           lab.timeline().seek(2);
+          lab.gate().follow(new BlockedHistory());
           pulsed.pulse();
         });
 
     assertThat(field("#faultLoss").isDisabled()).isTrue();
-    assertThat(((Label) pane.lookup("#faultsObstacle")).getText()).contains(LAB.text("gate.past"));
+    assertThat(((Label) pane.lookup("#faultsObstacle")).getText()).contains(BlockedHistory.REASON);
   }
 
   @Test

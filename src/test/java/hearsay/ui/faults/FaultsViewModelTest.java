@@ -8,7 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Step.Intercept.Action;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.BlockedHistory;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.selection.Selection;
@@ -104,14 +107,12 @@ class FaultsViewModelTest {
             new FaultyLinkRow(
                 LINK, "n1→n2", ANALYSIS.text("faults.loses", ANALYSIS.text("percent", 20))));
     assertThat(faults.applicableProperty().get()).isFalse();
-    assertThat(faults.undoableProperty().get())
-        .isEqualTo("n1→n2: " + ANALYSIS.text("faults.loses", ANALYSIS.text("percent", 20)));
-    faults.undo();
+    lab.steps().back();
     pulsed.pulse();
-    assertThat(lab.cluster().faults(LINK)).isEqualTo(LinkFaults.NONE);
+    assertThat(faults.faultyLinks()).isEmpty();
     assertThat(text(FAULTS.text("field.loss"))).isEqualTo("0");
-    faults.redo();
-    pulsed.pulse();
+    lab.steps().next();
+    pulsed.until(() -> !faults.faultyLinks().isEmpty());
     assertThat(text(FAULTS.text("field.loss"))).isEqualTo("20");
   }
 
@@ -122,10 +123,10 @@ class FaultsViewModelTest {
     pulsed.pulse();
 
     assertThat(faults.faultyLinks()).hasSize(6);
-    faults.undo();
+    lab.steps().back();
     pulsed.pulse();
     assertThat(faults.faultyLinks()).isEmpty();
-    assertThat(faults.undoableProperty().get()).isEmpty();
+    assertThat(lab.steps().listProperty().get().steps()).hasSize(1);
   }
 
   @Test
@@ -239,14 +240,30 @@ class FaultsViewModelTest {
   }
 
   @Test
-  void thePastIsNotChanged() {
+  void faultsAppliedInThePastContinueTheRunFromThere() {
+    lab.links().isolate("n3");
+    pulsed.until(() -> !faults.faultyLinks().isEmpty());
+    lab.steps().back();
+    select(LINK);
+    type(FAULTS.text("field.loss"), "20");
+
+    faults.apply();
+
+    pulsed.until(() -> lab.timeline().isLive() && lab.cluster().faults(LINK).loss() == 0.2);
+    pulsed.pulse();
+    assertThat(faults.faultyLinks()).extracting(FaultyLinkRow::link).containsExactly(LINK);
+  }
+
+  @Test
+  void aPastThatCannotContinueIsNotChanged() {
     select(LINK);
     type(FAULTS.text("field.loss"), "20");
 
     lab.timeline().seek(3);
+    lab.gate().follow(new BlockedHistory());
     pulsed.pulse();
 
-    assertThat(faults.obstacleProperty().get()).contains(LAB.text("gate.past"));
+    assertThat(faults.obstacleProperty().get()).isEqualTo(BlockedHistory.REASON);
     assertThat(faults.applicableProperty().get()).isFalse();
     faults.apply();
     assertThat(lab.cluster().faults(LINK)).isEqualTo(LinkFaults.NONE);
@@ -288,20 +305,18 @@ class FaultsViewModelTest {
     pulsed.until(
         () -> {
           faults.frame().duplicate();
-          return faults
-              .undoableProperty()
-              .get()
-              .equals(CLUSTER.text("duplicated", ANALYSIS.text("kind.delta") + " n1→n2"));
+          return !lab.steps().listProperty().get().steps().isEmpty();
         });
     faults.frame().drop();
     pulsed.pulse();
 
-    assertThat(faults.undoableProperty().get())
-        .isEqualTo(CLUSTER.text("dropped", ANALYSIS.text("kind.delta") + " n1→n2"));
+    assertThat(lab.steps().listProperty().get().steps())
+        .startsWith(new Step.Intercept(Action.DUPLICATE, LINK, flight.frame()))
+        .endsWith(new Step.Intercept(Action.DROP, LINK, flight.frame()));
     assertThat(faults.frame().inFlightProperty().get()).isFalse();
     assertThat(faults.frame().textProperty().get())
         .isEqualTo(FAULTS.text("frame.landed", "delta n1→n2"));
-    faults.frame().drop();
+    lab.links().messages().drop(flight);
     pulsed.pulse();
     assertThat(lab.captions().currentProperty().get().text()).startsWith(LAB.text("frame.late"));
   }

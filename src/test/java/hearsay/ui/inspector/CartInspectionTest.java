@@ -189,6 +189,6 @@ class CartInspectionTest {
     var moment = new ShownMoment(snapshot, snapshot, List.of(), true, false, snapshot.atNanos(), 0);
     var startTimes = new StartTimeIndex();
     startTimes.update(journal);
-    return new InspectionContext(moment, new JournalTimes(journal), startTimes, false);
+    return new InspectionContext(moment, new JournalTimes(journal), startTimes, true, false);
   }
 }

@@ -167,7 +167,7 @@ public final class InspectedStory {
     var showing = new ShownMoment(snapshot, snapshot, List.of(), true, isLive, nowNanos, nowNanos);
     var milestones = new StartTimeIndex();
     milestones.update(lived);
-    return new InspectionContext(showing, new JournalTimes(lived), milestones, true);
+    return new InspectionContext(showing, new JournalTimes(lived), milestones, false, isLive);
   }
 
   /// As if it had been written as slowly as it tells, at the beginning of the epoch.

@@ -17,6 +17,18 @@ class SummaryInspectionTest {
   private static final PeerAddress STRANGER = new PeerAddress("127.0.0.1", 9001);
 
   @Test
+  void aRecordingThatCanContinueIsNeitherRunningNorTheUsersWork() {
+    var story = InspectedStory.of(Rule.PN, "n1", "n2");
+    var past = story.context(false, story.journal.end());
+
+    var recording =
+        new InspectionContext(past.showing(), past.times(), past.startTimes(), true, true);
+
+    assertThat(SummaryInspection.of(recording).state()).isEqualTo(INSPECTOR.text("cluster.ran"));
+    assertThat(recording.cutText(new Link("n1", "n2"))).isEqualTo(INSPECTOR.text("severed"));
+  }
+
+  @Test
   void framesWhoseArrivalNobodyTellsAreNotSaidToBeOnTheirWay() {
     var name = STRANGER.toString();
     var story = InspectedStory.of(Rule.PN, "n1", "n2").click("n1");

@@ -85,7 +85,7 @@ public final class LinkMenu {
     return item;
   }
 
-  /// Adds latency to both directions, as one step that can be undone.
+  /// Adds latency to both directions, as one step.
   private void slow(Link link) {
     var now = snapshots.getValue();
     var millis = Math.max(MIN_SLOWING_MILLIS, 2 * now.hopNanos() / 1e6);

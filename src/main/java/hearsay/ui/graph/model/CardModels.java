@@ -54,7 +54,7 @@ public final class CardModels {
   /// @param selected the name of the selected node; empty for none
   /// @param badges the request to show below each card
   /// @param showsCountdown whether cards show the time until their next round as text
-  /// @param isReadOnly whether no step can be taken, which hides queued updates and rejections
+  /// @param isReadOnly whether no step can be taken, which hides queued updates
   public record UiState(
       Map<String, Operation> armed,
       Map<String, Detail> refusals,
@@ -78,10 +78,6 @@ public final class CardModels {
 
     @Nullable Operation armed(String node) {
       return isReadOnly ? null : armed.get(node);
-    }
-
-    @Nullable Detail refusal(String node) {
-      return isReadOnly ? null : refusals.get(node);
     }
   }
 
@@ -212,7 +208,7 @@ public final class CardModels {
       UiState uiState,
       Set<String> rounds,
       long clusterNanos) {
-    var refusal = uiState.refusal(node.name());
+    var refusal = uiState.refusals().get(node.name());
     // A refusal explains a failed write better than the write's status does.
     var badge = uiState.badges().get(node.name());
     if (badge != null && (refusal == null || (badge.request().isRead() && !badge.isFaded()))) {

@@ -83,7 +83,7 @@ final class ChipControls extends Pane {
     return box;
   }
 
-  void show(List<Chip> chips, ChipPlan.Room room, boolean canAct, long nanos) {
+  void show(List<Chip> chips, ChipPlan.Room room, long nanos) {
     area = room.area();
     var gone = new LinkedHashMap<>(buttons);
     buttons.clear();
@@ -105,9 +105,7 @@ final class ChipControls extends Pane {
         activate(null);
       }
       getChildren().remove(button);
-      if (canAct) {
-        guard(button.chip.box(), nanos);
-      }
+      guard(button.chip.box(), nanos);
     }
   }
 
@@ -119,17 +117,19 @@ final class ChipControls extends Pane {
     guards.put(guard, nanos);
   }
 
-  void onFrame(boolean canAct, long nanos) {
+  void onFrame(boolean canAct, boolean isLive, long nanos) {
     this.canAct = canAct;
     if (!canAct) {
       hint.setVisible(false);
       activate(null);
     }
+    // Time stands still in the past, so a guard would never expire there.
     guards
         .entrySet()
         .removeIf(
             it ->
-                Math.abs(nanos - it.getValue()) > GUARD_NANOS && getChildren().remove(it.getKey()));
+                (!isLive || Math.abs(nanos - it.getValue()) > GUARD_NANOS)
+                    && getChildren().remove(it.getKey()));
   }
 
   /// Shows the bar beside a message, where it hides the least of the others; null hides it.

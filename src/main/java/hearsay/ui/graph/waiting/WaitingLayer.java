@@ -73,14 +73,14 @@ public final class WaitingLayer {
         var before = plan;
         plan = replan(waiting, snapshot, canAct);
         animate(before, now);
-        controls.show(plan.chips(), room, canAct, nanos);
+        controls.show(plan.chips(), room, nanos);
       }
       isRoomNew = false;
     }
     shown = snapshot;
     arriving.values().removeIf(it -> isStill || it.isOver(nanos));
     leaving.removeIf(it -> isStill || it.isOver(nanos));
-    controls.onFrame(canAct, nanos);
+    controls.onFrame(canAct, now.isLive(), nanos);
   }
 
   private ChipPlan replan(List<InFlightMessage> waiting, ClusterSnapshot snapshot, boolean canAct) {

@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.StoredText;
 import hearsay.journal.event.Topology;
+import hearsay.ui.BlockedHistory;
 import hearsay.ui.OnFx;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
@@ -83,7 +87,7 @@ class CartCardsTest {
   }
 
   @Test
-  void historyShowsTheEarlierCartAndLocksItsButtons() {
+  void historyShowsTheEarlierCartAndLocksItsButtonsOnlyIfItCannotContinue() {
     press("add-eggs-n1");
     until(model, () -> button("remove-eggs-n3").isVisible());
     long withEggs = onFx(() -> model.snapshotProperty().get().position());
@@ -93,8 +97,46 @@ class CartCardsTest {
     onFx(() -> run(() -> model.timeline().seek(withEggs)));
 
     until(model, () -> button("remove-eggs-n3").isVisible());
-    assertThat(onFx(() -> button("remove-eggs-n3").isDisabled())).isTrue();
+    assertThat(onFx(() -> button("remove-eggs-n3").isDisabled())).isFalse();
+
+    onFx(() -> run(() -> model.gate().follow(new BlockedHistory())));
+
+    until(model, () -> button("remove-eggs-n3").isDisabled());
     assertThat(onFx(() -> button("add-milk-n3").isDisabled())).isTrue();
+  }
+
+  @Test
+  void aButtonInThePastContinuesTheRunFromThere() {
+    press("add-eggs-n1");
+    until(model, () -> button("remove-eggs-n3").isVisible());
+    onFx(() -> run(model.steps()::back));
+    until(model, () -> !button("remove-eggs-n3").isVisible());
+
+    press("add-milk-n1");
+
+    until(model, () -> button("remove-milk-n3").isVisible());
+    assertThat(onFx(() -> button("remove-eggs-n3").isVisible())).isFalse();
+  }
+
+  @Test
+  void historyDoesNotShowALaterRefusal() {
+    press("add-eggs-n1");
+    until(model, () -> button("remove-eggs-n3").isVisible());
+    onFx(() -> run(() -> model.operations().operate("n1", new Operation.Remove(Item.MILK))));
+    until(model, () -> model.operations().refusals().containsKey("n1"));
+    var refusal = onFx(() -> StoredText.translate(model.operations().refusals().get("n1")));
+    until(model, () -> isShown(refusal));
+
+    onFx(() -> run(model.steps()::back));
+
+    until(model, () -> !button("remove-eggs-n3").isVisible());
+    assertThat(onFx(() -> isShown(refusal))).isFalse();
+  }
+
+  private boolean isShown(String text) {
+    return view.lookupAll("*").stream()
+        .anyMatch(
+            it -> it instanceof Label label && it.isVisible() && text.equals(label.getText()));
   }
 
   @Test

@@ -19,7 +19,6 @@ import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.format.CurrentLanguage;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -104,10 +103,7 @@ class GraphLanguageTest {
             model.timeline(),
             model.selection(),
             linkMenu,
-            new MessageMenu(
-                model.snapshotProperty(),
-                new MessageCommands(model.gate(), model.captions(), model.links()),
-                model.selection()));
+            new MessageMenu(model.snapshotProperty(), model.links().messages(), model.selection()));
     assertThat(onFx(() -> texts(menu.of("n1").getItems()).toList()))
         .isNotEmpty()
         .allMatch(text -> text.contains("[") || text.matches("n\\d–n\\d"));

@@ -27,7 +27,7 @@ class LinkMenuTest {
       lab.until(() -> delayed(lab).size() >= 2);
       assertThat(delayed(lab)).containsExactlyInAnyOrder(LINK, LINK.reversed());
 
-      lab.model().links().undo();
+      lab.model().steps().back();
 
       lab.until(() -> delayed(lab).isEmpty());
     }

@@ -79,20 +79,13 @@ class CardModelsTest {
   }
 
   @Test
-  void pastKnowsNothingOfWhatIsArmedOrWasRefusedNow() {
-    var wishes =
-        new CardModels.UiState(
-            Map.of("n1", Operation.of(1)),
-            Map.of("n1", Detail.literal("can't go below 0")),
-            "n1",
-            true,
-            true);
+  void aReadOnlyCardHidesWhatIsArmed() {
+    var wishes = new CardModels.UiState(Map.of("n1", Operation.of(1)), Map.of(), "n1", true, true);
 
     var card = shown(GraphWorld.mesh(2), wishes).get("n1");
 
-    assertThat(card.lineKind()).isNotEqualTo(CardModel.LineKind.REFUSAL);
     assertThat(card.armed()).isNull();
-    assertThat(card.isPast()).isTrue();
+    assertThat(card.isReadOnly()).isTrue();
     assertThat(card.isSelected()).as("of who looks, not of the moment").isTrue();
   }
 

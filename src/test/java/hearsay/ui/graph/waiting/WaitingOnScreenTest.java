@@ -76,6 +76,29 @@ class WaitingOnScreenTest {
   }
 
   @Test
+  void aMessageInThePastCanBeClickedAndLeavesNothingThatBlocksClicks() {
+    var model = lab.viewModel();
+    model.cluster().manual().setOn(true);
+    lab.increment();
+    lab.click("#waiting-m1-n2");
+    lab.until(() -> lab.values().equals(List.of(1L, 1L, 0L, 0L, 0L)));
+    lab.run(model.steps()::back);
+    lab.until(() -> lab.isShown("#waiting-m1-n2") && lab.isShown("#waiting-hint"));
+
+    lab.click("#waiting-m1-n3");
+
+    lab.until(() -> lab.values().equals(List.of(1L, 0L, 1L, 0L, 0L)) && !model.isBusy());
+    lab.run(model.steps()::back);
+    lab.until(() -> lab.isShown("#waiting-m1-n3"));
+    lab.run(model.steps()::back);
+    lab.until(() -> !lab.isShown("#waiting-m1-n3"));
+    var controls =
+        lab.onFx(
+            () -> List.copyOf(lab.node("#waiting-hint").getParent().getChildrenUnmodifiable()));
+    assertThat(controls).noneMatch(it -> it.isVisible() && !it.isMouseTransparent());
+  }
+
+  @Test
   void aMovingMessageStopsForItsMenuAndCanBeHeld() {
     var link = new Link("n1", "n2");
     var cluster = lab.viewModel().cluster();

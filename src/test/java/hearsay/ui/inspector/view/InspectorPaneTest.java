@@ -15,6 +15,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.event.Topology;
+import hearsay.ui.BlockedHistory;
 import hearsay.ui.OnFx;
 import hearsay.ui.Untranslated;
 import hearsay.ui.inspector.InspectedStory;
@@ -145,7 +146,7 @@ class InspectorPaneTest {
   }
 
   @Test
-  void inThePastNothingCanBeCrashed() {
+  void inThePastANodeCanBeCrashedOnlyIfTheRunCanContinue() {
     select(new Selection.Node("n2"));
     until(
         model,
@@ -156,6 +157,14 @@ class InspectorPaneTest {
     onFx(
         () -> {
           model.timeline().seek(model.timeline().journal().end() - 1);
+          return true;
+        });
+    until(model, () -> texts().contains(INSPECTOR.text("node.ran")));
+    assertThat(onFx(() -> labeled(INSPECTOR.text("do.crash")).isDisabled())).isFalse();
+
+    onFx(
+        () -> {
+          model.gate().follow(new BlockedHistory());
           return true;
         });
 
