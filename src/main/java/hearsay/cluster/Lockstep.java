@@ -1,7 +1,6 @@
 package hearsay.cluster;
 
 import hearsay.cluster.clock.ClusterClock;
-import hearsay.engine.net.transport.Clock.TimerKind;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,9 +44,7 @@ public final class Lockstep {
   BooleanSupplier stopCondition(ClusterClock clock, BooleanSupplier isOverAlone) {
     var beganNanos = clock.nowNanos();
     var isOver = new AtomicBoolean();
-    var _ =
-        lengthNanos.thenApply(
-            length -> clock.at(beganNanos + length, TimerKind.NODE, () -> isOver.set(true)));
+    var _ = lengthNanos.thenApply(length -> clock.at(beganNanos + length, () -> isOver.set(true)));
     return () -> {
       if (isOverAlone.getAsBoolean()) {
         var graceNanos = Math.round(GRACE_HOPS * clock.hopClusterNanos());

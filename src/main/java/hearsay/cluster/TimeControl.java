@@ -134,15 +134,6 @@ public final class TimeControl {
         .anyMatch(flight -> now.canArrive(flight) && now.wouldChangeReceiver(flight));
   }
 
-  /// Pauses, then asynchronously delivers one message, as described in [ClusterClock#stepManually].
-  public void stepFrame() {
-    commands.run(
-        () -> {
-          pauseAndDrain();
-          clock.stepManually();
-        });
-  }
-
   /// Adds 1 ns to the clock, even if it is paused, so that the next operation has a later
   /// timestamp.
   public void advanceOneNano() {

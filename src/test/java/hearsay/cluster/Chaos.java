@@ -53,8 +53,8 @@ final class Chaos {
       case 12, 13, 14 -> spoil();
       case 15 -> crash(pick(up));
       case 16 -> restart();
-      case 17 -> cluster.steps().undo();
-      case 18 -> cluster.steps().redo();
+      case 17 -> cluster.steps().healAll();
+      case 18 -> cluster.steps().partition(List.of(Set.of(pick(up))));
       default -> cluster.runRound(pick(up));
     }
   }

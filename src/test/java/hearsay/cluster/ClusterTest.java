@@ -10,7 +10,6 @@ import static hearsay.cluster.Clusters.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
@@ -90,7 +89,7 @@ class ClusterTest {
 
       eventually().until(() -> value(cluster, "n1") == 3);
       assertThat(value(cluster, "n2")).isEqualTo(2);
-      cluster.steps().undo();
+      cluster.steps().healAll();
       awaitConverged(cluster, 3);
     }
   }
@@ -194,22 +193,6 @@ class ClusterTest {
 
       assertThat(events(cluster, JournalEvent.FrameSent.class).map(JournalEvent.FrameSent::link))
           .isSubsetOf(cluster.links());
-    }
-  }
-
-  @Test
-  void stepsOfLinkFaultsAreTakenBackAndDoneAgain() throws IOException {
-    try (var cluster = Clusters.start(3)) {
-      cluster.steps().sever(both("n1", "n2"));
-      cluster.steps().sever(both("n1", "n3"));
-
-      assertThat(cluster.steps().undo()).contains(new LinkEditor.UndoResult("Cut n1–n3", false));
-      assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.NONE);
-      assertThat(cluster.steps().undoable()).contains("Cut n1–n2");
-      assertThat(cluster.steps().redoable()).contains("Cut n1–n3");
-      assertThat(cluster.steps().redo()).contains(new LinkEditor.UndoResult("Cut n1–n3", false));
-      assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.SEVERED);
-      assertThat(cluster.steps().redo()).isEmpty();
     }
   }
 

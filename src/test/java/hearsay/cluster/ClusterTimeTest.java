@@ -36,10 +36,6 @@ class ClusterTimeTest {
         .count();
   }
 
-  private static long delivered(Cluster cluster) {
-    return events(cluster, JournalEvent.FrameDelivered.class).count();
-  }
-
   private static long held(Cluster cluster) {
     return events(cluster, JournalEvent.FrameHeld.class).count();
   }
@@ -208,29 +204,6 @@ class ClusterTimeTest {
         }
         assertThat(applied).isEqualTo(nodes);
       }
-    }
-  }
-
-  @Test
-  void aFrameStepDeliversOneFrame() throws IOException {
-    try (var cluster = start(3, 0)) {
-      cluster.operate("n1", 1);
-      awaitConverged(cluster, 1);
-      cluster.time().pause();
-      cluster.operate("n1", 1).join();
-      var before = cluster.journal().latest().flights().size();
-      eventually()
-          .until(
-              () ->
-                  events(cluster, JournalEvent.FrameHeld.class)
-                      .anyMatch(frame -> frame.kind() == MessageKind.DELTA));
-      var delivered = delivered(cluster);
-
-      cluster.time().stepFrame();
-
-      eventually().until(() -> delivered(cluster) == delivered + 1);
-      assertThat(before).isPositive();
-      assertThat(cluster.clock().isStopped()).isTrue();
     }
   }
 

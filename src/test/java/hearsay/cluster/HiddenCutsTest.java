@@ -13,24 +13,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Cuts on links that another topology has taken away for a while.
 class HiddenCutsTest {
   @ParameterizedTest
-  @CsvSource({
-    "ring mesh, 12",
-    "ring heal mesh, 0",
-    "ring heal undo mesh, 12",
-    "ring heal mesh undo, 12",
-    "ring heal undo redo mesh, 0",
-    "ring undo mesh, 0",
-    "ring undo redo mesh, 12"
-  })
-  void areUndoneAndRedoneWithTheOthers(String deeds, int cut) throws IOException {
+  @CsvSource({"ring mesh, 12", "ring heal mesh, 0"})
+  void returnUnlessHealedWithTheOthers(String deeds, int cut) throws IOException {
     try (var cluster = Cluster.start(ClusterSettings.of(5))) {
       cluster.steps().partition(List.of(Set.of("n1", "n2")));
 
       for (var deed : deeds.split(" ")) {
         switch (deed) {
           case "heal" -> cluster.steps().healAll();
-          case "undo" -> cluster.steps().undo();
-          case "redo" -> cluster.steps().redo();
           default -> cluster.setTopology(Topology.parse(deed));
         }
       }

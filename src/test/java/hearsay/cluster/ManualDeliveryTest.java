@@ -15,7 +15,8 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.rule.TestRules;
 import hearsay.engine.runtime.Outcome;
-import hearsay.journal.analysis.ManualRun;
+import hearsay.journal.Journal;
+import hearsay.journal.analysis.StepLog;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
@@ -69,6 +70,16 @@ class ManualDeliveryTest {
 
   private void deliver(String message, String to) {
     manual.play(new Step.Deliver(message, to));
+  }
+
+  /// The run so far. The steps of a recording are inferred if none was journalled.
+  private Journal recorded() {
+    return cluster.journal().recordedUntil(cluster.journal().end());
+  }
+
+  private static Cluster replay(Journal journal, ClusterSettings settings) throws IOException {
+    assertThat(Replay.isRepeatable(journal)).isTrue();
+    return Replay.of(journal).start(settings).asCluster();
   }
 
   private static List<String> waiting(Cluster cluster) {
@@ -183,8 +194,7 @@ class ManualDeliveryTest {
     deliver("m6", "n3");
     assertThat(second.getNow(null).state().value()).isEqualTo(BigInteger.ZERO);
 
-    try (var again =
-        Replay.start(ManualRun.of(cluster.journal()).orElseThrow(), cluster.settings())) {
+    try (var again = replay(recorded(), cluster.settings())) {
       assertThat(waiting(again)).isEqualTo(waiting());
     }
     manual.setOn(false);
@@ -260,7 +270,7 @@ class ManualDeliveryTest {
             new Outcome.Refused(
                 Outcome.Cause.COUNTER, Detail.of("manual.full", ManualDelivery.MAX_WAITING)));
     assertThat(Clusters.value(cluster, "n1")).isEqualTo(fitting);
-    assertThat(ManualRun.of(cluster.journal()).orElseThrow().moves()).hasSize(fitting);
+    assertThat(StepLog.of(recorded())).hasSize(fitting);
     assertThatThrownBy(() -> manual.send("n2")).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(cluster::addNode).isInstanceOf(IllegalArgumentException.class);
     manual.setOn(false);
@@ -299,7 +309,7 @@ class ManualDeliveryTest {
   }
 
   @Test
-  void replayingFewerMovesRestoresEveryEarlierMoment() throws Exception {
+  void resumingBeforeAStepRestoresThatMoment() throws Exception {
     start(Clusters.settings(3));
     update("n1", 100);
     Clusters.awaitConverged(cluster, 100);
@@ -307,7 +317,7 @@ class ManualDeliveryTest {
     var moments = new ArrayList<List<?>>();
     for (var move :
         List.of(
-            new Step.Update("n1", Operation.of(1), 0L, "m1", List.of("n2", "n3")),
+            new Step.Update("n1", Operation.of(1), null, "m1", List.of("n2", "n3")),
             new Step.Duplicate("m1", "n2"),
             new Step.Deliver("m1", "n2"),
             new Step.Drop("m1", "n3"),
@@ -320,14 +330,14 @@ class ManualDeliveryTest {
             new Step.Deliver("m2", "n1"))) {
       moments.add(List.of(values(cluster), waiting()));
       StepRunner.perform(cluster, move);
-      assertThat(ManualRun.of(cluster.journal()).orElseThrow().moves().getLast().move())
-          .isEqualTo(move);
+      assertThat(StepLog.of(cluster.journal()).getLast().step()).isEqualTo(move);
     }
 
-    var run = ManualRun.of(cluster.journal()).orElseThrow();
-    assertThat(run.moves()).hasSameSizeAs(moments);
+    var steps = StepLog.of(cluster.journal());
+    assertThat(steps).hasSameSizeAs(moments);
     for (int count = 0; count < moments.size(); count++) {
-      try (var earlier = Replay.start(run.first(count), cluster.settings())) {
+      try (var earlier =
+          Cluster.resume(cluster.journal(), steps.get(count).begin(), cluster.settings())) {
         assertThat(List.of(values(earlier), waiting(earlier))).isEqualTo(moments.get(count));
       }
     }
@@ -336,12 +346,12 @@ class ManualDeliveryTest {
   @Test
   void theSameMovesCanBePlayedUnderAnotherRule() throws Exception {
     startManual(2);
-    cluster.operateConcurrently(Map.of("n1", Operation.of(1), "n2", Operation.of(1))).join();
-    deliver("m1", "n2");
-    deliver("m2", "n1");
+    StepRunner.perform(
+        cluster, new Step.Together(Map.of("n1", Operation.of(1), "n2", Operation.of(1))));
+    StepRunner.perform(cluster, new Step.Deliver("m1", "n2"));
+    StepRunner.perform(cluster, new Step.Deliver("m2", "n1"));
 
-    var run = ManualRun.of(cluster.journal()).orElseThrow();
-    try (var twin = Replay.start(run, cluster.settings().withRule(Rule.VERSIONED))) {
+    try (var twin = replay(cluster.journal(), cluster.settings().withRule(Rule.VERSIONED))) {
       assertThat(values(cluster)).containsExactly(2L, 2L);
       assertThat(values(twin)).containsExactly(1L, 1L);
     }
@@ -350,12 +360,11 @@ class ManualDeliveryTest {
   @Test
   void anUpdateAfterAReplayIsLaterThanTheReplayedOnes() throws Exception {
     start(Clusters.settings(2).withRule(Rule.LWW).withManual(true));
-    cluster.operate("n1", new Operation.Add(Item.MILK), 600_000).join();
-    cluster.operate("n1", new Operation.Remove(Item.EGGS)).join();
-    var run = ManualRun.of(cluster.journal()).orElseThrow();
-    assertThat(run.moves()).as("without the refused update").hasSize(1);
+    StepRunner.perform(cluster, new Step.Operate("n1", new Operation.Add(Item.MILK), 600_000L));
+    StepRunner.perform(cluster, new Step.Operate("n1", new Operation.Remove(Item.EGGS)));
+    assertThat(StepLog.of(cluster.journal())).as("without the refused update").hasSize(1);
 
-    try (var again = Replay.start(run, cluster.settings())) {
+    try (var again = replay(cluster.journal(), cluster.settings())) {
       again.operate("n2", new Operation.Add(Item.EGGS)).join();
       again.manual().play(new Step.Deliver("m2", "n1"));
 
@@ -372,7 +381,7 @@ class ManualDeliveryTest {
     deliver("m1", "n2");
     manual.play(new Step.Drop("m1", "n3"));
     manual.send("n2");
-    var journal = cluster.journal().recordedUntil(cluster.journal().end());
+    var journal = recorded();
     var file = folder.resolve("manual.hearsay");
 
     SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), _ -> {});
@@ -384,8 +393,7 @@ class ManualDeliveryTest {
     assertThat(read.snapshotAt(afterUpdate).waiting())
         .extracting(InFlightMessage::name)
         .containsExactly("m1", "m1");
-    assertThat(ManualRun.of(read).orElseThrow().moves())
-        .isEqualTo(ManualRun.of(journal).orElseThrow().moves());
+    assertThat(StepLog.of(read)).hasSize(4).isEqualTo(StepLog.of(journal));
     assertThat(lines).contains("\"name\":\"m2\"", "\"type\":\"Drop\"");
     try (var in = new GZIPInputStream(Files.newInputStream(file))) {
       assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).contains("\"version\":9");

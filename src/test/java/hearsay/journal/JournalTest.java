@@ -56,6 +56,20 @@ class JournalTest {
   }
 
   @Test
+  void aSealedJournalKeepsItsEntriesAndIgnoresLaterEvents() {
+    var journal = new Journal(clock::incrementAndGet, 10_000);
+    journal.append(ANYTHING);
+
+    journal.seal();
+    journal.append(new JournalEvent.Paused());
+    journal.appendTogether(List.of(ANYTHING, new JournalEvent.Paused()));
+
+    assertThat(journal.read(0, 10)).extracting(JournalEntry::event).containsExactly(ANYTHING);
+    assertThat(journal.latest().position()).isOne();
+    assertThat(journal.latest().isPaused()).isFalse();
+  }
+
+  @Test
   void timeNeverRunsBackwardsInTheJournal() {
     var times = List.of(5L, 9L, 7L, 10L).iterator();
     var journal = new Journal(times::next, 10);

@@ -30,7 +30,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
   private volatile boolean isPaused;
   private volatile boolean isHolding;
   private int freezes;
-  private int manualSteps;
   private boolean isTaskRunning;
   private boolean isClosed;
   private volatile @Nullable Run run;
@@ -61,10 +60,10 @@ public final class ClusterClock implements Clock, AutoCloseable {
 
   @Override
   @SuppressWarnings("ReferenceEquality") // checks whether this very task is now first
-  public Timer at(long atNanos, TimerKind kind, Runnable action) {
+  public Timer at(long atNanos, Runnable action) {
     lock.lock();
     try {
-      var task = tasks.add(atNanos, kind, action);
+      var task = tasks.add(atNanos, action);
       if (tasks.peek() == task) {
         changed.signal();
       }
@@ -133,7 +132,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
           }
           isPaused = false;
           run = null;
-          manualSteps = 0;
         });
   }
 
@@ -144,7 +142,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
     change(
         () -> {
           isPaused = false;
-          manualSteps = 0;
           run = new Run(isOver, onPaused);
         });
   }
@@ -152,7 +149,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
   /// Tests the condition passed to [#resumeUntil] again, in case a command has made it true.
   public void recheckStopCondition() {
     if (run != null) {
-      var _ = at(nowNanos(), TimerKind.NODE, () -> {});
+      var _ = at(nowNanos(), () -> {});
     }
   }
 
@@ -163,12 +160,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
 
   public void unfreeze() {
     change(() -> freezes--);
-  }
-
-  /// Asynchronously advances a paused clock until one message is delivered. Timers due before that
-  /// message fire first. If no message is in flight, the clock advances to the next timer.
-  public void stepManually() {
-    change(() -> manualSteps += isPaused ? 1 : 0);
   }
 
   /// Moves the clock forward to `nanos`, even if it is paused. An earlier time changes nothing.
@@ -283,7 +274,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
         var next = tasks.peek();
         forwardProbe(next);
         if (next == null) {
-          manualSteps = 0;
           changed.awaitNanos(AwakeTime.BEAT_NANOS);
         } else if (isDue(next)) {
           isTaskRunning = true;
@@ -301,18 +291,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
   }
 
   private boolean isDue(TaskQueue.Task next) {
-    if (freezes > 0) {
-      return false;
-    }
-    if (!isPaused) {
-      return next.atNanos() <= time.nowNanos();
-    }
-    if (manualSteps == 0) {
-      return false;
-    }
-    manualSteps -= next.kind() == TimerKind.DELIVERY || !tasks.hasDelivery() ? 1 : 0;
-    time.advanceTo(next.atNanos());
-    return true;
+    return freezes == 0 && !isPaused && next.atNanos() <= time.nowNanos();
   }
 
   /// Returns the real time remaining until cluster time `atNanos`. The result is at least 1 µs, to

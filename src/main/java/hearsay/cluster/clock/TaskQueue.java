@@ -1,6 +1,5 @@
 package hearsay.cluster.clock;
 
-import hearsay.engine.net.transport.Clock.TimerKind;
 import java.util.Comparator;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +9,12 @@ final class TaskQueue {
   private final TreeSet<Task> tasks =
       new TreeSet<>(Comparator.comparingLong(Task::atNanos).thenComparingLong(Task::sequence));
   private long nextSequence;
-  private int deliveries;
 
-  record Task(long atNanos, TimerKind kind, Runnable action, long sequence) {}
+  record Task(long atNanos, Runnable action, long sequence) {}
 
-  Task add(long atNanos, TimerKind kind, Runnable action) {
-    var task = new Task(atNanos, kind, action, nextSequence++);
+  Task add(long atNanos, Runnable action) {
+    var task = new Task(atNanos, action, nextSequence++);
     tasks.add(task);
-    deliveries += kind == TimerKind.DELIVERY ? 1 : 0;
     return task;
   }
 
@@ -34,21 +31,14 @@ final class TaskQueue {
   }
 
   void cancel(Task task) {
-    if (tasks.remove(task) && task.kind == TimerKind.DELIVERY) {
-      deliveries--;
-    }
+    tasks.remove(task);
   }
 
   void clear() {
     tasks.clear();
-    deliveries = 0;
   }
 
   int size() {
     return tasks.size();
-  }
-
-  boolean hasDelivery() {
-    return deliveries > 0;
   }
 }

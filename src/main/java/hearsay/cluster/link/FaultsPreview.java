@@ -32,7 +32,7 @@ public record FaultsPreview(String caption, List<String> lines) {
 
   /// Describes the effect of the requested faults, ignoring links that the cluster does not have.
   public static FaultsPreview of(ClusterSnapshot now, Map<Link, LinkFaults> wanted) {
-    // Cuts come first, as when the change is applied, because the order determines group letters.
+    // The order is that in which the change is applied, because it determines group letters.
     var changes =
         now.links().keySet().stream()
             .filter(wanted::containsKey)
@@ -42,8 +42,10 @@ public record FaultsPreview(String caption, List<String> lines) {
                         link,
                         before(now, link),
                         link.supportedFaults(Objects.requireNonNull(wanted.get(link)))))
-            .sorted(Comparator.comparing(change -> !change.after().isSevered()))
             .filter(change -> !change.before().equals(change.after()))
+            .sorted(
+                Comparator.comparing((Change it) -> !it.after().isSevered())
+                    .thenComparing(Change::link, NodeNames.LINK_ORDER))
             .toList();
     var preview =
         changes.isEmpty()

@@ -9,17 +9,16 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Commands that change link faults or messages in flight. Thread-safe.
 public final class LinkEditor {
-
   private final CommandLock commands;
   private final LinkTable links;
 
@@ -87,7 +86,8 @@ public final class LinkEditor {
 
   private void set(Map<Link, LinkFaults> after) {
     links.require(after);
-    var changed = new LinkedHashMap<Link, LinkFaults>();
+    // The order determines the letters of a partition's sides.
+    var changed = new TreeMap<Link, LinkFaults>(NodeNames.LINK_ORDER);
     after.forEach(
         (link, wanted) -> {
           var faults = link.supportedFaults(wanted);

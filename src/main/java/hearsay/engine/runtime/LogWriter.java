@@ -118,7 +118,7 @@ final class LogWriter {
     if (!actor.equals(submittedActor)) {
       flush(actor, state);
     } else if (flushTimer == null && (!state.equals(submittedState) || isBehind)) {
-      flushTimer = clock.at(clock.nowNanos() + delayNanos, Clock.TimerKind.NODE, owner::flushDue);
+      flushTimer = clock.at(clock.nowNanos() + delayNanos, owner::flushDue);
     }
   }
 

@@ -23,7 +23,7 @@ final class WakeTimer {
     }
     cancel();
     atNanos = wakeAtNanos;
-    timer = clock.at(wakeAtNanos, Clock.TimerKind.NODE, wake);
+    timer = clock.at(wakeAtNanos, wake);
   }
 
   /// Disarms the timer. Must also be called after each wake-up, because a new timer may have been

@@ -203,7 +203,7 @@ public final class MaelstromNode implements AutoCloseable {
       timer.cancel();
     }
     if (replica != null && replica.nextWakeNanos() != Long.MAX_VALUE) {
-      timer = clock.at(replica.nextWakeNanos(), Clock.TimerKind.NODE, this::wake);
+      timer = clock.at(replica.nextWakeNanos(), this::wake);
     }
   }
 

@@ -4,7 +4,6 @@ import static hearsay.cluster.Clusters.SECOND;
 import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.net.transport.Clock.TimerKind;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -25,15 +24,15 @@ class ClusterClockTest {
     clock.close();
   }
 
-  private void at(long atNanos, TimerKind kind, String name) {
-    clock.at(atNanos, kind, () -> ran.add(name));
+  private void at(long atNanos, String name) {
+    clock.at(atNanos, () -> ran.add(name));
   }
 
   @Test
   void tasksRunWhenTheirTimeHasCome() {
-    at(0, TimerKind.NODE, "overdue");
+    at(0, "overdue");
     var due = clock.nowNanos() + 5_000_000;
-    clock.at(due, TimerKind.NODE, () -> ran.add(clock.nowNanos() >= due ? "in time" : "early"));
+    clock.at(due, () -> ran.add(clock.nowNanos() >= due ? "in time" : "early"));
 
     eventually().until(() -> ran.size() == 2);
 
@@ -44,11 +43,8 @@ class ClusterClockTest {
   void timeWaitsForWhatIsNotHandledYet() {
     var backlog = new LinkedBlockingQueue<Runnable>();
     try (var busy = new ClusterClock(new Pace(0), backlog::add)) {
-      busy.at(0, TimerKind.NODE, () -> ran.add("overdue"));
-      busy.at(
-          busy.nowNanos() + 2 * BackpressureClock.MAX_AHEAD_NANOS,
-          TimerKind.NODE,
-          () -> ran.add("due"));
+      busy.at(0, () -> ran.add("overdue"));
+      busy.at(busy.nowNanos() + 2 * BackpressureClock.MAX_AHEAD_NANOS, () -> ran.add("due"));
       eventually().until(() -> busy.nowNanos() == busy.nowNanos());
       assertThat(ran).containsExactly("overdue");
 
@@ -64,12 +60,9 @@ class ClusterClockTest {
     var mayEnd = new Semaphore(0);
     try (var busy = new ClusterClock(new Pace(0), Runnable::run)) {
       busy.freeze();
-      busy.at(0, TimerKind.DELIVERY, () -> ran.add("first"));
-      busy.at(0, TimerKind.DELIVERY, mayEnd::acquireUninterruptibly);
-      busy.at(
-          busy.nowNanos() + 2 * BackpressureClock.MAX_AHEAD_NANOS,
-          TimerKind.NODE,
-          () -> ran.add("due"));
+      busy.at(0, () -> ran.add("first"));
+      busy.at(0, mayEnd::acquireUninterruptibly);
+      busy.at(busy.nowNanos() + 2 * BackpressureClock.MAX_AHEAD_NANOS, () -> ran.add("due"));
       busy.unfreeze();
 
       eventually().until(() -> ran.contains("first") && busy.nowNanos() == busy.nowNanos());
@@ -85,7 +78,7 @@ class ClusterClockTest {
   void aPausedClockStandsStillAndRunsNothing() {
     clock.pause();
     var now = clock.nowNanos();
-    at(now - 1, TimerKind.DELIVERY, "held");
+    at(now - 1, "held");
 
     assertThat(clock.isPaused()).isTrue();
     assertThat(clock.nowNanos()).isEqualTo(now);
@@ -100,7 +93,6 @@ class ClusterClockTest {
     var mayEnd = new CountDownLatch(1);
     clock.at(
         0,
-        TimerKind.NODE,
         () -> {
           began.countDown();
           awaitQuietly(mayEnd);
@@ -131,41 +123,10 @@ class ClusterClockTest {
   }
 
   @Test
-  void aStepByHandRunsTimersUpToTheFirstDelivery() {
-    clock.pause();
-    at(FAR, TimerKind.NODE, "timer before");
-    at(FAR + 1, TimerKind.DELIVERY, "delivery");
-    at(FAR + 2, TimerKind.NODE, "timer after");
-    at(FAR + 3, TimerKind.DELIVERY, "second delivery");
-
-    clock.stepManually();
-    eventually().until(() -> ran.contains("delivery"));
-    assertThat(clock.nowNanos()).isEqualTo(FAR + 1);
-    clock.stepManually();
-    eventually().until(() -> ran.contains("second delivery"));
-
-    assertThat(ran).containsExactly("timer before", "delivery", "timer after", "second delivery");
-    assertThat(clock.isStopped()).isTrue();
-  }
-
-  @Test
-  void aStepByHandWithoutDeliveriesRunsOneTimer() {
-    clock.pause();
-    at(FAR, TimerKind.NODE, "first");
-    at(FAR + 1, TimerKind.NODE, "second");
-
-    clock.stepManually();
-
-    eventually().until(() -> ran.contains("first"));
-    assertThat(clock.nowNanos()).isEqualTo(FAR);
-    assertThat(ran).containsExactly("first");
-  }
-
-  @Test
   void aRunEndsRightAfterTheTaskThatWasWaitedFor() {
     clock.pause();
     for (var i = 0; i < 100; i++) {
-      at(0, TimerKind.DELIVERY, "task " + i);
+      at(0, "task " + i);
     }
 
     clock.resumeUntil(() -> ran.contains("task 41"), () -> ran.add("paused"));
@@ -184,7 +145,7 @@ class ClusterClockTest {
     clock.pause();
     isOver.set(true);
     clock.resume(() -> {});
-    at(0, TimerKind.NODE, "later");
+    at(0, "later");
 
     eventually().until(() -> ran.contains("later"));
     assertThat(ran).doesNotContain("paused by the run");
@@ -195,7 +156,7 @@ class ClusterClockTest {
   void freezesNestAndAreNoPause() {
     clock.freeze();
     clock.freeze();
-    at(0, TimerKind.DELIVERY, "held");
+    at(0, "held");
     clock.unfreeze();
 
     assertThat(clock.isPaused()).isTrue();
@@ -208,7 +169,7 @@ class ClusterClockTest {
   @Test
   void aChangeOfPaceMovesTasksUnderWay() {
     clock.setPace(new Pace(5 * SECOND));
-    at(clock.nowNanos() + SECOND, TimerKind.DELIVERY, "would take two minutes");
+    at(clock.nowNanos() + SECOND, "would take two minutes");
 
     clock.setPace(new Pace(0));
 
@@ -218,7 +179,7 @@ class ClusterClockTest {
   @Test
   void aRunWhoseEndCanNotBeToldPauses() {
     clock.pause();
-    at(0, TimerKind.NODE, "task");
+    at(0, "task");
 
     clock.resumeUntil(
         () -> {
@@ -234,7 +195,7 @@ class ClusterClockTest {
   void aRunEndsWhenItIsOverThoughNoTaskIsDue() {
     var isOver = new AtomicBoolean();
     clock.pause();
-    at(FAR, TimerKind.NODE, "far");
+    at(FAR, "far");
     clock.resumeUntil(isOver::get, () -> ran.add("paused"));
 
     isOver.set(true);
@@ -259,11 +220,10 @@ class ClusterClockTest {
   void runningOutOfMemoryDoesNotStopTheClock() {
     clock.at(
         0,
-        TimerKind.NODE,
         () -> {
           throw new OutOfMemoryError("thrown by this test");
         });
-    at(0, TimerKind.NODE, "next");
+    at(0, "next");
 
     eventually().until(() -> ran.contains("next"));
   }
@@ -272,11 +232,10 @@ class ClusterClockTest {
   void aFailingTaskDoesNotStopTheClock() {
     clock.at(
         0,
-        TimerKind.NODE,
         () -> {
           throw new IllegalStateException("a task of this test fails");
         });
-    at(0, TimerKind.NODE, "next");
+    at(0, "next");
 
     eventually().until(() -> ran.contains("next"));
   }

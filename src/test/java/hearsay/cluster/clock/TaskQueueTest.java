@@ -2,7 +2,6 @@ package hearsay.cluster.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.net.transport.Clock.TimerKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +11,7 @@ class TaskQueueTest {
   private final TaskQueue queue = new TaskQueue();
 
   private TaskQueue.Task add(long atNanos, String name) {
-    return queue.add(atNanos, TimerKind.NODE, () -> ran.add(name));
+    return queue.add(atNanos, () -> ran.add(name));
   }
 
   private void runAll() {
@@ -57,16 +56,5 @@ class TaskQueueTest {
     runAll();
 
     assertThat(ran).containsExactly("kept");
-  }
-
-  @Test
-  void theQueueKnowsWhetherItHoldsADelivery() {
-    assertThat(queue.hasDelivery()).isFalse();
-    add(1, "timer");
-    var delivery = queue.add(2, TimerKind.DELIVERY, () -> {});
-
-    assertThat(queue.hasDelivery()).isTrue();
-    queue.cancel(delivery);
-    assertThat(queue.hasDelivery()).isFalse();
   }
 }

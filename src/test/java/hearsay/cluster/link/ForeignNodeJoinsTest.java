@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import hearsay.base.text.Wording;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Clusters;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.TinyForeignNode;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.ActorId;
@@ -165,7 +166,7 @@ class ForeignNodeJoinsTest {
     assertThat(refused.getInputStream().read()).as("the end of the connection").isNegative();
     assertThat(cluster.state("n1").asCounter().value()).isOne();
 
-    assertThat(cluster.steps().undo()).contains(new LinkEditor.UndoResult("Cut", false));
+    cluster.steps().heal(Set.of(from("n1"), to("n1")));
 
     stranger.say(cluster.address("n1"), counted(3));
     awaitValue(cluster, 3);
@@ -271,7 +272,7 @@ class ForeignNodeJoinsTest {
             .findFirst()
             .orElseThrow();
 
-    cluster.steps().sever(Partitions.isolate(unmet.name(), now().links().keySet()));
+    StepRunner.perform(cluster, Partitions.isolate(unmet.name(), now().links().keySet()).step());
 
     var socket = stranger.say(unmet.address(), counted(1));
     socket.setSoTimeout(30_000);
@@ -281,7 +282,7 @@ class ForeignNodeJoinsTest {
         .as("left open")
         .isFalse();
     assertThat(now().node(unmet.name()).orElseThrow().state().asCounter().value()).isZero();
-    cluster.steps().undo();
+    cluster.steps().healAll();
     assertThat(now().cutLinks()).isEmpty();
   }
 }

@@ -27,9 +27,6 @@ class PartitionRewiringTest {
     "line, mesh, 12 345",
     "mesh, star mesh, 12 345",
     "mesh, isolate add, 126 34 5",
-    "mesh, isolate add undo, 126 345",
-    "mesh, add undo redo, 12 3456",
-    "line, star undo, 12345",
     "mesh, bridge add, 123456"
   })
   void newLinksKeepTheSides(String topology, String actions, String sides) throws IOException {
@@ -47,13 +44,13 @@ class PartitionRewiringTest {
 
   @ParameterizedTest
   @CsvSource({"mesh, add", "ring, remove", "line, mesh"})
-  void undoingThePartitionHealsTheNewLinksToo(String topology, String action) throws IOException {
+  void healingThePartitionHealsTheNewLinksToo(String topology, String action) throws IOException {
     try (var cluster = partitioned(topology)) {
       var before = cluster.journal().latest().cutLinks();
       perform(cluster, action);
       assertThat(before.containsAll(cluster.journal().latest().cutLinks())).isFalse();
 
-      cluster.steps().undo();
+      cluster.steps().healAll();
 
       assertThat(cluster.journal().latest().cutLinks()).isEmpty();
     }
@@ -71,9 +68,7 @@ class PartitionRewiringTest {
       case "remove" -> cluster.removeNode("n5");
       case "crash" -> cluster.crash("n1");
       case "restart" -> cluster.restart("n1");
-      case "isolate" -> cluster.steps().sever(Partitions.isolate("n5", cluster.links()));
-      case "undo" -> cluster.steps().undo();
-      case "redo" -> cluster.steps().redo();
+      case "isolate" -> cluster.steps().partition(List.of(Set.of("n5")));
       case "bridge" -> cluster.steps().letNewLinksBridge();
       default -> cluster.setTopology(Topology.parse(action));
     }

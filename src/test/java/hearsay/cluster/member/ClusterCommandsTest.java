@@ -24,6 +24,7 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,7 +47,8 @@ class ClusterCommandsTest {
               });
       var answers = new ArrayList<CompletableFuture<Void>>();
       for (var i = 0; i < clicks; i++) {
-        answers.add(cluster.operate("n" + (1 + i % 4), 1).thenRun(cluster.steps()::undoable));
+        answers.add(
+            cluster.operate("n" + (1 + i % 4), 1).thenRun(() -> cluster.steps().heal(Set.of())));
       }
 
       CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)).join();

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Engine;
-import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
@@ -25,7 +24,6 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -64,7 +62,7 @@ class ProcessClusterTest {
     cluster.operate("n3", 5).join();
     assertThat(value("n3")).isNotEqualTo(value("n1"));
 
-    assertThat(cluster.steps().undo()).contains(new LinkEditor.UndoResult("Isolated n3", false));
+    cluster.steps().healAll();
 
     awaitAgreement();
   }
@@ -107,7 +105,7 @@ class ProcessClusterTest {
     var oneWay = Map.of(new Link("n1", "n2"), LinkFaults.SEVERED);
 
     assertThatThrownBy(() -> cluster.steps().setFaults(oneWay)).hasMessage(PROCESS.text("cut"));
-    assertThat(cluster.steps().undoable()).isNotEqualTo(Optional.of("Cut"));
+    assertThat(cluster.faults(new Link("n1", "n2"))).isEqualTo(LinkFaults.NONE);
     assertThatThrownBy(() -> cluster.asCluster().time())
         .hasMessage(CLUSTER.text("refused.engine", "Tiny 1"));
     assertThatThrownBy(() -> cluster.startAnother(ClusterSettings.of(1).withRule(Rule.VERSIONED)))

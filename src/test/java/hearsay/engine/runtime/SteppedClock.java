@@ -18,7 +18,7 @@ final class SteppedClock implements Clock {
   }
 
   @Override
-  public synchronized Timer at(long atNanos, TimerKind kind, Runnable action) {
+  public synchronized Timer at(long atNanos, Runnable action) {
     var task = new Task(atNanos, action);
     tasks.add(task);
     return () -> cancel(task);

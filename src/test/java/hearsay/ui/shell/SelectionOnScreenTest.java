@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.net.transport.Clock.TimerKind;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -258,7 +257,7 @@ class SelectionOnScreenTest {
           }
           var isThere = onTheWay(isMeant).isPresent();
           if (!isThere) {
-            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 10, TimerKind.NODE, time::pause);
+            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 10, time::pause);
             time.resume();
           }
           return isThere;

@@ -77,8 +77,7 @@ final class Network {
         return;
       }
     }
-    clock.at(
-        clock.nowNanos() + latencyNanos, Clock.TimerKind.DELIVERY, () -> deliver(message, line));
+    clock.at(clock.nowNanos() + latencyNanos, () -> deliver(message, line));
   }
 
   private void deliver(Envelope message, String line) {

@@ -86,7 +86,7 @@ final class Trial {
     var beginNanos = clock.nowNanos();
     for (long i = 0; i < plan.length.toSeconds() * plan.perSecond; i++) {
       var atNanos = beginNanos + i * Duration.ofSeconds(1).toNanos() / plan.perSecond;
-      clock.at(atNanos, Clock.TimerKind.NODE, this::askSomebody);
+      clock.at(atNanos, this::askSomebody);
     }
     for (var left = plan.length; left.isPositive(); left = left.minus(STRIKE_EVERY)) {
       strike();

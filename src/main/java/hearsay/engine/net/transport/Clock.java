@@ -7,7 +7,7 @@ public interface Clock {
 
   /// Schedules a short, non-blocking task on the clock's thread. Tasks that are due at the same
   /// time run in submission order.
-  Timer at(long atNanos, TimerKind kind, Runnable task);
+  Timer at(long atNanos, Runnable task);
 
   /// Whether the clock is paused, in which case even frames with zero delay are not delivered.
   default boolean isPaused() {
@@ -17,12 +17,5 @@ public interface Clock {
   /// A handle for cancelling a task that has not started yet. Cancelling is idempotent.
   interface Timer {
     void cancel();
-  }
-
-  /// The kind of a scheduled task. It distinguishes message deliveries from node timers when the
-  /// user steps the clock manually.
-  enum TimerKind {
-    DELIVERY,
-    NODE
   }
 }

@@ -119,7 +119,7 @@ final class FaultyLink {
     frames.observer().held(entry.id(), entry.frame(), dueNanos);
     var nowNanos = frames.clock().nowNanos();
     var endNanos = isLost ? nowNanos + (long) ((dueNanos - nowNanos) * LOSS_AT) : dueNanos;
-    entry.timer = frames.clock().at(endNanos, Clock.TimerKind.DELIVERY, () -> onDue(entry, isLost));
+    entry.timer = frames.clock().at(endNanos, () -> onDue(entry, isLost));
     return true;
   }
 
@@ -216,20 +216,16 @@ final class FaultyLink {
     if (!held.remove(entry.id(), entry)) {
       return false;
     }
-    entry.dropped(frames.clock().nowNanos());
     lose(entry, LossReason.DROPPED);
     return true;
   }
 
   /// Implements [HeldFrame#copy]. The duplicate does not delay later frames.
   synchronized Optional<HeldFrame> copy(HeldFrame entry) {
-    if (frames.isClosed() || faults.isSevered()) {
+    if (frames.isClosed() || !held.containsKey(entry.id())) {
       return Optional.empty();
     }
-    var dueNanos =
-        held.get(entry.id()) == entry
-            ? entry.dueNanos() + frames.hopNanos() / COPY_DELAY_DIVISOR
-            : frames.clock().nowNanos() + entry.remainingNanos();
+    var dueNanos = entry.dueNanos() + frames.hopNanos() / COPY_DELAY_DIVISOR;
     var copy = new HeldFrame(this, entry.nextCopyId(), entry.frame(), dueNanos, entry.copies());
     if (!held.containsKey(new FrameId(copy.id().connection(), copy.id().ordinal()))) {
       frames.observer().sentAgain(copy.id(), copy.frame());

@@ -18,9 +18,6 @@ public final class HeldFrame {
   /// The timer that delivers or drops the frame. Guarded by the link's lock.
   Clock.@Nullable Timer timer;
 
-  /// The transit time that remained when the frame was dropped. Guarded by the link's lock.
-  private long remainingNanos;
-
   HeldFrame(FaultyLink link, FrameId id, Frame frame, long dueNanos, AtomicInteger copies) {
     this.link = link;
     this.id = id;
@@ -42,10 +39,9 @@ public final class HeldFrame {
     return link.drop(this);
   }
 
-  /// Sends a duplicate that is exempt from random loss. The duplicate travels just behind this
-  /// frame or, if this frame was dropped, starts at the point on the link where the drop occurred.
+  /// Sends a duplicate that is exempt from random loss and travels just behind this frame.
   ///
-  /// @return empty if the link is cut, the node is down or too many frames are being delayed
+  /// @return empty if the frame is no longer in flight or too many frames are being delayed
   public Optional<HeldFrame> copy() {
     return link.copy(this);
   }
@@ -63,14 +59,6 @@ public final class HeldFrame {
   /// Returns the counter that numbers this frame's duplicates.
   public AtomicInteger copies() {
     return copies;
-  }
-
-  void dropped(long nowNanos) {
-    remainingNanos = Math.max(0, dueNanos - nowNanos);
-  }
-
-  long remainingNanos() {
-    return remainingNanos;
   }
 
   FrameId nextCopyId() {

@@ -23,7 +23,7 @@ public final class SystemClock implements Clock {
   }
 
   @Override
-  public Timer at(long atNanos, TimerKind kind, Runnable action) {
+  public Timer at(long atNanos, Runnable action) {
     synchronized (tasks) {
       var task = new Task(atNanos, ++tasksGiven, action);
       tasks.add(task);

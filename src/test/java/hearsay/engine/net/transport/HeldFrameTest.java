@@ -78,22 +78,21 @@ class HeldFrameTest extends WatchedFaults {
   }
 
   @Test
-  void aDroppedFrameGoesTheRestOfItsWayAsACopyThatIsSentAgain() {
+  void aCopyThatIsMadeAfterTheOriginalWasDroppedIsSentAgain() {
     hopNanos.set(HOP_NANOS);
     inner.read(1, 1);
     var frame = onItsWay(1);
-    clock.advance(HOP_NANOS / 4);
+    var first = frame.copy().orElseThrow();
     frame.drop();
-    clock.advance(10 * HOP_NANOS);
 
-    var copy = frame.copy().orElseThrow();
+    assertThat(frame.copy()).isEmpty();
+    var second = first.copy().orElseThrow();
 
-    assertThat(recorder.all(SentAgain.class)).containsExactly(new SentAgain(copy.id()));
-    assertThat(copy.dueNanos()).isEqualTo(clock.nowNanos() + HOP_NANOS * 3 / 4);
-    clock.advance(HOP_NANOS);
+    assertThat(recorder.all(SentAgain.class)).containsExactly(new SentAgain(second.id()));
+    clock.advance(2 * HOP_NANOS);
     assertThat(recorder.all(Delivered.class))
         .extracting(Delivered::id)
-        .containsExactly(new FrameId(1, 1, 1));
+        .containsExactly(first.id(), second.id());
   }
 
   @Test
@@ -118,9 +117,11 @@ class HeldFrameTest extends WatchedFaults {
 
     assertThat(frame.copy()).isEmpty();
     faulty.setIncomingFaults(PEER, LinkFaults.NONE);
-    assertThat(frame.copy()).isPresent();
+    inner.read(2);
+    var later = onItsWay(2);
+    assertThat(later.copy()).isPresent();
     faulty.abort();
-    assertThat(frame.copy()).isEmpty();
+    assertThat(later.copy()).isEmpty();
   }
 
   @Test

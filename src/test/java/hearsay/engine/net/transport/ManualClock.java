@@ -21,7 +21,7 @@ public final class ManualClock implements Clock {
   }
 
   @Override
-  public synchronized Timer at(long atNanos, TimerKind kind, Runnable action) {
+  public synchronized Timer at(long atNanos, Runnable action) {
     var task = new Task(atNanos, given++, action);
     tasks.add(task);
     return () -> cancel(task);
