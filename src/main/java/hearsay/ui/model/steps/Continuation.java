@@ -3,6 +3,7 @@ package hearsay.ui.model.steps;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.journal.Journal;
+import hearsay.story.Story;
 import hearsay.ui.model.command.History;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.command.UpdatesAtRisk;
@@ -14,6 +15,7 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.ShownSetup;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Continues the displayed run on new nodes from the moment shown, and links each new cluster's run
@@ -148,6 +150,13 @@ public final class Continuation implements History {
   private Run startedOver(Journal journal) {
     var next = timeline.liveRun().startedOver(journal);
     var left = timeline.place();
+    if (running.isReplayed()) {
+      var unrepeated =
+          left.run().steps().stream()
+              .skip(next.steps().size())
+              .map(it -> new Story.Entry(it.step(), false));
+      next.setScript(Stream.concat(unrepeated, left.run().script().stream()).toList());
+    }
     // A second click on "Start over" is no step of its own.
     boolean isRepeat =
         left.run().isBlank()

@@ -212,6 +212,7 @@ public final class Steps {
   /// Updates the list. `isSecret` empties it, because a lesson asks what has been done.
   public void onFrame(ShownMoment showing, boolean isSecret) {
     this.isSecret = isSecret;
+    player.setSecret(isSecret);
     var run = timeline.run();
     // The live view may lag behind the journal.
     int taken =

@@ -52,6 +52,7 @@ public final class StoryPlayer {
   private boolean isPlayingStep;
   private boolean isStory;
   private String latestText = "";
+  private boolean isSecret;
 
   public StoryPlayer(
       RunningCluster running,
@@ -212,7 +213,16 @@ public final class StoryPlayer {
                     });
   }
 
+  /// Refuses to write a story while a lesson asks what has been done.
+  void setSecret(boolean isSecret) {
+    this.isSecret = isSecret;
+  }
+
   private Optional<StoryWriter.Text> written(String failureKey) {
+    if (isSecret) {
+      captions.showText(TEXTS.phrase("back.secret"));
+      return Optional.empty();
+    }
     var place = timeline.place();
     try {
       return Optional.of(StoryWriter.of(place.run().journal(), place.position()));

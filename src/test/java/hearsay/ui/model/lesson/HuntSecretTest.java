@@ -9,6 +9,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.LessonDriver;
 import hearsay.ui.model.steps.Steps;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,20 @@ class HuntSecretTest {
       user.lab.pulse();
 
       assertThat(listed(user)).first().isInstanceOf(Step.Lose.class);
+    }
+  }
+
+  @Test
+  void theStoryCannotBeCopiedOrSavedBeforeTheAnswer() throws IOException {
+    try (var user = new LessonDriver("dead-link")) {
+      user.until(Phase.ASKING);
+      var clipboard = new ArrayList<String>();
+
+      user.model.storyPlayer().copy(clipboard::add);
+
+      assertThat(clipboard).isEmpty();
+      assertThat(user.lab.caption().text()).isEqualTo(SECRET);
+      assertThat(user.model.storyPlayer().saver()).isEmpty();
     }
   }
 

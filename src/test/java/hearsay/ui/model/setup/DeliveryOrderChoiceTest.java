@@ -75,6 +75,23 @@ class DeliveryOrderChoiceTest {
   }
 
   @Test
+  void anotherOrderInThePastKeepsTheLaterStepsForNext() {
+    choose(Rule.OPERATIONS_FIFO);
+    play(STORY + " n3+1>m3", 4);
+    var steps = model.steps().listProperty().get().steps();
+    model.steps().back();
+    settle();
+
+    choose(Rule.OPERATIONS_CAUSAL);
+
+    assertThat(model.steps().listProperty().get().taken()).isEqualTo(3);
+    assertThat(model.steps().listProperty().get().steps()).isEqualTo(steps);
+    model.steps().next();
+    settle();
+    assertThat(atN3(lab.now())).isEqualTo("0, 1 buffered");
+  }
+
+  @Test
   void comparisonRepeatsTheStepsOnBothSidesAndNamesTheOrders() {
     choose(Rule.OPERATIONS_FIFO);
     play(STORY, 4);
