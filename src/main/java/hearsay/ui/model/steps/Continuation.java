@@ -89,13 +89,11 @@ public final class Continuation implements History {
     var run = timeline.run();
     long position = timeline.positionProperty().get();
     int taken = run.stepsBefore(position);
-    // The timeline can stop in the middle of a step.
-    var latest = taken == 0 ? null : run.steps().get(taken - 1);
-    return from(
-        new Run.Place(
-            run,
-            latest == null ? Math.max(position, run.start()) : Math.max(position, latest.end())),
-        purpose);
+    var steps = run.steps();
+    // The timeline can stop in the middle of a step, and steps on slow nodes can overlap.
+    long earliest = taken == 0 ? run.start() : steps.get(taken - 1).end();
+    long latest = taken < steps.size() ? steps.get(taken).begin() : Long.MAX_VALUE;
+    return from(new Run.Place(run, Math.min(Math.max(position, earliest), latest)), purpose);
   }
 
   boolean from(Run.Place place, Purpose purpose) {
