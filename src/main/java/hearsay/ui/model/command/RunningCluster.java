@@ -246,6 +246,7 @@ public final class RunningCluster implements AutoCloseable {
     leader.withSides(sides -> leader.operate(sides, step, failed));
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // lastOutcome handles the inner future
   private void operate(StepTargets sides, Step step, Consumer<String> failed) {
     var before = pending.peekLast();
     var submitted =
