@@ -97,7 +97,7 @@ class EveryActionTest {
     cluster.setConsistency(Consistency.MAJORITY);
     cluster.steps().partition(List.of(Set.of("n1", "n2")));
     cluster.time().pause();
-    cluster.operate("n1", 1).join();
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.untilSnapshot(now -> now.requests().pending() == 1);
     return cluster;
   }

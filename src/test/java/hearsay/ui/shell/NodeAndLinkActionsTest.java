@@ -27,7 +27,7 @@ class NodeAndLinkActionsTest {
     lab.until(() -> lab.severed().equals(Set.of(new Link("n3", "n1"))));
     run("node.remove", "n2");
     lab.untilSnapshot(now -> now.nodes().keySet().equals(Set.of("n1", "n3", "n4", "n5")));
-    run("menu.edit", SHELL.text("command.back"));
+    run("command.back", "");
     lab.until(() -> !lab.viewModel().timeline().isLive());
   }
 
@@ -47,7 +47,7 @@ class NodeAndLinkActionsTest {
         () -> {
           var action =
               new ActionSearch(lab.window().actions())
-                  .find(SHELL.text(menuKey) + " › " + item)
+                  .find(SHELL.text(menuKey) + (item.isEmpty() ? "" : " › " + item))
                   .getFirst()
                   .action();
           assertThat(action.isEnabled()).isTrue();
