@@ -108,18 +108,19 @@ class NavigationTest {
   }
 
   @Test
-  void historyStaysAtTheLectureLevelAndDisablesClusterCommands() {
+  void historyStaysAtTheLectureLevelAndDisablesOnlyTheControlsOfTime() {
     lab.click("#concurrent");
     lab.until(() -> lab.values().stream().allMatch(value -> value == 2));
 
     lab.robot().type(KeyCode.HOME);
 
-    lab.until(() -> lab.node("#addNode").isDisabled());
+    lab.until(() -> lab.node("#pause").isDisabled());
+    assertThat(lab.onFx(() -> lab.node("#addNode").isDisabled())).isFalse();
     assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     lab.run(
         () ->
             assertThat(new ActionSearch(lab.window().actions()).find(SHELL.text("log.with")))
                 .singleElement()
-                .matches(result -> !result.action().isEnabled()));
+                .matches(result -> result.action().isEnabled()));
   }
 }

@@ -59,7 +59,7 @@ public final class StepStrip {
       };
   private final ScrollPane scroll =
       new ScrollPane(chips) {
-        /// A click on the list leaves the focus with the graph.
+        // A click on the list leaves the focus with the graph.
         @Override
         public void requestFocus() {}
       };
