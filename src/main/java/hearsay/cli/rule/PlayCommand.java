@@ -19,7 +19,6 @@ import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.check.CheckOutcome;
-import hearsay.verify.rule.check.ProgramSubject;
 import hearsay.verify.rule.program.RuleProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -173,7 +172,7 @@ final class PlayCommand implements Callable<Integer> {
   private Optional<CheckOutcome> play(RuleProgram running, ModelStory story) throws StoryException {
     FailedCall call;
     try {
-      print(Situation.play(new ProgramSubject(running), story), null);
+      print(Situation.play(running, story), null);
       return Optional.empty();
     } catch (RuleFault fault) {
       call = FailedCall.ofEmpty(fault);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A rule on which stories are played. States that are `equals` behave alike in every call. Not
-/// thread-safe, because the rule's results are cached. A user's rule throws
+/// A rule on which stories are played. States that are `equals` behave alike in every call. It need
+/// not be thread-safe, because the rule's results are cached. A user's rule throws
 /// [hearsay.engine.rule.RuleFault] from a call that fails.
 public interface Subject<S> extends MergeRule<S, Value> {
   Meaning meaning();
@@ -49,7 +49,7 @@ public interface Subject<S> extends MergeRule<S, Value> {
 
   /// Offers calls that are about to be made, so that a rule in another process can make them in one
   /// batch. It changes no result.
-  default void prefetch(List<Call<S>> calls) {}
+  default void prefetch(List<? extends Call<S>> calls) {}
 
   /// Whether a search must leave out the step that makes this call.
   default boolean leavesOut(Call<S> call) {

@@ -91,7 +91,8 @@ record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, SearchR
       Optional<Handling> handling, BiFunction<RuleProgram, Subject<?>, R> work) {
     try (var program = RuleProgram.startForSearch(source)) {
       handling.ifPresent(program::handleStates);
-      return check.besideModel(new ProgramSubject(program), it -> work.apply(program, it));
+      var _ = program.empty();
+      return check.besideModel(program, it -> work.apply(program, it));
     }
   }
 

@@ -29,7 +29,7 @@ final class ModelledSubject<S, M> implements Subject<ModelledSubject.Pair<S, M>>
   }
 
   @Override
-  public void prefetch(List<Call<Pair<S, M>>> calls) {
+  public void prefetch(List<? extends Call<Pair<S, M>>> calls) {
     model.prefetch(calls.stream().map(call -> half(call, Pair::model)).toList());
     rule.prefetch(
         calls.stream()

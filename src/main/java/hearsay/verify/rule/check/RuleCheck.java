@@ -153,16 +153,15 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
   }
 
   private CheckOutcome search(RuleProgram program, RuleSource source, DoubleConsumer progress) {
-    ProgramSubject subject;
     try {
-      subject = new ProgramSubject(program);
+      var _ = program.empty();
     } catch (RuleFault fault) {
       var call = FailedCall.ofEmpty(fault);
       var result = new SearchResult(0, Optional.of(call), Optional.empty());
       return new Confirmation(this, source, program.meaning(), result).of(call);
     }
     return search(
-        subject,
+        program,
         progress,
         (result, found) -> new Confirmation(this, source, program.meaning(), result).of(found));
   }
@@ -202,7 +201,8 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
       case Model.BuiltIn it -> work.apply(paired(rule, Subject.of(it.rule()), it.name()));
       case Model.Custom it -> {
         try (var program = ofModel(() -> RuleProgram.startForSearch(it.source()))) {
-          yield work.apply(paired(rule, ofModel(() -> new ProgramSubject(program)), it.name()));
+          var _ = ofModel(program::empty);
+          yield work.apply(paired(rule, program, it.name()));
         }
       }
     };

@@ -3,17 +3,16 @@ package hearsay.verify.rule.program;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.CustomRule;
-import hearsay.engine.rule.MergeRule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
 import hearsay.verify.rule.Call;
 import hearsay.verify.rule.Meaning;
+import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.Value;
 import hearsay.verify.rule.program.ChildProcess.Line;
 import hearsay.verify.rule.program.ChildProcess.NoLine;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// The functions throw [RuleFault]. An error in one call leaves the program alive. After a timeout,
 /// an exit or a reply that is not JSON, the program is dead, and every call that is not cached
 /// fails at once with the same fault. An interrupted caller gets [Kind#STOPPED] and harms nothing.
-public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCloseable {
+public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   /// The processor time that one call of a rule file may take.
   public static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
@@ -61,6 +60,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   private final Map<Call<ProgramState>, ProgramState> results = new HashMap<>();
   private final Map<Call<ProgramState>, RuleFault> failures = new HashMap<>();
   private long sent;
+  private volatile @Nullable ProgramState empty;
   private volatile @Nullable String twinClass;
   private volatile @Nullable String sharedClass;
   private volatile @Nullable RuleFault death;
@@ -125,6 +125,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   }
 
   /// Returns [Meaning#CART] or [Meaning#COUNTER].
+  @Override
   public Meaning meaning() {
     return meaning;
   }
@@ -155,8 +156,16 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   }
 
   @Override
+  public boolean isAnswering() {
+    return fatalCall == null;
+  }
+
+  /// Returns the first call's result ever after, even if [#handleStates] has emptied the caches.
+  @Override
   public ProgramState empty() {
-    return call(new Call.Empty<>());
+    var state = Objects.requireNonNullElseGet(empty, () -> call(new Call.Empty<>()));
+    empty = state;
+    return state;
   }
 
   @Override
@@ -174,7 +183,22 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     return state.value();
   }
 
-  public ProgramState call(Call<ProgramState> call) {
+  @Override
+  public String text(ProgramState state) {
+    return state.text();
+  }
+
+  @Override
+  public boolean isValueInText() {
+    return false;
+  }
+
+  @Override
+  public Object key(ProgramState state) {
+    return state.key();
+  }
+
+  private ProgramState call(Call<ProgramState> call) {
     acquire();
     try {
       if (!unanswered.isEmpty() || !results.containsKey(call)) {
@@ -194,6 +218,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   /// own equality, and an exception there counts as no.
   ///
   /// @throws RuleFault only if the caller is interrupted, which ends the program
+  @Override
   public boolean areEqual(ProgramState one, ProgramState other) {
     if (one.isEqualTo(other) || source.command() != null || !one.value().equals(other.value())) {
       return one.isEqualTo(other);
@@ -265,7 +290,8 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
   /// their results and faults.
   ///
   /// @throws RuleFault only if the caller is interrupted
-  public void prefetch(Collection<? extends Call<ProgramState>> calls) {
+  @Override
+  public void prefetch(List<? extends Call<ProgramState>> calls) {
     acquire();
     try {
       exchange(calls);
@@ -289,7 +315,7 @@ public final class RuleProgram implements MergeRule<ProgramState, Value>, AutoCl
     }
   }
 
-  private void exchange(Collection<? extends Call<ProgramState>> calls) {
+  private void exchange(List<? extends Call<ProgramState>> calls) {
     receive(); // what an interrupted caller left behind
     if (death != null) {
       return;
