@@ -1,6 +1,5 @@
 package hearsay.cli.rule;
 
-import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.MarksWriter;
@@ -14,7 +13,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /// The check of several rules, one after another. Each gets a CSV row or a line of JSON, and an
 /// interrupted run prints what it has done.
@@ -26,23 +24,12 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
   int print(List<String> words, ProgramOptions program) throws IOException, InterruptedException {
     try (var folder = new RuleFolder(spec, program);
         var table = MarksWriter.open(spec, OutcomeData.COLUMNS, !isJson, excel)) {
-      checkDestination();
+      OutputOptions.checkDestination(spec, excel); // now, because marking takes minutes
       return print(
           words.isEmpty()
               ? List.of(NamedRule.ofCommand(spec, program))
               : words.stream().flatMap(word -> folder.rules(word).stream()).toList(),
           table);
-    }
-  }
-
-  /// Marking takes minutes, so a file that cannot be written is refused first.
-  private void checkDestination() {
-    try {
-      if (excel != null) {
-        AtomicFile.checkDestination(excel);
-      }
-    } catch (IOException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
   }
 

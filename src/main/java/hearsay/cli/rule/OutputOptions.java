@@ -42,15 +42,19 @@ final class OutputOptions {
   /// Refuses what would fail later. It is a usage error, because exit code 1 means a broken rule.
   void check() {
     OutputExtension.check(spec, save, SessionFile.EXTENSION);
-    if (save != null) {
+    checkDestination(spec, save);
+    if (isOpened && !Display.isConfigured()) {
+      throw RuleTexts.usage(spec, "open.display");
+    }
+  }
+
+  static void checkDestination(CommandSpec spec, @Nullable Path file) {
+    if (file != null) {
       try {
-        AtomicFile.checkDestination(save);
+        AtomicFile.checkDestination(file);
       } catch (IOException e) {
         throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
       }
-    }
-    if (isOpened && !Display.isConfigured()) {
-      throw RuleTexts.usage(spec, "open.display");
     }
   }
 
@@ -69,13 +73,7 @@ final class OutputOptions {
           .println(RuleTexts.get("save.done", save.toAbsolutePath().toString()));
     }
     if (isOpened) {
-      switch (rule) {
-        case NamedRule.BuiltIn it ->
-            StoryWindow.open(
-                it.rule(), story.withRule(it.rule()), command.getOut(), command.getErr());
-        case NamedRule.Custom it ->
-            StoryWindow.open(it.source(), story.withRule(null), command.getOut(), command.getErr());
-      }
+      StoryWindow.open(rule, story, command.getOut(), command.getErr());
     }
   }
 
