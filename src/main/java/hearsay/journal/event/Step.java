@@ -1,10 +1,12 @@
 package hearsay.journal.event;
 
 import static hearsay.base.contract.Contract.require;
+import static java.util.stream.Collectors.joining;
 
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.fault.LinkFaults;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -175,7 +177,7 @@ public sealed interface Step extends Command {
 
     @Override
     public String toString() {
-      return StepNotation.of(this);
+      return action.name().toLowerCase(Locale.ROOT) + " " + StepNotation.of(Set.of(link));
     }
   }
 
@@ -215,7 +217,9 @@ public sealed interface Step extends Command {
 
     @Override
     public String toString() {
-      return StepNotation.of(this);
+      return groups.stream()
+          .map(group -> String.join(" ", NodeNames.sorted(group)))
+          .collect(joining(" | ", "split ", ""));
     }
   }
 
@@ -246,7 +250,9 @@ public sealed interface Step extends Command {
 
     @Override
     public String toString() {
-      return StepNotation.of(this);
+      return "lose "
+          + StepNotation.percent(loss)
+          + (links.isEmpty() ? " everywhere" : " on " + StepNotation.of(links));
     }
   }
 
@@ -347,7 +353,12 @@ public sealed interface Step extends Command {
   record SetConsistency(Consistency consistency) implements Step {
     @Override
     public String toString() {
-      return StepNotation.of(this);
+      if (consistency.isEventual()) {
+        return "consistency eventual";
+      }
+      return consistency.equals(Consistency.MAJORITY)
+          ? "consistency majority"
+          : "consistency write " + consistency.write() + " read " + consistency.read();
     }
   }
 

@@ -10,14 +10,13 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the steps whose notation takes more than a line of code.
+/// Writes the longer parts of the notation of steps.
 final class StepNotation {
   private StepNotation() {}
 
@@ -40,22 +39,6 @@ final class StepNotation {
 
   private static String time(@Nullable Long millis) {
     return millis == null ? "" : " @" + millis;
-  }
-
-  static String of(Step.Intercept step) {
-    return step.action().name().toLowerCase(Locale.ROOT) + " " + of(Set.of(step.link()));
-  }
-
-  static String of(Step.Split step) {
-    return step.groups().stream()
-        .map(group -> String.join(" ", NodeNames.sorted(group)))
-        .collect(joining(" | ", "split ", ""));
-  }
-
-  static String of(Step.Lose step) {
-    return "lose "
-        + percent(step.loss())
-        + (step.links().isEmpty() ? " everywhere" : " on " + of(step.links()));
   }
 
   static String of(Step.SetFaults step) {
@@ -99,16 +82,6 @@ final class StepNotation {
         + (millis == 0 ? "correct" : span + (step.offsetMillis() > 0 ? " fast" : " slow"));
   }
 
-  static String of(Step.SetConsistency step) {
-    var levels = step.consistency();
-    if (levels.isEventual()) {
-      return "consistency eventual";
-    }
-    return levels.equals(Consistency.MAJORITY)
-        ? "consistency majority"
-        : "consistency write " + levels.write() + " read " + levels.read();
-  }
-
   static String of(Set<Link> links) {
     return links.stream()
         .filter(link -> !links.contains(link.reversed()) || isForward(link))
@@ -121,7 +94,7 @@ final class StepNotation {
     return NodeNames.ORDER.compare(link.from(), link.to()) <= 0;
   }
 
-  private static String percent(double probability) {
+  static String percent(double probability) {
     return plain(BigDecimal.valueOf(probability).movePointRight(2)) + " %";
   }
 
