@@ -37,7 +37,7 @@ public final class QuickRun {
       if (event instanceof JournalEvent.PaceChanged pace) {
         hopNanos = pace.hopNanos();
       } else if (StepSize.STATE.stopsAt(event) || event instanceof JournalEvent.LinkFaultsChanged) {
-        if (StepSize.OPERATION.stopsAt(event) && ++operations > MAX_OPERATIONS) {
+        if (event instanceof JournalEvent.OperationsApplied && ++operations > MAX_OPERATIONS) {
           return List.of();
         }
         if (operations > 0 && hopNanos > MAX_HOP_NANOS) {

@@ -6,29 +6,18 @@ import hearsay.journal.event.JournalEvent;
 
 /// The events at which charts, playback and exported animations stop.
 public enum StepSize {
-  /// Stops at each operation that is applied, is refused or has an unknown outcome, and at the end
-  /// of each read or quorum write.
-  OPERATION,
   /// Stops at each change to a node's state, buffer or lifecycle.
   STATE;
 
   public boolean stopsAt(JournalEvent event) {
-    return switch (this) {
-      case OPERATION ->
-          event instanceof JournalEvent.OperationsApplied
-              || event instanceof JournalEvent.OperationsRefused
-              || event instanceof JournalEvent.OperationsInDoubt
-              || event instanceof JournalEvent.RequestEnded;
-      case STATE ->
-          event instanceof JournalEvent.OperationsApplied
-              || event instanceof JournalEvent.NodeStarted
-              || event instanceof JournalEvent.NodeCrashed
-              || event instanceof JournalEvent.NodeFailed
-              || event instanceof JournalEvent.NodeRemoved
-              || (event instanceof JournalEvent.FrameDelivered delivered
-                  && (delivered.reception() == Reception.CHANGED
-                      || delivered.reception() == Reception.BUFFERED));
-    };
+    return event instanceof JournalEvent.OperationsApplied
+        || event instanceof JournalEvent.NodeStarted
+        || event instanceof JournalEvent.NodeCrashed
+        || event instanceof JournalEvent.NodeFailed
+        || event instanceof JournalEvent.NodeRemoved
+        || (event instanceof JournalEvent.FrameDelivered delivered
+            && (delivered.reception() == Reception.CHANGED
+                || delivered.reception() == Reception.BUFFERED));
   }
 
   /// Returns the journal position one step forward, or the journal's end if no step remains.

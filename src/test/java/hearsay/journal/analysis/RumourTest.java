@@ -32,7 +32,12 @@ class RumourTest {
   }
 
   private static Rumour firstRumour(Journal journal) {
-    long position = StepSize.OPERATION.after(journal, 0) - 1;
+    long position =
+        Journals.entries(journal).stream()
+            .filter(it -> it.event() instanceof JournalEvent.OperationsApplied)
+            .findFirst()
+            .orElseThrow()
+            .position();
     return Answers.rumour(journal, position, journal.end()).orElseThrow();
   }
 

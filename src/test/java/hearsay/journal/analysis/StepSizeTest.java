@@ -46,8 +46,6 @@ class StepSizeTest {
     var story = Story.of(Rule.PN, "n1", "n2").happens(new JournalEvent.Paused());
     var journal = Journals.of(story);
 
-    assertThat(StepSize.OPERATION.after(journal, 0)).isEqualTo(journal.end());
-    assertThat(StepSize.OPERATION.before(journal, journal.end())).isEqualTo(journal.begin());
     assertThat(StepSize.STATE.after(journal, journal.end())).isEqualTo(journal.end());
     assertThat(StepSize.STATE.before(journal, 0)).isEqualTo(journal.begin());
   }
