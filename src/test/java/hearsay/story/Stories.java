@@ -14,6 +14,15 @@ public final class Stories {
     return ModelStory.of(Story.parse(text)).orElseThrow();
   }
 
+  /// Returns the lowest number that no message has.
+  public static int unusedMessage(ModelStory story) {
+    int message = 1;
+    while (story.sender(message).isPresent()) {
+      message++;
+    }
+    return message;
+  }
+
   public static Session record(Rule rule, String text) throws IOException, StoryException {
     return StoryRecorder.record(Story.parse(text), ClusterSettings.of(1).withRule(rule));
   }

@@ -13,11 +13,6 @@ public record TakenStep(Step step, long begin, long end, String note) {
     this(step, begin, end, "");
   }
 
-  /// Returns a few words for the list of steps.
-  public String label() {
-    return note.isEmpty() ? StepText.label(step) : note;
-  }
-
   /// Returns one line.
   public String text() {
     return note.isEmpty() ? StepText.of(step) : note;

@@ -73,11 +73,6 @@ public record Difference(Kind kind, String one, String other) {
     return narrowed(kind, a, b);
   }
 
-  /// Whether the states hold the same information.
-  public boolean isLayout() {
-    return kind != Kind.CONTENT;
-  }
-
   private static Difference narrowed(Kind kind, Part a, Part b) {
     if (a.groups().size() == 1 && b.groups().size() == 1) {
       var onlyA = without(a.groups().getFirst(), b.groups().getFirst());

@@ -100,15 +100,6 @@ public record ModelStory(List<ModelStep> steps) {
         .findFirst();
   }
 
-  /// Returns the lowest number that no message has.
-  public int unusedMessage() {
-    int message = 1;
-    while (sender(message).isPresent()) {
-      message++;
-    }
-    return message;
-  }
-
   /// Whether a step can come next under any rule: it sends no message twice, and lets only a
   /// message of another node arrive.
   boolean allows(ModelStep next) {

@@ -22,12 +22,8 @@ public record StoryClocks(List<String> nodes, List<Event> events) {
     events = List.copyOf(events);
   }
 
-  /// Counts the events of a story that [hearsay.story.Story#parse] accepts.
-  public static StoryClocks of(ModelStory story) {
-    return of(story, _ -> 0);
-  }
-
-  /// Also counts each delivery from a buffer, as a local event after the arrival that causes it.
+  /// Counts the events of a story that [hearsay.story.Story#parse] accepts. Each delivery from a
+  /// buffer is a local event after the arrival that causes it.
   ///
   /// @param released gives the number of such deliveries for the index of a step
   public static StoryClocks of(ModelStory story, IntUnaryOperator released) {

@@ -93,10 +93,6 @@ public final class StorySearch<S> {
         new Wave(Swarm::longRun, isCart ? 6 : 3, 170, 200));
   }
 
-  public static SearchResult run(Subject<?> subject, List<Property> properties) {
-    return run(subject, properties, _ -> {});
-  }
-
   /// Searches, and tells `progress` the estimated share of the work that is done, from 0 to 1.
   ///
   /// @param properties [Property#ALL] or [Property#LAWS]

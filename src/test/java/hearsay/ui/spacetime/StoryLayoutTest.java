@@ -51,7 +51,7 @@ class StoryLayoutTest {
 
   private static void check(String story) throws Exception {
     var frame = Figures.frame(Figures.record(Rule.PN, story), EventLabels.VECTOR);
-    var clocks = StoryClocks.of(Stories.model(story));
+    var clocks = StoryClocks.of(Stories.model(story), _ -> 0);
     assertThat(Figures.eventLabels(frame))
         .as("labels of %s", story)
         .isEqualTo(

@@ -69,7 +69,8 @@ class FailedCallSearchTest {
   }
 
   private static List<ModelStep> failingStory(boolean isFatal) {
-    var found = StorySearch.run(new FailsLate(isFatal), Property.LAWS).finding().orElseThrow();
+    var found =
+        StorySearch.run(new FailsLate(isFatal), Property.LAWS, _ -> {}).finding().orElseThrow();
     assertThat(found).isInstanceOf(FailedCall.class);
     return found.story().steps();
   }

@@ -138,7 +138,7 @@ class ModelOnRealNodesTest {
     Situation<?> now = Situation.start(Subject.of(rule), 4);
     while (now.story().steps().size() < 30) {
       int node = 1 + random.nextInt(4);
-      int unused = now.story().unusedMessage();
+      int unused = Stories.unusedMessage(now.story());
       var step =
           switch (random.nextInt(10)) {
             case 0, 1, 2, 3 ->

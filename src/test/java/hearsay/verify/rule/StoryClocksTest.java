@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class StoryClocksTest {
   private static List<String> table(String story) throws StoryException {
-    var clocks = StoryClocks.of(Stories.model(story));
+    var clocks = StoryClocks.of(Stories.model(story), _ -> 0);
     return clocks.events().stream()
         .map(
             it ->
@@ -52,7 +52,7 @@ class StoryClocksTest {
   @Test
   void vectorOrderIsReachabilityAndTheSumIsTheSizeOfTheCausalPast() throws StoryException {
     for (long seed = 0; seed < 100; seed++) {
-      var clocks = StoryClocks.of(RandomStories.of(seed));
+      var clocks = StoryClocks.of(RandomStories.of(seed), _ -> 0);
       var events = clocks.events();
       var pasts = new ArrayList<BitSet>();
       for (int later = 0; later < events.size(); later++) {

@@ -98,7 +98,7 @@ class StoryNetworkTest {
     var subject = Subject.of(rule);
     Situation<?> now = Situation.start(subject, Story.MAX_NODES);
     while (now.story().steps().size() < Story.MAX_STEPS) {
-      var step = randomStep(subject.meaning(), now.story().unusedMessage(), random);
+      var step = randomStep(subject.meaning(), Stories.unusedMessage(now.story()), random);
       if (now.allows(step)) {
         now = now.then(step);
         assertThat(now.shown(step.node()))

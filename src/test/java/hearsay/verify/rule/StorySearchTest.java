@@ -127,7 +127,7 @@ class StorySearchTest {
   @ParameterizedTest
   @MethodSource("wrongRules")
   void findsAWitnessAndTheLawThatExplainsIt(Subject<?> subject, Property property, String story) {
-    var result = StorySearch.run(subject, Property.ALL);
+    var result = StorySearch.run(subject, Property.ALL, _ -> {});
 
     var witness = (Counterexample) result.finding().orElseThrow();
     assertThat(witness.story()).hasToString(story);
@@ -136,7 +136,7 @@ class StorySearchTest {
 
   @Test
   void showsTheStatesThatDiffer() {
-    var law = StorySearch.run(number(Math::max), Property.ALL).law().orElseThrow();
+    var law = StorySearch.run(number(Math::max), Property.ALL, _ -> {}).law().orElseThrow();
 
     assertThat(law.violation().rows())
         .containsExactly(
@@ -149,7 +149,8 @@ class StorySearchTest {
   void witnessOfTheLawsAloneIsADisagreement() throws StoryException {
     var subject = number(Math::max);
 
-    var witness = (Counterexample) StorySearch.run(subject, Property.LAWS).finding().orElseThrow();
+    var witness =
+        (Counterexample) StorySearch.run(subject, Property.LAWS, _ -> {}).finding().orElseThrow();
 
     assertThat(witness.property()).isEqualTo(Property.AGREEMENT);
     assertThat(witness.story()).hasToString("n1-1 n1>n2");
@@ -179,7 +180,7 @@ class StorySearchTest {
   @Tag("long")
   void randomStoryIsShrunkToWhatTheMistakeNeeds(String feature, int steps, Subject<?> subject)
       throws StoryException {
-    var story = StorySearch.run(subject, Property.ALL).finding().orElseThrow().story();
+    var story = StorySearch.run(subject, Property.ALL, _ -> {}).finding().orElseThrow().story();
 
     assertThat(story.toString()).containsPattern(feature);
     assertThat(story.steps()).hasSizeLessThanOrEqualTo(steps);
@@ -192,7 +193,8 @@ class StorySearchTest {
   @CsvSource({"LWW, true", "SIBLINGS, true", "OR_SET, false"})
   @Tag("long")
   void builtInCartsObeyTheLawsAndTheOrSetAlsoItsMeaning(Rule rule, boolean isLawsOnly) {
-    var result = StorySearch.run(Subject.of(rule), isLawsOnly ? Property.LAWS : Property.ALL);
+    var result =
+        StorySearch.run(Subject.of(rule), isLawsOnly ? Property.LAWS : Property.ALL, _ -> {});
 
     assertThat(result.finding()).isEmpty();
     assertThat(result.law()).isEmpty();
