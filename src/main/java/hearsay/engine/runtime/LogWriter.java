@@ -118,8 +118,13 @@ final class LogWriter {
     if (!actor.equals(submittedActor)) {
       flush(actor, state);
     } else if (flushTimer == null && (!state.equals(submittedState) || isBehind)) {
-      flushTimer = clock.at(clock.nowNanos() + delayNanos, Clock.TimerKind.NODE, owner::flushDue);
+      flushTimer = clock.at(clock.nowNanos() + delayNanos, owner::flushDue);
     }
+  }
+
+  /// Waits until no write is pending, and returns false on timeout. Thread-safe.
+  boolean awaitIdle(long limitNanos) {
+    return loop.awaitIdle(limitNanos);
   }
 
   void cancelTimer() {

@@ -108,16 +108,6 @@ public final class NodeRunner implements AutoCloseable {
     this.timer = new WakeTimer(clock, this::wake);
   }
 
-  public static NodeRunner start(
-      NodeSettings settings,
-      List<PeerAddress> peers,
-      Transport transport,
-      Clock clock,
-      NodeObserver observer,
-      long seed) {
-    return start(settings, peers, transport, clock, observer, seed, null);
-  }
-
   /// Starts a node. The node takes ownership of the log and of the already listening transport.
   ///
   /// @param log a log that already contains the recovered state, or null
@@ -309,6 +299,13 @@ public final class NodeRunner implements AutoCloseable {
         Detail.of("node.has_stopped", settings.actor().name()),
         transport::close,
         () -> log.close(executor.published().actor(), executor.published().state()));
+  }
+
+  /// Logs the updates from peers now instead of after their delay. Returns false on timeout.
+  public boolean flushLog() {
+    isLogDue = true;
+    loop.run();
+    return loop.awaitIdle(EVENT_TIMEOUT_NANOS) && log.awaitIdle(LogWriter.CLOSE_TIMEOUT_NANOS);
   }
 
   /// Simulates a process crash: resets the sockets and starts no further log write. Operations that

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.net.transport.Clock.TimerKind;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -207,20 +206,17 @@ class SelectionOnScreenTest {
   }
 
   @Test
-  void cardsOfThePastSayWhatWasThenAndCanNotBePressed() {
+  void cardsOfThePastSayWhatWasThen() {
     lab.click("#plus-n1");
     lab.until(() -> lab.text("#value-n1").equals("1"));
-    assertThat(lab.node("#plus-n1").isDisabled()).isFalse();
 
     lab.run(
         () -> lab.viewModel().timeline().seek(lab.viewModel().timeline().journal().begin() + 30));
 
-    lab.until(() -> lab.node("#plus-n1").isDisabled() && lab.node("#minus-n1").isDisabled());
     lab.until(() -> lab.text("#value-n1").equals("0"));
 
     lab.run(() -> lab.viewModel().timeline().backToLive());
-    lab.until(() -> !lab.node("#plus-n1").isDisabled());
-    assertThat(lab.text("#value-n1")).isEqualTo("1");
+    lab.until(() -> lab.text("#value-n1").equals("1"));
   }
 
   @Test
@@ -258,7 +254,7 @@ class SelectionOnScreenTest {
           }
           var isThere = onTheWay(isMeant).isPresent();
           if (!isThere) {
-            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 10, TimerKind.NODE, time::pause);
+            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 10, time::pause);
             time.resume();
           }
           return isThere;

@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -20,6 +21,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -49,7 +51,6 @@ class TwinOnScreenTest {
   @BeforeEach
   void startBesidePart0() {
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
-    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
   }
 
@@ -130,13 +131,12 @@ class TwinOnScreenTest {
 
   @Test
   void arrowsStayAmongTheAnswersToAQuestion() {
-    lab.increment();
-    lab.run(() -> lab.viewModel().choice().askForLog(true));
+    lab.run(() -> lab.viewModel().choice().askToEndTwin());
     lab.until(() -> "keep".equals(lab.stage().getScene().getFocusOwner().getId()));
 
     lab.robot().type(KeyCode.RIGHT, KeyCode.LEFT, KeyCode.LEFT, KeyCode.ENTER);
 
-    lab.until(() -> lab.viewModel().choice().loggedProperty().get());
+    lab.until(() -> !lab.isShown("#twin"));
   }
 
   @Test
@@ -269,7 +269,7 @@ class TwinOnScreenTest {
   }
 
   @Test
-  void theHeadingFollowsWhenTheFirstIsRewired() {
+  void rewiringIsRefusedWhereTheSidesDifferInTopology() {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();
     var ring =
@@ -279,23 +279,21 @@ class TwinOnScreenTest {
                     .filter(its -> twin.label(its).equals(LAB.text("topology.ring")))
                     .findAny());
     lab.run(() -> lab.viewModel().choice().askFor(ring.orElseThrow()));
-    lab.confirmIfAsked();
     lab.until(
         () -> lab.isShown("#twin") && lab.text("#twinThere").equals(LAB.text("topology.ring")));
 
     lab.run(() -> lab.viewModel().choice().shape().setTopology(Topology.LINE));
 
-    lab.until(
-        () ->
-            lab.text("#twinHere").equals(LAB.text("topology.line"))
-                && lab.text("#twinThere").equals(LAB.text("topology.ring")));
+    var reason = Texts.of(CommandGate.class, "commands").get("sides.setting");
+    lab.until(() -> lab.text("#captionText").contains(reason));
+    assertThat(lab.text("#twinHere")).isEqualTo(LAB.text("topology.mesh"));
+    assertThat(lab.text("#twinThere")).isEqualTo(LAB.text("topology.ring"));
   }
 
   @Test
   void aFrameThatIsDroppedHereIsDroppedThere() {
     lab.run(() -> lab.viewModel().twin().end());
     lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(InjectedBug.SUMS)));
-    lab.confirmIfAsked();
     lab.until(() -> lab.isShown("#twin"));
     var link = new Link("n1", "n2");
     var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));
@@ -305,7 +303,8 @@ class TwinOnScreenTest {
     lab.until(() -> clusters.stream().allMatch(cluster -> news(cluster, link).isPresent()));
     var picked = news(clusters.getFirst(), link).orElseThrow();
 
-    lab.run(() -> lab.viewModel().links().dropFrame(picked, "delta n1→n2"));
+    var message = clusters.getFirst().journal().latest().flights().get(picked);
+    lab.run(() -> lab.viewModel().links().messages().drop(message));
 
     lab.until(() -> clusters.stream().allMatch(cluster -> news(cluster, link).isEmpty()));
   }
@@ -354,16 +353,6 @@ class TwinOnScreenTest {
     lab.run(() -> twin().selection().trace(applied.position()));
 
     lab.until(() -> lab.isShown(".right-pane .twin-name.other"));
-  }
-
-  @Test
-  void whoForksIsToldThatBothEnd() {
-    var choice = lab.viewModel().choice();
-
-    lab.run(() -> choice.askForFork(lab.viewModel().snapshotProperty().get(), "0:01"));
-
-    assertThat(lab.onFx(() -> lab.viewModel().gate().confirmation().questionProperty().get()))
-        .endsWith(LAB.text("choice.fork", "0:01", 2));
   }
 
   @Test

@@ -3,6 +3,7 @@ package hearsay.ui.model.steps;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.journal.Journal;
+import hearsay.story.Story;
 import hearsay.ui.model.command.History;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.command.UpdatesAtRisk;
@@ -14,6 +15,7 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.ShownSetup;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Continues the displayed run on new nodes from the moment shown, and links each new cluster's run
@@ -87,13 +89,11 @@ public final class Continuation implements History {
     var run = timeline.run();
     long position = timeline.positionProperty().get();
     int taken = run.stepsBefore(position);
-    // The timeline can stop in the middle of a step.
-    var latest = taken == 0 ? null : run.steps().get(taken - 1);
-    return from(
-        new Run.Place(
-            run,
-            latest == null ? Math.max(position, run.start()) : Math.max(position, latest.end())),
-        purpose);
+    var steps = run.steps();
+    // The timeline can stop in the middle of a step, and steps on slow nodes can overlap.
+    long earliest = taken == 0 ? run.start() : steps.get(taken - 1).end();
+    long latest = taken < steps.size() ? steps.get(taken).begin() : Long.MAX_VALUE;
+    return from(new Run.Place(run, Math.min(Math.max(position, earliest), latest)), purpose);
   }
 
   boolean from(Run.Place place, Purpose purpose) {
@@ -148,6 +148,13 @@ public final class Continuation implements History {
   private Run startedOver(Journal journal) {
     var next = timeline.liveRun().startedOver(journal);
     var left = timeline.place();
+    if (running.isReplayed()) {
+      var unrepeated =
+          left.run().steps().stream()
+              .skip(next.steps().size())
+              .map(it -> new Story.Entry(it.step(), false));
+      next.setScript(Stream.concat(unrepeated, left.run().script().stream()).toList());
+    }
     // A second click on "Start over" is no step of its own.
     boolean isRepeat =
         left.run().isBlank()

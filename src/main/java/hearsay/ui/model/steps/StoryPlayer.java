@@ -52,6 +52,7 @@ public final class StoryPlayer {
   private boolean isPlayingStep;
   private boolean isStory;
   private String latestText = "";
+  private boolean isSecret;
 
   public StoryPlayer(
       RunningCluster running,
@@ -108,27 +109,26 @@ public final class StoryPlayer {
     };
   }
 
-  /// Opens a story with the rule that it names, or else with the rule in use.
   private void open(Story story) throws StoryException {
-    var rule = Objects.requireNonNullElse(story.setup().rule(), choice.ruleProperty().get());
+    var rule = ruleOf(story);
     story.check(rule);
     if (rule == running.settings().rule()) {
       for (var side : running.engines()) {
         story.check(side.settings().rule());
       }
     }
-    start(story, rule);
+    play(story);
   }
 
-  /// Opens a story with the running cluster's rule, which it must suit.
+  private Rule ruleOf(Story story) {
+    return Objects.requireNonNullElse(story.setup().rule(), choice.ruleProperty().get());
+  }
+
+  /// Opens a story with the rule that it names, or else with the rule in use, which it must suit.
   public void play(Story story) {
-    start(story, running.settings().rule());
-  }
-
-  private void start(Story story, Rule rule) {
     if (!running.abilities().isBuiltIn()) {
       captions.showText(TEXTS.phrase("mode.engine"));
-    } else if (choice.startOver(rule, story.setup()::applyTo, () -> opening = null)) {
+    } else if (choice.startOver(ruleOf(story), story.setup()::applyTo, () -> opening = null)) {
       opening = story.entries();
     }
   }
@@ -213,7 +213,16 @@ public final class StoryPlayer {
                     });
   }
 
+  /// Refuses to write a story while a lesson asks what has been done.
+  void setSecret(boolean isSecret) {
+    this.isSecret = isSecret;
+  }
+
   private Optional<StoryWriter.Text> written(String failureKey) {
+    if (isSecret) {
+      captions.showText(TEXTS.phrase("back.secret"));
+      return Optional.empty();
+    }
     var place = timeline.place();
     try {
       return Optional.of(StoryWriter.of(place.run().journal(), place.position()));
