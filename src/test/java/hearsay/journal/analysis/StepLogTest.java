@@ -316,7 +316,7 @@ class StepLogTest {
 
     assertThat(steps).map(TakenStep::begin).isSorted().doesNotHaveDuplicates();
     assertThat(steps).allMatch(it -> it.begin() < it.end() && it.end() <= journal.end());
-    assertThat(steps).noneMatch(it -> it.label().isBlank());
+    assertThat(steps).noneMatch(it -> StepText.label(it.step()).isBlank());
     long clicks = 0;
     for (var entry : journal.read(0, Integer.MAX_VALUE)) {
       clicks += entry.event() instanceof JournalEvent.OperationClicked ? 1 : 0;
@@ -332,7 +332,7 @@ class StepLogTest {
     Files.writeString(file, "a {\"a\":1}\nstarted\na {\"a\":2}\nelected\nb {\"b\":1}\nvoted\n");
 
     assertThat(StepLog.of(SessionLoader.read(file, _ -> {}).journal()))
-        .map(TakenStep::label)
+        .map(TakenStep::note)
         .containsExactlyInAnyOrder("a: started", "a: elected", "b: voted");
   }
 }
