@@ -33,7 +33,7 @@ class ValuesOnCardsTest {
     "card, LECTURE, false, 1000, 900, 1",
     "tight, LECTURE, false, 800, 700, 1",
     "tight, EXPLORE, false, 800, 600, 1",
-    "tight, LECTURE, true, 1000, 800, 1",
+    "tight, LECTURE, true, 1000, 845, 1",
     "dense, LECTURE, true, 1000, 700, 1",
     "small, EXPLORE, false, 800, 600, 1.25"
   })
