@@ -375,7 +375,7 @@ class ResumeTest {
   void aLinkThatATopologyRemovedReturnsAsItWas() throws IOException {
     var source = started(3, Rule.PN);
     var lossy = LinkFaults.NONE.withLoss(0.5);
-    source.steps().setFaults(Map.of(new Link("n1", "n3"), lossy), "Lose");
+    source.steps().setFaults(Map.of(new Link("n1", "n3"), lossy));
     source.setTopology(Topology.parse("line"));
 
     var next = resumed(resumed(source));

@@ -2,9 +2,11 @@ package hearsay.teach.lesson;
 
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.expression.Expression;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -111,7 +113,38 @@ public record Page(
     NODES,
     /// Delivering, dropping and duplicating waiting messages, and sending a state.
     MESSAGES,
-    EVERYTHING
+    EVERYTHING;
+
+    /// Returns the control that a student needs for a command, or empty if only a lesson gives it.
+    public static Optional<Control> of(Command command) {
+      return switch (command) {
+        case Command.StoryStep it -> of(it.step());
+        case Step.Operate _, Step.Together _, Step.Update _, Step.Read _ -> Optional.of(PLUS_MINUS);
+        case Step.Send _, Step.OnMessage _, Step.DeliverCopy _, Step.Merge _, Step.Intercept _ ->
+            Optional.of(MESSAGES);
+        case Step.Cut _ -> Optional.of(CUT);
+        case Step.Split _, Step.Isolate _ -> Optional.of(PARTITION);
+        case Step.Heal _ -> Optional.of(HEAL);
+        case Step.Crash _, Step.Restart _, Step.Reset _ -> Optional.of(CRASH);
+        case Step.Join _, Step.Leave _ -> Optional.of(NODES);
+        case Step.Lose _,
+            Step.SetFaults _,
+            Step.Round _,
+            Step.SetClock _,
+            Step.SetConsistency _,
+            Step.SetManual _,
+            Step.Amnesia _,
+            Step.Rewire _,
+            Command.StartOver _ ->
+            Optional.of(EVERYTHING);
+        case Command.StartExternalNode _,
+            Command.Pause _,
+            Command.Play _,
+            Command.Wait _,
+            Command.Remember _ ->
+            Optional.empty();
+      };
+    }
   }
 
   /// The student's task on a page.

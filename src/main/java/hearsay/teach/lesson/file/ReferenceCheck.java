@@ -19,7 +19,6 @@ import hearsay.teach.lesson.play.LessonPlayer;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -245,7 +244,7 @@ final class ReferenceCheck {
   }
 
   private void checkControl(Command command) {
-    control(command)
+    Control.of(command)
         .filter(control -> !unlocked.contains(control) && !unlocked.contains(Control.EVERYTHING))
         .ifPresent(
             control ->
@@ -253,36 +252,5 @@ final class ReferenceCheck {
                     command,
                     "the control for this command is still locked: add 'unlock: [%s]'"
                         .formatted(StepReader.keyword(control))));
-  }
-
-  private static Optional<Control> control(Command command) {
-    return switch (command) {
-      case Command.StoryStep it -> control(it.step());
-      case Step.Operate _, Step.Together _, Step.Update _, Step.Read _ ->
-          Optional.of(Control.PLUS_MINUS);
-      case Step.Send _, Step.OnMessage _, Step.DeliverCopy _, Step.Merge _, Step.Intercept _ ->
-          Optional.of(Control.MESSAGES);
-      case Step.Cut _ -> Optional.of(Control.CUT);
-      case Step.Split _, Step.Isolate _ -> Optional.of(Control.PARTITION);
-      case Step.Heal _ -> Optional.of(Control.HEAL);
-      case Step.Crash _, Step.Restart _, Step.Reset _ -> Optional.of(Control.CRASH);
-      case Step.Join _, Step.Leave _ -> Optional.of(Control.NODES);
-      case Step.Lose _,
-          Step.SetFaults _,
-          Step.Round _,
-          Step.SetClock _,
-          Step.SetConsistency _,
-          Step.SetManual _,
-          Step.Amnesia _,
-          Step.Rewire _,
-          Command.StartOver _ ->
-          Optional.of(Control.EVERYTHING);
-      case Command.StartExternalNode _,
-          Command.Pause _,
-          Command.Play _,
-          Command.Wait _,
-          Command.Remember _ ->
-          Optional.empty();
-    };
   }
 }

@@ -7,7 +7,6 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Control;
@@ -17,9 +16,8 @@ import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.ClusterChoice;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The [LessonCluster] that runs a lesson on the window's cluster. Lesson commands bypass
@@ -170,36 +168,20 @@ final class LessonStage implements LessonCluster {
   /// Whether the user has invalidated the lesson's remaining tasks by using a locked control since
   /// [#markUnwatched].
   boolean isInvalidatedFor(Lesson lesson, Progress progress) {
-    var free = progress.unlocked(lesson);
+    var free = new HashSet<>(progress.unlocked(lesson));
+    if (free.contains(Control.PARTITION)) {
+      free.add(Control.CUT); // muting or deafening a node is a cut
+    }
     var since = running.cluster().journal().read(unwatchedFrom, Integer.MAX_VALUE);
     isInvalidated =
         progress.hasTaskLeft(lesson)
             && since.stream()
-                .map(entry -> controlsFor(entry.event()))
-                .anyMatch(anyOf -> !anyOf.isEmpty() && Collections.disjoint(free, anyOf));
+                .anyMatch(
+                    entry ->
+                        entry.event() instanceof JournalEvent.Stepped stepped
+                            && Control.of(stepped.step())
+                                .filter(control -> !free.contains(control))
+                                .isPresent());
     return isInvalidated;
-  }
-
-  /// Returns the controls that can cause `event`; empty if the event is not a user action.
-  private Set<Control> controlsFor(JournalEvent event) {
-    if (event instanceof JournalEvent.OperationClicked
-        || event instanceof JournalEvent.RequestStarted) {
-      return Set.of(Control.PLUS_MINUS);
-    } else if (event instanceof JournalEvent.LinkFaultsChanged) {
-      return Set.of(Control.CUT, Control.HEAL, Control.PARTITION);
-    } else if (event instanceof JournalEvent.Moved(var move) && !(move instanceof Step.Update)) {
-      return Set.of(Control.MESSAGES);
-    } else if (event instanceof JournalEvent.ConsistencyChanged
-        || event instanceof JournalEvent.DeliveryChanged
-        || event instanceof JournalEvent.ClockChanged) {
-      return Set.of(Control.EVERYTHING);
-    } else if (event instanceof JournalEvent.TopologyChanged) {
-      return Set.of(Control.NODES);
-    }
-    var isLifecycleEvent =
-        event instanceof JournalEvent.NodeCrashed
-            || (event instanceof JournalEvent.NodeStarted started
-                && snapshot().node(started.node()).filter(node -> !node.isExternal()).isPresent());
-    return isLifecycleEvent ? Set.of(Control.CRASH, Control.NODES) : Set.of();
   }
 }

@@ -74,15 +74,15 @@ public final class StepStrip {
     this.steps = steps;
     this.player = player;
     this.lessons = lessons;
-    var back = button("back", "stepBack", steps::back);
-    var next = button("next", "stepNext", steps::next);
+    var back = button("back", "back.tip", "stepBack", steps::back);
+    var next = button("next", "next.tip", "stepNext", steps::next);
     back.setGraphic(FormControls.icon("back-icon"));
     next.setGraphic(FormControls.icon("forward-icon"));
     next.setContentDisplay(ContentDisplay.RIGHT);
     buttons = new HBox(back, next);
     buttons.getStyleClass().add("step-row");
-    copy = button("copy", "storyCopy", () -> player.copy(Clipboards::copy));
-    retry = button("retry", "stepRetry", lessons::restart);
+    copy = button("copy", "copy.tip", "storyCopy", () -> player.copy(Clipboards::copy));
+    retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
     count.setId("stepTitle");
     count.getStyleClass().add("step-title");
     Stream.of(buttons, count).forEach(part -> part.setMinWidth(Region.USE_PREF_SIZE));
@@ -119,10 +119,10 @@ public final class StepStrip {
     return view.strip;
   }
 
-  private static Button button(String key, String id, Runnable action) {
+  private static Button button(String key, String tip, String id, Runnable action) {
     var button = FormControls.button(() -> TEXTS.get(key), id, action);
     button.setMinWidth(Region.USE_PREF_SIZE);
-    Tooltips.describe(button, () -> TEXTS.get(key + ".tip"));
+    Tooltips.describe(button, () -> TEXTS.get(tip));
     return button;
   }
 
