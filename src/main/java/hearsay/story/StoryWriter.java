@@ -214,7 +214,7 @@ public final class StoryWriter {
   /// Returns the time of the next step if the rule's state may hold it, and it is not the default.
   private @Nullable Long ifNeeded(@Nullable Long timeMillis, long offsetMillis, Rule rule) {
     boolean isDefault = Objects.equals(timeMillis, position + 1 + offsetMillis);
-    return (rule == Rule.LWW || rule.isCustom()) && !isDefault ? timeMillis : null;
+    return rule.usesClocks() && !isDefault ? timeMillis : null;
   }
 
   private static long offsetMillis(String node, ClusterSnapshot cluster) {

@@ -1,7 +1,7 @@
 package hearsay.story;
 
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
@@ -35,9 +35,9 @@ final class Timing {
     return rule.isCustom()
         || after.environment().bug().affectsReplication()
         || after.links().values().stream().anyMatch(Timing::isUnreliable)
-        || (releasesMessages && (rule == Rule.VERSIONED || !before.requests().waiting().isEmpty()))
+        || (releasesMessages && (rule.dependsOnArrival() || !before.requests().waiting().isEmpty()))
         || (rule == Rule.OPERATIONS_ARRIVAL && step.updates().isEmpty())
-        || hasTie(after);
+        || (rule.dependsOnArrival() && hasTie(after));
   }
 
   /// Whether the run ends, or was continued on new nodes, before its gossip had settled.
@@ -52,16 +52,9 @@ final class Timing {
     return link.isPassable() && !link.faults().equals(LinkFaults.NONE);
   }
 
-  /// Of two different counters with the same version, a node keeps the one that arrives first.
+  /// Of two different states with the same version, a node keeps the one that arrives first.
   private static boolean hasTie(ClusterSnapshot cluster) {
-    var counters =
-        cluster.running().stream()
-            .map(NodeSnapshot::state)
-            .filter(VersionedCounter.class::isInstance)
-            .map(VersionedCounter.class::cast)
-            .distinct()
-            .toList();
-    return counters.stream().map(VersionedCounter::versionBits).distinct().count()
-        < counters.size();
+    var states = cluster.running().stream().map(NodeSnapshot::state).distinct().toList();
+    return states.stream().map(ReplicaState::version).distinct().count() < states.size();
   }
 }

@@ -119,6 +119,16 @@ public enum Rule {
         : type == other.type && !other.isStateBasedCounter();
   }
 
+  /// Whether a state may hold the time of an update.
+  public boolean usesClocks() {
+    return this == LWW || isCustom();
+  }
+
+  /// Whether the final state may depend on the order in which messages arrive.
+  public boolean dependsOnArrival() {
+    return this == VERSIONED || isCustom();
+  }
+
   public boolean hasAntiEntropy() {
     return this != OPERATIONS_ARRIVAL;
   }

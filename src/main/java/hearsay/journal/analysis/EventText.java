@@ -111,12 +111,7 @@ public final class EventText {
       case JournalEvent.DiscoveryStarted started ->
           withReason(TEXTS.get("discovery.started", started.url()), started.note());
       case JournalEvent.DiscoveryStopped stopped -> TEXTS.get("discovery.stopped", stopped.url());
-      case JournalEvent.DiscoveryContacted contacted ->
-          withReason(
-              TEXTS.get(
-                  key(contacted.isOk() ? "contacted." : "uncontacted.", contacted.request()),
-                  contacted.node()),
-              contacted.detail());
+      case JournalEvent.DiscoveryContacted contacted -> contacted(contacted);
       case JournalEvent.DiscoveryListed(var node, var isListed) ->
           TEXTS.get(isListed ? "discovery.listed" : "discovery.unlisted", node);
       case JournalEvent.Warned(var node, var text) ->
@@ -162,6 +157,11 @@ public final class EventText {
           JournalEvent.DiscoveryEvent _ ->
           EventOwner.of(event).stream().toList();
     };
+  }
+
+  private static String contacted(JournalEvent.DiscoveryContacted contacted) {
+    var key = key(contacted.isOk() ? "contacted." : "uncontacted.", contacted.request());
+    return withReason(TEXTS.get(key, contacted.node()), contacted.detail());
   }
 
   static String withReason(String sentence, String literal) {

@@ -6,6 +6,7 @@ import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.StepRunner;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.CartNames;
@@ -15,6 +16,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -135,10 +137,11 @@ public final class StepTargets {
   }
 
   private static boolean shows(ClusterSnapshot cluster, String node, Item item) {
-    return cluster
-        .node(node)
-        .filter(it -> it.state() instanceof CartState cart && cart.items().contains(item))
-        .isPresent();
+    return switch (cluster.node(node).map(NodeSnapshot::state).orElse(null)) {
+      case CartState cart -> cart.items().contains(item);
+      case CounterState _ -> false;
+      case null -> false;
+    };
   }
 
   private static void checkWaiting(
