@@ -27,6 +27,7 @@ import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -194,7 +195,11 @@ public final class ExportCommand implements Callable<Integer> {
       if (isStory()) {
         var story = StoryArgument.read(spec, file);
         var chosen = rule == null ? StoryArgument.rule(spec, story) : rule;
-        return StoryRecorder.record(story, StoryRecorder.WATCHABLE.withRule(chosen));
+        var played = StoryRecorder.record(story, StoryRecorder.WATCHABLE.withRule(chosen));
+        // A bookmark marks the end of a step, so in a picture its name would cover the next one.
+        return format.isPicture()
+            ? new Session(played.journal(), List.of(), played.layout(), played.savedMillis())
+            : played;
       }
       return SessionLoader.read(file, part -> {});
     } catch (StoryException wrong) {

@@ -3,8 +3,10 @@ package hearsay.cli.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +17,15 @@ class ExportLabelsTest {
   private static int run(String... arguments) {
     var out = new PrintWriter(Writer.nullWriter());
     return RootCommand.execute(out, out, arguments);
+  }
+
+  @Test
+  void thePictureOfAStoryHasNoBookmarksOverItsSteps() throws IOException {
+    var story = Files.writeString(directory.resolve("demo.story"), "manual off; n1+1; n2+1");
+
+    assertThat(run("export", story.toString(), "--as", "svg", "--labels", "vector")).isZero();
+
+    assertThat(directory.resolve("demo.svg")).content().contains(">(1, 0)<").doesNotContain("n1+1");
   }
 
   @Test

@@ -178,7 +178,9 @@ public final class Steps {
     } else if (now.isPaused() && (timeline.isLive() || !Settling.isSettled(now))) {
       pace.step();
     } else {
-      captions.showText(TEXTS.phrase("next.none"));
+      var replaced = timeline.run().replacedBetween(0, Long.MAX_VALUE);
+      boolean leftStory = replaced.filter(it -> !it.run().script().isEmpty()).isPresent();
+      captions.showText(TEXTS.phrase(leftStory ? "next.story" : "next.none"));
     }
   }
 

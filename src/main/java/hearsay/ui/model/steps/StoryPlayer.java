@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -193,10 +194,11 @@ public final class StoryPlayer {
             story -> {
               latestText = story.line();
               clipboard.accept(story.line());
+              var remark = remark(story);
               captions.showText(
-                  story.dependsOnTiming()
-                      ? TEXTS.phrase("copy.timing")
-                      : TEXTS.phrase("copy.done", story.line()));
+                  remark.isEmpty()
+                      ? TEXTS.phrase("copy.done", story.line())
+                      : TEXTS.phrase("copy.remark", remark));
             });
   }
 
@@ -205,12 +207,29 @@ public final class StoryPlayer {
   public Optional<Function<Path, Sessions.ExportTask>> saver() {
     return written("save.failed")
         .map(
-            story ->
-                file ->
-                    _ -> {
-                      StoryFile.write(file, story.file());
-                      return story.dependsOnTiming() ? TEXTS.get("save.timing") : "";
-                    });
+            story -> {
+              var remark = remark(story);
+              return file ->
+                  _ -> {
+                    StoryFile.write(file, story.file());
+                    return remark;
+                  };
+            });
+  }
+
+  /// Says how a replay of the story may differ from the listed steps; empty if it cannot.
+  private String remark(StoryWriter.Text story) {
+    var run = timeline.run();
+    int written = run.stepsBefore(timeline.place().position());
+    int listed = run.steps().size() + run.script().size();
+    var remarks = new StringJoiner(" · ");
+    if (written < listed) {
+      remarks.add(TEXTS.get("story.part", written, listed));
+    }
+    if (story.dependsOnTiming()) {
+      remarks.add(TEXTS.get("story.timing"));
+    }
+    return remarks.toString();
   }
 
   /// Refuses to write a story while a lesson asks what has been done.
@@ -262,7 +281,7 @@ public final class StoryPlayer {
       run.previous()
           .filter(it -> it.run().isBlank())
           .ifPresent(it -> run.follow(it.run().previous().orElse(null)));
-      captions.clear();
+      captions.showText(TEXTS.phrase("story.opened"));
     }
   }
 }

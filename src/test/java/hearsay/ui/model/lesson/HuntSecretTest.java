@@ -51,7 +51,7 @@ class HuntSecretTest {
           });
 
       user.lessons.reveal();
-      user.lab.pulse();
+      user.until(() -> !listed(user).isEmpty());
 
       assertThat(listed(user)).first().isInstanceOf(Step.Lose.class);
     }
