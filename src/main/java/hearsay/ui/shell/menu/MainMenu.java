@@ -2,7 +2,6 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
-import hearsay.base.text.Texts;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
@@ -27,8 +26,6 @@ import javafx.stage.Stage;
 
 /// Assembles the [ActionList] of the main window, and defines the Edit, Course and Help menus.
 public final class MainMenu {
-  private static final Texts TEXTS = Texts.of(MainMenu.class);
-
   private final LabViewModel lab;
   private final Stage stage;
   private final Dialogs dialogs;
