@@ -12,6 +12,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
@@ -89,13 +90,16 @@ class SelectionOnScreenTest {
     lab.until(() -> lab.isShown("#inspectorPane"));
     lab.untilSnapshot(now -> now.flights().isEmpty());
     lab.viewModel().cluster().time().pause();
-    var ahead = Segment.between(card("n1"), card("n2")).at(0.6);
+    var link = Segment.between(card("n1"), card("n2"));
+    var ahead = link.at(0.4);
     lab.robot().moveTo(ahead.x(), ahead.y());
     lab.until(() -> lab.isShown("#link-handle"));
     lab.robot().moveTo("#link-handle");
+    var handle = lab.robot().point("#link-handle").query();
+    var there = link.nearestFraction(new Point(handle.getX(), handle.getY()));
 
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
-    pauseHalfway(flight -> lab.now().wouldChangeReceiver(flight));
+    pauseHalfway(flight -> lab.now().wouldChangeReceiver(flight) && fraction(flight) >= there);
     lab.until(() -> !lab.isShown("#link-handle"));
     lab.robot().clickOn(MouseButton.PRIMARY);
 
@@ -254,7 +258,7 @@ class SelectionOnScreenTest {
           }
           var isThere = onTheWay(isMeant).isPresent();
           if (!isThere) {
-            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 10, time::pause);
+            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 40, time::pause);
             time.resume();
           }
           return isThere;
