@@ -24,8 +24,9 @@ import java.util.concurrent.TimeUnit;
 final class SilenceDetector {
   private final NodeUnderTest target;
   private final InetAddress own;
-  private final long startNanos = System.nanoTime();
   private final CountDownLatch answered = new CountDownLatch(1);
+  private long startNanos = System.nanoTime();
+  private boolean wasAsked;
   private boolean wasProbed;
   private boolean isSilent;
 
@@ -44,8 +45,14 @@ final class SilenceDetector {
   }
 
   /// Returns whether the node is silent. If the node has sent nothing within the timeout and has
-  /// not been probed yet, this method probes it first.
+  /// not been probed yet, this method probes it first. The timeout starts with the first call,
+  /// because the node has had nothing to answer until then.
   synchronized boolean confirmSilence() throws InterruptedException {
+    if (!wasAsked) {
+      wasAsked = true;
+      startNanos = System.nanoTime();
+      return false;
+    }
     boolean isOverdue = System.nanoTime() - startNanos >= target.timeout().toNanos();
     if (isOverdue && !wasProbed && answered.getCount() > 0) {
       wasProbed = true;
