@@ -45,6 +45,9 @@ class CannotContinueTest {
       lab.until(() -> lab.now().nodes().values().stream().anyMatch(NodeSnapshot::isExternal));
       model.operations().operate("n1", 1);
       lab.until(() -> lab.value("n2") == 1);
+      // The notice that the node has joined comes with its first value, and would replace ours.
+      lab.until(() -> lab.now().nodes().values().stream().allMatch(NodeSnapshot::hasKnownValue));
+      lab.pulse();
       model.steps().back();
 
       assertRefuses(lab, CLUSTER.text("resume.external"));
