@@ -14,8 +14,17 @@ public final class RequestText {
 
   public static String of(ClientRequest request) {
 
+    return text("", request);
+  }
+
+  /// A few words, for places that already identify the node.
+  public static String label(ClientRequest request) {
+    return text("label.", request);
+  }
+
+  private static String text(String prefix, ClientRequest request) {
     return REQUESTS.get(
-        EventText.key(request.isRead() ? "read." : "write.", request.status()),
+        EventText.key(prefix + (request.isRead() ? "read." : "write."), request.status()),
         request.node(),
         request.isRead()
             ? request.value().map(NodeNames::number).orElse("")

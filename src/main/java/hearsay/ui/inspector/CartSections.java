@@ -2,6 +2,7 @@ package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ExpectedCart;
@@ -11,7 +12,6 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ record CartSections(InspectionContext context, NodeSnapshot node, CartState cart
     var wallMillis = context.showing().wallNanos() / MILLI_NANOS;
     var millis =
         context.journal().clockMillis(context.snapshot(), wallMillis) + node.clockOffsetMillis();
-    return CartNames.time(millis) + " · " + NodeCommands.clockName(node.clockOffsetMillis());
+    return CartNames.time(millis) + " · " + CartText.clockName(node.clockOffsetMillis());
   }
 
   private Section basis() {

@@ -19,7 +19,10 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.FaultText;
+import hearsay.journal.analysis.RequestText;
 import hearsay.journal.analysis.StepText;
+import hearsay.journal.description.CartText;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
@@ -38,10 +41,7 @@ import hearsay.journal.file.StoredNames;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
-import hearsay.ui.model.command.NodeCommands;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
-import hearsay.ui.model.narration.RequestText;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -140,7 +140,7 @@ final class EventFields {
           context.snapshot().rule().type().isCounter()
               ? NodeNames.signed(tally)
               : CART.get("updates", tally.increments());
-      case Long millis when name.equals("offsetMillis") -> NodeCommands.clockName(millis);
+      case Long millis when name.equals("offsetMillis") -> CartText.clockName(millis);
       case OperationLedger ledger -> text(context, name, PnOperations.sum(ledger.acknowledged()));
       case Step move -> StepText.of(move);
       case StampedOperation operation ->

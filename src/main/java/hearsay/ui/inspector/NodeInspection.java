@@ -7,6 +7,7 @@ import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.PeerState;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
@@ -19,8 +20,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.entry.Replicas;
-import hearsay.ui.model.narration.RequestText;
+import hearsay.ui.model.narration.RequestSentences;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +145,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     var rows =
         Stream.of(requests.lastWrite(node.name()), requests.lastRead(node.name()))
             .flatMap(Optional::stream)
-            .map(request -> Row.text(RequestText.sentence(request)))
+            .map(request -> Row.text(RequestSentences.sentence(request)))
             .toList();
     return rows.isEmpty()
         ? Optional.empty()

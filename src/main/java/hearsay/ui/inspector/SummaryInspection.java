@@ -2,6 +2,7 @@ package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
@@ -16,7 +17,6 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.narration.QuorumSummary;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ final class SummaryInspection {
         NodeNames.sorted(snapshot.nodes().keySet()).stream()
             .flatMap(name -> snapshot.node(name).stream())
             .filter(node -> node.clockOffsetMillis() != 0)
-            .map(node -> node.name() + ": " + NodeCommands.clockName(node.clockOffsetMillis()))
+            .map(node -> node.name() + ": " + CartText.clockName(node.clockOffsetMillis()))
             .toList();
     if (!clocks.isEmpty()) {
       rows.add(Row.labelled(CART.get("summary.clocks"), String.join(", ", clocks)));

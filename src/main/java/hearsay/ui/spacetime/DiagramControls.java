@@ -2,14 +2,14 @@ package hearsay.ui.spacetime;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramIndex;
-import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

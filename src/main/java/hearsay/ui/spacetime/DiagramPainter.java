@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime;
 
+import hearsay.journal.spacetime.Interval;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -16,7 +17,6 @@ import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
 import hearsay.ui.spacetime.layout.DiagramLabel;
 import hearsay.ui.spacetime.layout.Plot;
 import hearsay.ui.spacetime.layout.StrokeStyles;
-import hearsay.ui.spacetime.model.Interval;
 import java.util.Comparator;
 import java.util.List;
 

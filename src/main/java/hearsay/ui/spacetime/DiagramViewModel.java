@@ -1,6 +1,10 @@
 package hearsay.ui.spacetime;
 
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DefaultSpan;
 import hearsay.ui.spacetime.layout.DiagramFrame;
@@ -10,10 +14,6 @@ import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Viewport;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramEvent;
-import hearsay.ui.spacetime.model.DiagramIndex;
-import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -38,6 +38,7 @@ public enum Wording {
   KEYS("hearsay.ui.shell.keys"),
   SHELL("hearsay.ui.shell.texts"),
   SPACETIME("hearsay.ui.spacetime.texts"),
+  EVENTS("hearsay.journal.spacetime.texts"),
   TIMELINE("hearsay.ui.timeline.texts"),
   VOTE("hearsay.teach.vote.page");
 

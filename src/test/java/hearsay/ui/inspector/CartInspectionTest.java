@@ -11,12 +11,12 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.FrameHistory;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
@@ -79,12 +79,11 @@ class CartInspectionTest {
         .contains(row("items", items(MILK)), row("lost", items(EGGS)))
         .anyMatch(
             row ->
-                row.startsWith(row("clock", "−0:"))
-                    && row.endsWith(NodeCommands.clockName(-60_000)));
+                row.startsWith(row("clock", "−0:")) && row.endsWith(CartText.clockName(-60_000)));
     assertThat(rows(SummaryInspection.of(at(journal, journal.end())), TEXTS.get("make")))
         .contains(
             row("summary.expected", items(MILK, EGGS)),
-            row("summary.clocks", "n2: " + NodeCommands.clockName(-60_000)));
+            row("summary.clocks", "n2: " + CartText.clockName(-60_000)));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime;
 
+import static hearsay.base.text.Wording.EVENTS;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +10,12 @@ import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
+import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spacetime.FrameFilter;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
@@ -16,12 +23,6 @@ import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.Point;
 import hearsay.ui.spacetime.layout.StrokeStyles;
-import hearsay.ui.spacetime.model.Arrow;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramEvent;
-import hearsay.ui.spacetime.model.DiagramReader;
-import hearsay.ui.spacetime.model.FrameFilter;
-import hearsay.ui.spacetime.model.NodeMark;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,8 +70,8 @@ class BufferDiagramTest {
         .map(it -> it.course().end())
         .contains(centre(marks.get(0)), centre(marks.get(1)), centre(marks.get(2)));
     assertThat(Figures.texts(frame))
-        .contains("m1: +10", SPACETIME.text("mark.buffered", "m3"))
-        .contains(SPACETIME.text("mark.delivered", "m3"));
+        .contains("m1: +10", EVENTS.text("mark.buffered", "m3"))
+        .contains(EVENTS.text("mark.delivered", "m3"));
   }
 
   @Test
@@ -132,7 +133,7 @@ class BufferDiagramTest {
     var counted = Figures.frame(Figures.record(Rule.OPERATIONS_ARRIVAL, story), EventLabels.NONE);
 
     assertThat(discarded.arrows()).map(StrokeStyles::isProminent).containsExactly(true, false);
-    assertThat(Figures.texts(discarded)).contains(SPACETIME.text("mark.discarded"));
+    assertThat(Figures.texts(discarded)).contains(EVENTS.text("mark.discarded"));
     assertThat(counted.arrows()).map(StrokeStyles::isProminent).containsExactly(true, true);
   }
 

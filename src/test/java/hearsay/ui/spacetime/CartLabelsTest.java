@@ -8,9 +8,10 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
 import hearsay.journal.RowOrder;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
-import hearsay.ui.model.command.NodeCommands;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.spacetime.layout.DiagramLabel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class CartLabelsTest {
     assertThat(view.frame(journal.end()).labels())
         .extracting(DiagramLabel::text)
         .contains(
-            Texts.of(OffscreenDiagramView.class).get("mark.clock", NodeCommands.clockName(-60_000)),
+            Texts.of(NodeMark.class).get("mark.clock", CartText.clockName(-60_000)),
             CartNames.operation(new Operation.Remove(Item.MILK)));
   }
 }

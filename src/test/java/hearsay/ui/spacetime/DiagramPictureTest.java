@@ -9,9 +9,9 @@ import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.spacetime.Arrow;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramLabel;
-import hearsay.ui.spacetime.model.Arrow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.analysis.Rumour;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramReader;
 import hearsay.ui.model.selection.SelectionState.Highlight;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.layout.Plot;
 import hearsay.ui.spacetime.layout.Viewport;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramReader;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

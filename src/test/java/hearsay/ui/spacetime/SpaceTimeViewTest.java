@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime;
 
 import static hearsay.base.text.Wording.ANY;
+import static hearsay.base.text.Wording.EVENTS;
 import static hearsay.base.text.Wording.SPACETIME;
 import static hearsay.ui.OnFx.LIMIT;
 import static hearsay.ui.OnFx.onFx;
@@ -13,6 +14,8 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.Topology;
+import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.Untranslated;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.CurrentLanguage;
@@ -21,8 +24,6 @@ import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramLabel;
-import hearsay.ui.spacetime.model.Arrow;
-import hearsay.ui.spacetime.model.NodeMark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,7 @@ class SpaceTimeViewTest {
 
   @Test
   void anotherLanguageIsSpokenAtOnceWhateverStandsThereAlready() {
-    var paused = SPACETIME.text("paused");
+    var paused = EVENTS.text("paused");
     click();
     Platform.runLater(model.pace()::togglePause);
     until(() -> painted().contains(paused));

@@ -1,11 +1,11 @@
 package hearsay.ui.export.page;
 
 import hearsay.engine.crdt.StampedOperation;
+import hearsay.journal.description.OperationLabel;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.ui.model.entry.OperationLabel;
-import hearsay.ui.model.entry.Replicas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,8 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.QuickRun;
 import hearsay.journal.analysis.StepSize;
+import hearsay.journal.description.CartText;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -20,8 +22,6 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.model.CardSize;
-import hearsay.ui.model.command.NodeCommands;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.settings.DetailLevel;
@@ -195,8 +195,7 @@ final class PageData {
         }
       }
       case JournalEvent.ClockChanged(var node, var offsetMillis) -> {
-        var label =
-            Texts.of(PageData.class, "cart").get("clock", NodeCommands.clockName(offsetMillis));
+        var label = Texts.of(PageData.class, "cart").get("clock", CartText.clockName(offsetMillis));
         mark(entry, node).add(label).add(true);
         areLinksDirty = true;
       }

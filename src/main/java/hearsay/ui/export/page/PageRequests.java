@@ -1,8 +1,8 @@
 package hearsay.ui.export.page;
 
+import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.narration.RequestText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

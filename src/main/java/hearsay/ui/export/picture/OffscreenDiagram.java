@@ -2,10 +2,10 @@ package hearsay.ui.export.picture;
 
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
+import hearsay.journal.spacetime.DiagramReader;
 import hearsay.ui.model.narration.StoryLine;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.spacetime.OffscreenDiagramView;
-import hearsay.ui.spacetime.model.DiagramReader;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;

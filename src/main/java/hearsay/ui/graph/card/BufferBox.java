@@ -1,11 +1,11 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.description.OperationLabel;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.graph.model.BufferContent;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.style.Styles;
-import hearsay.ui.model.entry.OperationLabel;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.description.CartText;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.model.command.NodeCommands;
 import javafx.scene.control.Menu;
@@ -14,10 +15,10 @@ final class ClockMenu {
   private ClockMenu() {}
 
   static Menu of(NodeSnapshot node, NodeCommands nodes) {
-    var menu = new Menu(CART.get("clock.menu", NodeCommands.clockName(node.clockOffsetMillis())));
+    var menu = new Menu(CART.get("clock.menu", CartText.clockName(node.clockOffsetMillis())));
     var group = new ToggleGroup();
     for (long offsetMillis : NodeCommands.CLOCK_OFFSETS_MILLIS) {
-      var item = new RadioMenuItem(NodeCommands.clockName(offsetMillis));
+      var item = new RadioMenuItem(CartText.clockName(offsetMillis));
       item.setToggleGroup(group);
       item.setSelected(offsetMillis == node.clockOffsetMillis());
       item.setOnAction(_ -> nodes.setClockOffset(node.name(), offsetMillis));

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Language;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -17,7 +18,6 @@ import hearsay.ui.graph.model.GraphDescription;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.Locale;

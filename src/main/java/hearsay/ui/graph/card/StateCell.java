@@ -1,8 +1,8 @@
 package hearsay.ui.graph.card;
 
+import hearsay.journal.description.Replicas;
 import hearsay.ui.graph.model.CardCell;
 import hearsay.ui.graph.style.Styles;
-import hearsay.ui.model.entry.Replicas;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.layout.Region;

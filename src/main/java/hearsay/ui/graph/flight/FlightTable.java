@@ -1,6 +1,8 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.engine.protocol.Message;
+import hearsay.journal.description.EntryStyle;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -11,8 +13,6 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
-import hearsay.ui.model.entry.EntryStyle;
-import hearsay.ui.model.entry.Replicas;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

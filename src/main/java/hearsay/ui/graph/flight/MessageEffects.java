@@ -2,14 +2,14 @@ package hearsay.ui.graph.flight;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.description.CustomState;
+import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.ui.model.entry.CustomState;
-import hearsay.ui.model.entry.StateChange;
 import hearsay.ui.model.history.Timeline;
 import java.util.ArrayDeque;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package hearsay.ui.graph.flight;
 
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.description.StateChange;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.ui.model.entry.StateChange;
 
 /// The shape used to draw a message, chosen by its purpose.
 public enum MessageShape {

@@ -2,10 +2,10 @@ package hearsay.ui.graph.model;
 
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.entry.Replicas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

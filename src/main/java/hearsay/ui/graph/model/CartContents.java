@@ -6,6 +6,8 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.description.CartText;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -14,9 +16,6 @@ import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.ui.graph.model.CartContent.Row;
-import hearsay.ui.model.command.NodeCommands;
-import hearsay.ui.model.entry.CartText;
-import hearsay.ui.model.entry.Replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -141,7 +140,7 @@ public final class CartContents {
         List.copyOf(summary),
         basis instanceof Basis.Siblings,
         time(),
-        offsetMillis == 0 ? "" : CART.get("clock", NodeCommands.clockName(offsetMillis)),
+        offsetMillis == 0 ? "" : CART.get("clock", CartText.clockName(offsetMillis)),
         List.copyOf(details));
   }
 
@@ -153,7 +152,7 @@ public final class CartContents {
     }
     var offsetMillis = node.clockOffsetMillis();
     var time = CartNames.wholeSeconds(marks.clockMillis().getAsLong() + offsetMillis);
-    return offsetMillis == 0 ? time : time + " · " + NodeCommands.clockName(offsetMillis);
+    return offsetMillis == 0 ? time : time + " · " + CartText.clockName(offsetMillis);
   }
 
   private CartContent.Slot slot(Item item) {

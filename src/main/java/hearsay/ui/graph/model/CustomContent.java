@@ -1,10 +1,10 @@
 package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.description.CustomState;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.style.NumberText;
-import hearsay.ui.model.entry.CustomState;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.journal.description.Replicas;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.flight.BadgePainter;
@@ -7,7 +8,6 @@ import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
-import hearsay.ui.model.entry.Replicas;
 
 /// Draws a waiting message in its sender's colour: its name and receiver above the badge of a
 /// moving message. Constants are in ems.

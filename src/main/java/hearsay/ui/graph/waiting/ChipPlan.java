@@ -1,11 +1,11 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
-import hearsay.ui.model.entry.Replicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

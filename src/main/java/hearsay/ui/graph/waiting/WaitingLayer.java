@@ -1,5 +1,6 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -10,7 +11,6 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.MessageCommands;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.HashMap;

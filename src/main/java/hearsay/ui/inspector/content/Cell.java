@@ -1,6 +1,6 @@
 package hearsay.ui.inspector.content;
 
-import hearsay.ui.model.entry.Replicas;
+import hearsay.journal.description.Replicas;
 
 /// A cell of a table in the inspector.
 ///

@@ -3,9 +3,9 @@ package hearsay.ui.inspector.content;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.NodeNames;
-import hearsay.ui.model.entry.Replicas;
 import java.math.BigInteger;
 
 /// Formatting of numbers and identifiers for the inspector.

@@ -2,6 +2,7 @@ package hearsay.ui.model.command;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.UpdatesAtRisk.Durability;
@@ -23,7 +24,6 @@ public final class NodeCommands {
   /// The control that a lesson must unlock before the user can set a clock.
   public static final Control CLOCK_CONTROL = Control.EVERYTHING;
 
-  private static final long HOUR_MILLIS = 3_600_000;
   private static final Texts TEXTS = Texts.of(NodeCommands.class);
 
   private final CommandGate gate;
@@ -63,18 +63,9 @@ public final class NodeCommands {
     gate.requiring(CLOCK_CONTROL)
         .take(
             new Step.SetClock(node, offsetMillis),
-            () -> captions.showText(TEXTS.phrase("clock.set", node, clockName(offsetMillis))));
-  }
-
-  /// Returns "10 s slow", "correct" or "12 h fast".
-  public static String clockName(long offsetMillis) {
-    if (offsetMillis != 0 && offsetMillis % HOUR_MILLIS == 0) {
-      var key = offsetMillis < 0 ? "clock.slow.hours" : "clock.fast.hours";
-      return TEXTS.get(key, Math.abs(offsetMillis / HOUR_MILLIS));
-    }
-    return offsetMillis == 0
-        ? TEXTS.get("clock.correct")
-        : TEXTS.get(offsetMillis < 0 ? "clock.slow" : "clock.fast", Math.abs(offsetMillis / 1e3));
+            () ->
+                captions.showText(
+                    TEXTS.phrase("clock.set", node, CartText.clockName(offsetMillis))));
   }
 
   public void crash(String node) {

@@ -3,12 +3,12 @@ package hearsay.ui.model.narration;
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.Spread;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.lesson.OpenQuestion;
 import java.util.List;
 
@@ -105,9 +105,9 @@ public sealed interface ClusterClaim extends Claim {
           requests.get(isWrite ? "needs.write" : "needs.read", required, replicas);
       case TooFewNeighbours(var node, var neighbours, var required) ->
           requests.get("neighbours", node, neighbours, required);
-      case Unsatisfied(var request) -> RequestText.headline(request);
-      case RequestStatus(var request) -> RequestText.sentence(request);
-      case CountedAnyway(var request) -> RequestText.countedAnyway(request);
+      case Unsatisfied(var request) -> RequestSentences.headline(request);
+      case RequestStatus(var request) -> RequestSentences.sentence(request);
+      case CountedAnyway(var request) -> RequestSentences.countedAnyway(request);
       case NoPromiseBroken() -> requests.get("confirmed.kept");
       case Down(var node, var isFailure) -> texts.get(isFailure ? "failed" : "crashed", node);
       case Reconnected() -> texts.get("status.reconnected");

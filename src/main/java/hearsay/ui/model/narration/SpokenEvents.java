@@ -9,6 +9,7 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.FaultText;
 import hearsay.journal.analysis.Handlings;
+import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -111,7 +112,7 @@ public final class SpokenEvents {
           say("event.log", read.node());
       case JournalEvent.RequestEvent it when isStatusHidden ->
           say("event.request", it.request().node(), RequestText.label(it.request()));
-      case JournalEvent.RequestEvent request -> RequestText.sentence(request.request());
+      case JournalEvent.RequestEvent request -> RequestSentences.sentence(request.request());
       case JournalEvent _ -> EventText.line(event);
     };
   }

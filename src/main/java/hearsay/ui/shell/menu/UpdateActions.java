@@ -7,6 +7,7 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -144,7 +145,7 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
                 Action.choices(
                     NodeCommands.CLOCK_OFFSETS_MILLIS,
                     node.clockOffsetMillis(),
-                    NodeCommands::clockName,
+                    CartText::clockName,
                     offset -> lab.nodes().setClockOffset(node.name(), offset)))
         .withText(() -> NodeNames.printable(node.name()));
   }

@@ -1,12 +1,12 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.LooseEnd;
-import hearsay.ui.spacetime.model.Arrow;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramIndex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

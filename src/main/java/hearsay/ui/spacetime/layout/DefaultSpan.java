@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramIndex;
-import hearsay.ui.spacetime.model.FrameFilter;
-import hearsay.ui.spacetime.model.NodeMark;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.FrameFilter;
+import hearsay.journal.spacetime.NodeMark;
 import java.util.ArrayList;
 
 /// The default span of the viewport, used until the user zooms.

@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.ui.spacetime.model.Arrow;
-import hearsay.ui.spacetime.model.DiagramEvent;
-import hearsay.ui.spacetime.model.Interval;
-import hearsay.ui.spacetime.model.NodeMark;
+import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.Interval;
+import hearsay.journal.spacetime.NodeMark;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -2,10 +2,10 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.analysis.Causality;
 import hearsay.journal.analysis.Rumour;
+import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
-import hearsay.ui.spacetime.model.Arrow;
-import hearsay.ui.spacetime.model.NodeMark;
 
 /// The rules that map the current highlight to an [Emphasis] for each diagram element.
 record DiagramHighlight(SelectionState.Highlight highlight) {

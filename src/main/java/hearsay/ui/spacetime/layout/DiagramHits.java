@@ -1,7 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.spacetime.Arrow;
 import hearsay.ui.model.selection.Selection;
-import hearsay.ui.spacetime.model.Arrow;
 import org.jspecify.annotations.Nullable;
 
 /// Hit testing for the space–time diagram.

@@ -4,6 +4,13 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramClocks;
+import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.Interval;
+import hearsay.journal.spacetime.LabelText;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState.Highlight;
@@ -14,12 +21,6 @@ import hearsay.ui.spacetime.layout.DiagramFrame.GapShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
 import hearsay.ui.spacetime.layout.DiagramFrame.WaitShape;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramClocks;
-import hearsay.ui.spacetime.model.DiagramEvent;
-import hearsay.ui.spacetime.model.DiagramIndex;
-import hearsay.ui.spacetime.model.Interval;
-import hearsay.ui.spacetime.model.NodeMark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -203,23 +204,12 @@ public final class DiagramLayout {
   /// Gives the events the chosen labels, and returns the number of those that did not fit.
   private int label(List<EventShape> events, EventLabelLayout layout) {
     var kind = request.labels();
-    if (kind == EventLabels.STATE) {
-      return layout.events(events, kind, index::stateText);
-    }
-    var clocks = request.hasClocks() ? index.clocks(request.filter()).orElse(null) : null;
-    if (clocks == null) {
+    if (kind == EventLabels.NONE
+        || (request.hasClocks() && index.clocks(request.filter()).isEmpty())) {
       return 0;
     }
-    var nodes = index.lifetimes().nodes();
-    return layout.events(
-        events,
-        kind,
-        event ->
-            clocks
-                .of(event.key())
-                .map(DiagramClocks.Stamped::time)
-                .map(it -> kind == EventLabels.LAMPORT ? "" + it.lamport() : it.vectorText(nodes))
-                .orElse(""));
+    var text = new LabelText(index, request.filter(), kind);
+    return layout.events(events, kind, event -> String.join(" ", text.of(event)));
   }
 
   /// Returns what a reader needs to know to recount the labels.

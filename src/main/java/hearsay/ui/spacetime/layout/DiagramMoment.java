@@ -2,11 +2,11 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.Bookmark;
 import hearsay.journal.RowOrder;
+import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.selection.SelectionState.Highlight;
-import hearsay.ui.spacetime.model.DiagramIndex;
 import java.util.List;
 
 /// The displayed point in time, together with the current selection and the bookmarks.

@@ -1,13 +1,13 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
-import hearsay.ui.spacetime.model.DiagramEvent;
-import hearsay.ui.spacetime.model.NodeMark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

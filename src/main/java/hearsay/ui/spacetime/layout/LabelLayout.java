@@ -2,14 +2,14 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
+import hearsay.journal.spacetime.Interval;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Bracket;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
-import hearsay.ui.spacetime.model.Interval;
-import hearsay.ui.spacetime.model.NodeMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -2,10 +2,10 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.List;
 
 /// The inputs of a layout pass. The time components have the same meaning as in [DiagramMoment].

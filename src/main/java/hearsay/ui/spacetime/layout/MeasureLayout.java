@@ -2,10 +2,10 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventDistance;
+import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.spacetime.layout.DiagramFrame.Bracket;
-import hearsay.ui.spacetime.model.DiagramIndex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

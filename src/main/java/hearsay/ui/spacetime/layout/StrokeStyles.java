@@ -1,16 +1,16 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.description.Replicas;
+import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.Interval;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
 import hearsay.ui.spacetime.layout.DiagramFrame.WaitShape;
-import hearsay.ui.spacetime.model.Arrow;
-import hearsay.ui.spacetime.model.Interval;
 
 /// The line styles of the diagram. Meaning never depends on colour alone. An arrow is thick if its
 /// message changed the receiver's state, and is dashed and crossed out if its message was lost. The

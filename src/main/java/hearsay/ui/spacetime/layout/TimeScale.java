@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.ui.model.format.TimeFormat;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.DiagramIndex;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package hearsay.ui.spacetime.layout;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.ui.spacetime.model.Axis;
+import hearsay.journal.spacetime.Axis;
 
 /// The visible range of the axis. While `isFollowing` is set, the right edge tracks the displayed
 /// time.

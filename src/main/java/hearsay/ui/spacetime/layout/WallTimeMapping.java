@@ -1,6 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.ui.spacetime.model.DiagramIndex;
+import hearsay.journal.spacetime.DiagramIndex;
 
 /// A mapping between axis coordinates and wall-clock time, interpolated linearly between journal
 /// entries. `cursor` is the coordinate of the displayed time.

@@ -7,13 +7,13 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
 import hearsay.journal.Journal;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.vote.Phone;
-import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.narration.StoryLine;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,8 +57,7 @@ class CartPageTest {
 
       assertThat(reader.says(ITEMS)).isEqualTo(CartNames.items(items));
       assertThat(reader.says("nodes[0].entries.textContent")).contains(basis);
-      assertThat(reader.says("nodes[1].entries.textContent"))
-          .contains(NodeCommands.clockName(10_000));
+      assertThat(reader.says("nodes[1].entries.textContent")).contains(CartText.clockName(10_000));
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
           .isEqualTo(StoryLine.at(journal, journal.end()).headline().text());
       assertThat(
@@ -71,7 +70,7 @@ class CartPageTest {
       assertThat(reader.says(ITEMS)).isEmpty();
       assertThat(reader.says("flying.textContent")).contains(CartNames.item(Item.EGGS), basis);
       assertThat(reader.says("data.operations.map(mark => mark[3]).join(' ')"))
-          .contains(NodeCommands.clockName(10_000), "−" + CartNames.item(Item.MILK));
+          .contains(CartText.clockName(10_000), "−" + CartNames.item(Item.MILK));
     }
   }
 

@@ -2,9 +2,9 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.ui.QuorumStory;
-import hearsay.ui.model.narration.RequestText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -10,6 +10,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.event.Topology;
 import hearsay.ui.BlockedHistory;
@@ -153,7 +154,7 @@ class CartCardsTest {
   @Test
   void menuSetsTheClock() {
     until(model, () -> view.lookup("#clock-n2") != null);
-    var slow = NodeCommands.clockName(NodeCommands.CLOCK_OFFSETS_MILLIS.getFirst());
+    var slow = CartText.clockName(NodeCommands.CLOCK_OFFSETS_MILLIS.getFirst());
     var node = onFx(() -> model.snapshotProperty().get().node("n2").orElseThrow());
 
     onFx(() -> run(ClockMenu.of(node, model.nodes()).getItems().getFirst()::fire));

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.description.CartText;
+import hearsay.journal.description.Replicas;
 import hearsay.ui.graph.CartWorld;
-import hearsay.ui.model.entry.CartText;
-import hearsay.ui.model.entry.Replicas;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.CustomWorld;
-import hearsay.ui.model.entry.Replicas;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -8,12 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.graph.CartWorld;
 import hearsay.ui.graph.model.CartContent.Row;
 import hearsay.ui.graph.model.CartContent.Slot;
-import hearsay.ui.model.command.NodeCommands;
-import hearsay.ui.model.entry.CartText;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,7 +49,7 @@ class CartContentsTest {
 
     var slow = cart(world, "n2");
 
-    assertThat(slow.clock()).contains(NodeCommands.clockName(-10_000));
+    assertThat(slow.clock()).contains(CartText.clockName(-10_000));
     assertThat(slow.rows().getLast().text()).isEqualTo(CART.get("ignored", "+eggs", "−0:08"));
     assertThat(slow.oneLine().text()).contains("−0:08", "0:01");
     assertThat(cart(world, "n1").rows()).noneMatch(Row::isWarning);
@@ -78,7 +77,7 @@ class CartContentsTest {
     assertThat(List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET))
         .map(rule -> new CartWorld(rule, 2).setClock("n1", 10_000))
         .map(world -> requireNonNull(card(world, marks, "n1").cart()).time())
-        .containsExactly("0:52 · " + NodeCommands.clockName(10_000), "", "");
+        .containsExactly("0:52 · " + CartText.clockName(10_000), "", "");
   }
 
   @Test

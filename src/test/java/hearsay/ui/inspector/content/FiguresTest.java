@@ -3,8 +3,8 @@ package hearsay.ui.inspector.content;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.entry.Replicas;
 import hearsay.ui.model.format.TimeFormat;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;

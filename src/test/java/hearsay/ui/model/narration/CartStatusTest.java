@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.analysis.RequestText;
 import hearsay.base.text.Approvals;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class QuorumNarrationTest {
 
-  private static final Texts TEXTS = Texts.of(RequestText.class, "requests");
+  private static final Texts TEXTS = Texts.of(RequestSentences.class, "requests");
   private final Story story = QuorumStory.waiting().partition(Set.of("n1", "n2"), Set.of("n3"));
   private final StoryLine line = new StoryLine(() -> story.spread(1));
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;

@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
 import static hearsay.base.text.Wording.ANY;
+import static hearsay.base.text.Wording.EVENTS;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,8 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;
@@ -15,8 +18,6 @@ import hearsay.ui.model.selection.Measure;
 import hearsay.ui.spacetime.DiagramLoad;
 import hearsay.ui.spacetime.DiagramPainter;
 import hearsay.ui.spacetime.OffscreenDiagramView;
-import hearsay.ui.spacetime.model.Axis;
-import hearsay.ui.spacetime.model.FrameFilter;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -102,7 +103,7 @@ class DiagramSvgTest {
             wordX,
             120,
             Surface.Anchor.MIDDLE,
-            SPACETIME.text("mark.crashed"),
+            EVENTS.text("mark.crashed"),
             DiagramLabel.Role.CUT,
             12,
             false);

@@ -3,7 +3,7 @@ package hearsay.ui.spacetime.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hearsay.ui.spacetime.model.Axis;
+import hearsay.journal.spacetime.Axis;
 import org.junit.jupiter.api.Test;
 
 class ViewportTest {

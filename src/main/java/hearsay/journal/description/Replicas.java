@@ -1,0 +1,197 @@
+package hearsay.journal.description;
+
+import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.Update;
+import hearsay.engine.node.BuggyState;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.event.CartLedger;
+import hearsay.journal.event.CartNames;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.Broadcasts;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The replicas of one snapshot, which give the entries of states and messages their labels,
+/// colours and order. Instances are immutable; create one per snapshot and reuse it.
+public final class Replicas {
+  public static final int COLOURS = 8;
+  public static final int MAX_ROW_ENTRIES = 8;
+
+  /// Entries are not drawn in a cluster with more nodes or entries than these limits.
+  public static final int MAX_BAR_NODES = 24;
+
+  private static final int MAX_BAR_ENTRIES = 256;
+
+  private static final Pattern NUMBERED = Pattern.compile("\\D*(\\d{1,9})");
+
+  /// The index of each replica among the incarnations of its node; absent if there is only one.
+  private final Map<ActorId, Integer> incarnations;
+
+  private final List<ActorId> columns;
+  private final EntryStyle style;
+  private final ClusterSnapshot snapshot;
+
+  private Replicas(
+      Map<ActorId, Integer> incarnations,
+      Set<ActorId> shown,
+      EntryStyle style,
+      ClusterSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.incarnations = incarnations;
+    this.style = style;
+    columns = style == EntryStyle.ROW ? shown.stream().sorted(order()).toList() : List.of();
+  }
+
+  public static Replicas of(ClusterSnapshot snapshot) {
+    var nodes = snapshot.nodes().values();
+    if (nodes.size() > MAX_BAR_NODES
+        || snapshot.isTraced()
+        || nodes.stream().anyMatch(it -> PnOperations.of(it.state()).size() > MAX_BAR_ENTRIES)) {
+      return new Replicas(Map.of(), Set.of(), EntryStyle.DOT, snapshot);
+    }
+    var updated = new HashSet<>(snapshot.operations().acknowledged().keySet());
+    var current = new HashSet<ActorId>();
+    for (var node : nodes) {
+      // The ledger records updates lost under the amnesia bug with this ID, which is no replica.
+      updated.remove(new ActorId(node.actor().name(), ~node.actor().incarnation()));
+      PnOperations.of(node.state()).forEach((actor, _) -> updated.add(actor));
+      var digest = node.reported();
+      if (digest != null || !node.isExternal()) {
+        current.add(digest == null ? node.actor() : digest.actor());
+      }
+    }
+    var all = new HashSet<>(updated);
+    all.addAll(current);
+    var shown = all.size() <= MAX_ROW_ENTRIES ? all : updated;
+    return new Replicas(
+        incarnations(snapshot, all, current),
+        shown,
+        shown.size() <= MAX_ROW_ENTRIES ? EntryStyle.ROW : EntryStyle.BAR,
+        snapshot);
+  }
+
+  /// Incarnation numbers are random, so their order is inferred from the acknowledged updates.
+  private static Map<ActorId, Integer> incarnations(
+      ClusterSnapshot snapshot, Set<ActorId> all, Set<ActorId> current) {
+    var byName = all.stream().collect(Collectors.groupingBy(ActorId::name));
+    if (byName.size() == all.size()) {
+      return Map.of();
+    }
+    var firstUpdate = new HashMap<ActorId, Integer>();
+    for (var update : snapshot.operations().recent()) {
+      firstUpdate.putIfAbsent(update.actor(), firstUpdate.size());
+    }
+    var oldestFirst =
+        Comparator.<ActorId, Boolean>comparing(current::contains)
+            .thenComparingInt(actor -> firstUpdate.getOrDefault(actor, -1))
+            .thenComparing(Comparator.naturalOrder());
+    var indexes = new HashMap<ActorId, Integer>();
+    for (var actors : byName.values()) {
+      var sorted = actors.stream().sorted(oldestFirst).toList();
+      for (var i = 1; i < sorted.size(); i++) {
+        indexes.put(sorted.get(i), i);
+      }
+    }
+    return indexes;
+  }
+
+  /// Returns a node's colour index, which is less than [#COLOURS]. It depends only on the display
+  /// name, so it is the same at all times and in every cluster. n1 to n8 have distinct colours.
+  public static int colour(String displayName) {
+    var numbered = NUMBERED.matcher(displayName);
+    return Math.floorMod(
+        numbered.matches() ? Integer.parseInt(numbered.group(1)) - 1 : displayName.hashCode(),
+        COLOURS);
+  }
+
+  public EntryStyle style() {
+    return style;
+  }
+
+  public Optional<Broadcasts> broadcasts() {
+    return snapshot.broadcasts();
+  }
+
+  public String label(ActorId actor) {
+    int index = incarnations.getOrDefault(actor, 0);
+    return NodeNames.printable(actor.name())
+        + switch (index) {
+          case 0 -> "";
+          case 1 -> "′";
+          case 2 -> "″";
+          default -> "′" + index;
+        };
+  }
+
+  /// Returns a timestamp in whole seconds, unless milliseconds decide between updates of that
+  /// second. They do not if one replica made those updates in the order of their timestamps.
+  public String time(long millis) {
+    var close =
+        snapshot.cartLedger().entries().stream()
+            .map(CartLedger.Entry::update)
+            .filter(it -> Math.floorDiv(it.timeMillis(), 1_000) == Math.floorDiv(millis, 1_000))
+            .toList();
+    var times = close.stream().map(Update::timeMillis).distinct().toList();
+    var isInOrder =
+        close.stream().map(Update::replica).distinct().count() == 1
+            && times.equals(times.stream().sorted().toList());
+    return times.size() > 1 && !isInOrder ? CartNames.time(millis) : CartNames.wholeSeconds(millis);
+  }
+
+  /// Whether rows show a later incarnation of the node, such as n2′, that has made no update yet.
+  public boolean isUnusedAfterRestart(NodeSnapshot node) {
+    return incarnations.containsKey(node.actor())
+        && columns.contains(node.actor())
+        && PnOperations.of(node.state()).tally(node.actor()).equals(Tally.ZERO);
+  }
+
+  /// Returns the entries to draw for a state or version vector. In a row, all have the same
+  /// columns, with empty entries for the replicas whose updates it does not have.
+  public List<Entry> row(ReplicaState state) {
+    if (!state.rule().type().hasHistory()) {
+      return List.of();
+    }
+    var counter = state.history();
+    return switch (style) {
+      case ROW -> columns.stream().map(actor -> entry(actor, counter.tally(actor))).toList();
+      case BAR -> entries(counter);
+      case DOT -> List.of();
+    };
+  }
+
+  /// Returns the entries that a state contains, in display order. A versioned counter has none.
+  public List<Entry> entries(ReplicaState state) {
+    var entries = new ArrayList<Entry>();
+    PnOperations.of(state).forEach((actor, tally) -> entries.add(entry(actor, tally)));
+    entries.sort(Comparator.comparing(Entry::actor, order()));
+    return List.copyOf(entries);
+  }
+
+  /// Returns the entries that a message carries, in display order.
+  public List<Entry> entries(Message message) {
+    return entries(BuggyState.of(PnOperations.carried(message)).counter());
+  }
+
+  private Entry entry(ActorId actor, Tally tally) {
+    return new Entry(
+        actor, label(actor), colour(actor.name()), tally.increments(), tally.decrements());
+  }
+
+  private Comparator<ActorId> order() {
+    return Comparator.comparing(ActorId::name, NodeNames.ORDER)
+        .thenComparingInt(actor -> incarnations.getOrDefault(actor, 0));
+  }
+}

@@ -1,0 +1,152 @@
+package hearsay.journal.spacetime;
+
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/// The pauses and network partitions in a journal, drawn as bands across all nodes.
+///
+/// A single partition produces one journal entry for each cut link. To draw it as one band, this
+/// class groups link changes that occur in quick succession into a batch. The grouping does not
+/// depend on when the journal is read.
+public final class Bands {
+  /// The maximum wall-clock time between consecutive link changes of the same batch.
+  private static final long CHANGE_MILLIS = 100;
+
+  /// The maximum cluster time between consecutive link changes of the same batch. A wall-clock
+  /// limit alone is not enough, because simulations run faster than real time.
+  private static final long CHANGE_NANOS = 20_000_000L;
+
+  /// The maximum number of bands kept; the oldest bands are dropped first.
+  private static final int MAX_BANDS = 2_000;
+
+  private final LongFunction<List<Group>> groupsAt;
+  private final List<Interval> bands = new ArrayList<>();
+
+  /// The journal position at which the current batch of link changes began, or -1 between batches.
+  private long changeFrom = -1;
+
+  private long changeFromNanos;
+  private long changeEnd;
+  private long changeMillis;
+  private long changeNanos;
+
+  Bands(ClusterSnapshot base, LongFunction<List<Group>> groupsAt) {
+    this.groupsAt = groupsAt;
+    if (base.isPaused()) {
+      begin(Interval.Kind.PAUSE, base.position(), base.atNanos(), PartitionSummary.NONE);
+    }
+    var sides = PartitionSummary.of(groups(base));
+    if (!sides.equals(PartitionSummary.NONE)) {
+      begin(Interval.Kind.PARTITION, base.position(), base.atNanos(), sides);
+    }
+  }
+
+  /// Returns the groups of connected nodes, or an empty list if the cluster has no links yet.
+  static List<Group> groups(ClusterSnapshot snapshot) {
+    return snapshot.links().isEmpty() ? List.of() : snapshot.groups();
+  }
+
+  public List<Interval> bands() {
+    return bands;
+  }
+
+  void accept(JournalEntry entry) {
+    if (changeFrom >= 0 && isSeparateChange(entry)) {
+      completeChange();
+    }
+    switch (entry.event()) {
+      case JournalEvent.Paused _ ->
+          begin(Interval.Kind.PAUSE, entry.position(), entry.atNanos(), PartitionSummary.NONE);
+      case JournalEvent.Resumed _ -> end(Interval.Kind.PAUSE, entry.position(), entry.atNanos());
+      case JournalEvent.LinkFaultsChanged _,
+          JournalEvent.TopologyChanged _,
+          JournalEvent.NodeStarted _,
+          JournalEvent.NodeCrashed _,
+          JournalEvent.NodeFailed _,
+          JournalEvent.NodeRemoved _ ->
+          changed(entry);
+      case JournalEvent.ClusterEvent _,
+          JournalEvent.NodeEvent _,
+          JournalEvent.OperationEvent _,
+          JournalEvent.FrameEvent _,
+          JournalEvent.LinkEvent _,
+          JournalEvent.GossipEvent _,
+          JournalEvent.DiscoveryEvent _ -> {}
+    }
+  }
+
+  boolean beginsChange(JournalEntry entry) {
+    return entry.event() instanceof JournalEvent.LinkFaultsChanged
+        && (changeFrom < 0 || isSeparateChange(entry));
+  }
+
+  private boolean isSeparateChange(JournalEntry entry) {
+    return entry.wallMillis() - changeMillis > CHANGE_MILLIS
+        || entry.atNanos() - changeNanos > CHANGE_NANOS;
+  }
+
+  private void changed(JournalEntry entry) {
+    if (changeFrom < 0) {
+      changeFrom = entry.position();
+      changeFromNanos = entry.atNanos();
+    }
+    changeEnd = entry.position() + 1;
+    changeMillis = entry.wallMillis();
+    changeNanos = entry.atNanos();
+  }
+
+  /// Ends the current batch of link changes if no link has changed recently. Call this method after
+  /// reading all available journal entries.
+  void caughtUp(long nowMillis) {
+    if (changeFrom >= 0 && nowMillis - changeMillis > CHANGE_MILLIS) {
+      completeChange();
+    }
+  }
+
+  private void completeChange() {
+    var sides = PartitionSummary.of(groupsAt.apply(changeEnd));
+    var open = indexOfOpen(Interval.Kind.PARTITION);
+    if (!sides.equals(open < 0 ? PartitionSummary.NONE : bands.get(open).sides())) {
+      end(Interval.Kind.PARTITION, changeFrom, changeFromNanos);
+      if (!sides.equals(PartitionSummary.NONE)) {
+        begin(Interval.Kind.PARTITION, changeFrom, changeFromNanos, sides);
+      }
+    }
+    changeFrom = -1;
+  }
+
+  private int indexOfOpen(Interval.Kind kind) {
+    for (var i = bands.size() - 1; i >= 0; i--) {
+      if (bands.get(i).kind() == kind && bands.get(i).isOpen()) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private void begin(Interval.Kind kind, long position, long nanos, PartitionSummary sides) {
+    if (indexOfOpen(kind) >= 0) {
+      return;
+    }
+    if (bands.size() >= MAX_BANDS) {
+      bands.removeFirst();
+    }
+    bands.add(Interval.open(kind, position, nanos, sides));
+  }
+
+  private void end(Interval.Kind kind, long position, long nanos) {
+    var at = indexOfOpen(kind);
+    if (at >= 0) {
+      bands.set(at, bands.get(at).until(position, nanos));
+    }
+  }
+
+  void forgetBefore(long position) {
+    bands.removeIf(band -> band.toPosition() < position);
+  }
+}

@@ -1,0 +1,247 @@
+package hearsay.journal.spacetime;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.StampedOperation;
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.analysis.RequestText;
+import hearsay.journal.description.CartText;
+import hearsay.journal.event.CartNames;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step.Send;
+import hearsay.journal.event.TraceNote;
+import java.math.BigInteger;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A marker for a local event on a node's line, such as an update or a crash.
+///
+/// @param tally the increments and decrements involved, if any
+/// @param operation the add or remove of a cart, or null
+/// @param clockOffsetMillis the offset to which the clock was set
+/// @param note the annotation from an imported trace or the name of a sent message, or null
+/// @param request the read or quorum write that the marker belongs to, or null
+/// @param step the operation that the node buffers or delivers here, or null
+public record NodeMark(
+    long position,
+    long atNanos,
+    String node,
+    Kind kind,
+    Tally tally,
+    @Nullable Operation operation,
+    long clockOffsetMillis,
+    @Nullable TraceNote note,
+    @Nullable ClientRequest request,
+    @Nullable Step step) {
+  private static final Texts TEXTS = Texts.of(NodeMark.class);
+
+  private static final int MAX_CHARACTERS = 24;
+
+  public enum Kind {
+    OPERATION,
+    /// A node sent its state during manual delivery, possibly to nobody.
+    SEND,
+    REFUSED,
+    IN_DOUBT,
+    READ_STARTED,
+    /// A write was confirmed, or a read returned an up-to-date value.
+    CONFIRMED,
+    /// A request ended without a quorum, or a read returned a stale value.
+    UNCONFIRMED,
+    CLOCK_CHANGED,
+    CRASHED,
+    FAILED,
+    STARTED,
+    REMOVED,
+    /// An external node's last socket has closed.
+    GONE,
+    /// An operation arrived too early.
+    BUFFERED,
+    /// An operation was delivered without waiting, by an arrival that also involves the buffer.
+    DELIVERED,
+    /// An operation was delivered from the buffer.
+    RELEASED
+  }
+
+  /// One of the events that an arrival causes. They share a journal position.
+  ///
+  /// @param name the name of the operation's message, or empty
+  /// @param index the event's place among them, which is 0 for the arrival itself
+  /// @param value the node's value after the event
+  public record Step(StampedOperation operation, String name, int index, BigInteger value) {
+    /// Returns the operation's name or, if it has none, its amount.
+    public String label() {
+      return name.isEmpty() ? NodeNames.signed(operation.tally()) : name;
+    }
+  }
+
+  static NodeMark of(long position, long atNanos, String node, Kind kind, Step step) {
+    return new NodeMark(position, atNanos, node, kind, Tally.ZERO, null, 0, null, null, step);
+  }
+
+  public Step requireStep() {
+    return Objects.requireNonNull(step);
+  }
+
+  /// Whether the marker follows another one of the same arrival.
+  public boolean isFollowUp() {
+    return step != null && step.index() > 0;
+  }
+
+  static Optional<NodeMark> of(JournalEntry entry) {
+    return switch (entry.event()) {
+      case JournalEvent.OperationsApplied event -> {
+        var update = event.update();
+        var tally = new Tally(event.increments(), event.decrements());
+        yield ofUpdates(
+            entry,
+            event.node(),
+            Kind.OPERATION,
+            tally,
+            update == null ? null : update.operation(),
+            event.note());
+      }
+      case JournalEvent.OperationsRefused event ->
+          ofUpdates(
+              entry,
+              event.node(),
+              Kind.REFUSED,
+              new Tally(event.increments(), event.decrements()),
+              event.operation(),
+              null);
+      case JournalEvent.OperationsInDoubt event ->
+          ofUpdates(
+              entry,
+              event.node(),
+              Kind.IN_DOUBT,
+              new Tally(event.increments(), event.decrements()),
+              null,
+              null);
+      case JournalEvent.ClockChanged(var node, var offsetMillis) ->
+          Optional.of(
+              new NodeMark(
+                  entry.position(),
+                  entry.atNanos(),
+                  node,
+                  Kind.CLOCK_CHANGED,
+                  Tally.ZERO,
+                  null,
+                  offsetMillis,
+                  null,
+                  null,
+                  null));
+      case JournalEvent.Moved(Send send) ->
+          ofUpdates(entry, send.node(), Kind.SEND, Tally.ZERO, null, TraceNote.of(send.message()));
+      case JournalEvent.RequestEvent event when isMark(event) ->
+          Optional.of(ofRequest(entry, event.request()));
+      case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED);
+      case JournalEvent.NodeFailed event -> mark(entry, event.node(), Kind.FAILED);
+      case JournalEvent.NodeStarted event -> mark(entry, event.node(), Kind.STARTED);
+      case JournalEvent.NodeRemoved event -> mark(entry, event.node(), Kind.REMOVED);
+      case JournalEvent.ClusterEvent _,
+          JournalEvent.NodeEvent _,
+          JournalEvent.OperationEvent _,
+          JournalEvent.FrameEvent _,
+          JournalEvent.LinkEvent _,
+          JournalEvent.GossipEvent _,
+          JournalEvent.DiscoveryEvent _ ->
+          Optional.empty();
+    };
+  }
+
+  private static NodeMark ofRequest(JournalEntry entry, ClientRequest request) {
+    var kind =
+        switch (request.status()) {
+          case WAITING -> Kind.READ_STARTED;
+          case CONFIRMED -> Kind.CONFIRMED;
+          case STALE, UNKNOWN, FAILED -> Kind.UNCONFIRMED;
+        };
+    return new NodeMark(
+        entry.position(),
+        entry.atNanos(),
+        request.node(),
+        kind,
+        Tally.ZERO,
+        null,
+        0,
+        null,
+        request,
+        null);
+  }
+
+  static boolean isMark(JournalEvent event) {
+    return event instanceof JournalEvent.OperationsApplied
+        || event instanceof JournalEvent.OperationsRefused
+        || event instanceof JournalEvent.OperationsInDoubt
+        || (event instanceof JournalEvent.RequestStarted(var request)
+            && request.isRead()
+            && request.required() > 1)
+        || event instanceof JournalEvent.Moved(Send _)
+        || event instanceof JournalEvent.RequestEnded
+        || event instanceof JournalEvent.ClockChanged
+        || event instanceof JournalEvent.NodeCrashed
+        || event instanceof JournalEvent.NodeFailed
+        || event instanceof JournalEvent.NodeStarted
+        || event instanceof JournalEvent.NodeRemoved;
+  }
+
+  static Optional<NodeMark> mark(JournalEntry entry, String node, Kind kind) {
+    return ofUpdates(entry, node, kind, Tally.ZERO, null, null);
+  }
+
+  private static Optional<NodeMark> ofUpdates(
+      JournalEntry entry,
+      String node,
+      Kind kind,
+      Tally tally,
+      @Nullable Operation operation,
+      @Nullable TraceNote note) {
+    return Optional.of(
+        new NodeMark(
+            entry.position(), entry.atNanos(), node, kind, tally, operation, 0, note, null, null));
+  }
+
+  private String updates() {
+    return operation == null ? NodeNames.signed(tally) : CartNames.operation(operation);
+  }
+
+  private static String noteText(TraceNote note) {
+    var value = note.value() == null ? "" : note.value().toString();
+    return shortened(note.text().isEmpty() ? value : note.text());
+  }
+
+  static String shortened(String text) {
+    return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS - 1) + "…";
+  }
+
+  /// Whether logical clocks count the marker even if no arrow starts or ends at it.
+  public boolean isEvent() {
+    return kind == Kind.OPERATION || kind == Kind.SEND || step != null;
+  }
+
+  public boolean isDown() {
+    return kind == Kind.CRASHED || kind == Kind.FAILED || kind == Kind.GONE;
+  }
+
+  public String text() {
+    return switch (kind) {
+      case OPERATION, SEND -> note == null ? updates() : noteText(note);
+      case REFUSED -> TEXTS.get("mark.refused", updates());
+      case IN_DOUBT -> TEXTS.get("mark.in_doubt", updates());
+      case READ_STARTED -> TEXTS.get("mark.read");
+      case CONFIRMED, UNCONFIRMED -> RequestText.label(Objects.requireNonNull(request));
+      case CLOCK_CHANGED -> TEXTS.get("mark.clock", CartText.clockName(clockOffsetMillis));
+      case CRASHED -> TEXTS.get("mark.crashed");
+      case FAILED -> TEXTS.get("mark.failed");
+      case STARTED -> TEXTS.get("mark.started");
+      case REMOVED -> TEXTS.get("mark.removed");
+      case GONE -> TEXTS.get("mark.gone");
+      case BUFFERED -> TEXTS.get("mark.buffered", requireStep().label());
+      case DELIVERED, RELEASED -> TEXTS.get("mark.delivered", requireStep().label());
+    };
+  }
+}

@@ -1,0 +1,101 @@
+package hearsay.journal.spacetime;
+
+import static hearsay.base.text.Wording.EVENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Detail;
+import hearsay.engine.fault.LinkFaults;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BandsTest {
+  private static final Group A = new Group(0, Set.of("n1"), Set.of());
+  private static final Group B = new Group(1, Set.of("n2"), Set.of());
+
+  private static JournalEntry entry(long position, long millis, JournalEvent event) {
+    return new JournalEntry(position, millis * 1_000_000, millis, event);
+  }
+
+  private static JournalEvent cut() {
+    return new JournalEvent.LinkFaultsChanged(new Link("n1", "n2"), LinkFaults.SEVERED);
+  }
+
+  @Test
+  void cutsInAFlurryAreOnePartitionFromTheFirstOfThem() {
+    var bands = new Bands(ClusterSnapshot.EMPTY, at -> at == 12 ? List.of(A, B) : List.of());
+
+    bands.accept(entry(10, 100, cut()));
+    bands.accept(entry(11, 101, cut()));
+    bands.accept(entry(12, 500, new JournalEvent.Warned("n1", Detail.literal("later"))));
+
+    assertThat(bands.bands()).hasSize(1);
+    assertThat(bands.bands().getFirst().fromPosition()).isEqualTo(10);
+    assertThat(bands.bands().getFirst().text()).isEqualTo(EVENTS.text("partition", "A | B"));
+    assertThat(bands.bands().getFirst().isOpen()).isTrue();
+  }
+
+  @Test
+  void aPartitionEndsWhereItIsHealed() {
+    var bands = new Bands(ClusterSnapshot.EMPTY, at -> at == 1 ? List.of(A, B) : List.of(A));
+
+    bands.accept(entry(0, 100, cut()));
+    bands.accept(entry(1, 900, cut()));
+    bands.caughtUp(Long.MAX_VALUE);
+
+    var parted = PartitionSummary.of(List.of(A, B));
+    assertThat(bands.bands())
+        .containsExactly(
+            new Interval(Interval.Kind.PARTITION, 0, 100_000_000, 1, 900_000_000, parted));
+  }
+
+  @Test
+  void aChangeThatMayYetGoOnIsNotShown() {
+    var bands = new Bands(ClusterSnapshot.EMPTY, _ -> List.of(A, B));
+
+    bands.accept(entry(0, 100, cut()));
+    bands.caughtUp(150);
+
+    assertThat(bands.bands()).isEmpty();
+  }
+
+  @Test
+  void aOneWayCutSaysWhoHears() {
+    var deaf = new Group(0, Set.of("n1"), Set.of());
+    var hearing = new Group(1, Set.of("n2"), Set.of(0));
+
+    assertThat(PartitionSummary.of(List.of(deaf, hearing)).text())
+        .isEqualTo(EVENTS.text("partition.one_way", "A | B", "B", "A", 1));
+    assertThat(
+            PartitionSummary.of(List.of(deaf, hearing, new Group(2, Set.of("n3"), Set.of(0))))
+                .text())
+        .isEqualTo(
+            EVENTS.text(
+                "partition.one_way",
+                "A | B | C",
+                NodeNames.joinWithAnd(List.of("B", "C")),
+                "A",
+                2));
+    assertThat(PartitionSummary.of(List.of(deaf)).text()).isEmpty();
+  }
+
+  @Test
+  void aPauseLastsUntilItIsOver() {
+    var bands = new Bands(ClusterSnapshot.EMPTY, _ -> List.of());
+
+    bands.accept(entry(3, 100, new JournalEvent.Paused()));
+    bands.accept(entry(5, 900, new JournalEvent.Resumed()));
+
+    assertThat(bands.bands())
+        .containsExactly(
+            new Interval(
+                Interval.Kind.PAUSE, 3, 100_000_000, 5, 900_000_000, PartitionSummary.NONE));
+    assertThat(bands.bands().getFirst().text()).isEqualTo(EVENTS.text("paused"));
+  }
+}
