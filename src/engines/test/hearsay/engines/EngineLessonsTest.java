@@ -91,7 +91,7 @@ class EngineLessonsTest {
     cluster.operate("n3", -1).join();
     awaitValue(cluster, "n2", 5);
     awaitValue(cluster, "n3", 2);
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
 
     awaitAll(cluster, 4);
     held(cluster, "partition and heal", "apart 5 and 2, then all say 4");
@@ -103,7 +103,7 @@ class EngineLessonsTest {
     cluster.operate("n3", 5).join();
     cluster.crash("n3");
     cluster.restart("n3");
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
 
     awaitAll(cluster, value);
     held(cluster, lesson, words);
@@ -120,14 +120,14 @@ class EngineLessonsTest {
     isolate(cluster, "n3");
     var outcome = cluster.operate("n3", 1).join();
     assertThat(outcome instanceof Outcome.Acknowledged).isEqualTo(words.startsWith("ack"));
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
 
     awaitAll(cluster, 10);
     held(cluster, "a write to the majority, in a minority", words);
   }
 
   private static void isolate(Engine cluster, String node) {
-    cluster.steps().partition(List.of(Set.of(node)));
+    cluster.linkEditor().partition(List.of(Set.of(node)));
   }
 
   private static void held(Engine cluster, String lesson, String words) {

@@ -72,7 +72,7 @@ class EngineQuorumsTest {
     cluster.setConsistency(Consistency.MAJORITY);
     assertRead(cluster, "n3", Status.CONFIRMED, 0);
 
-    cluster.steps().partition(List.of(Set.of("n3")));
+    cluster.linkEditor().partition(List.of(Set.of("n3")));
     assertThat(write(cluster, "n1", 1)).isEqualTo(Status.CONFIRMED);
     assertRead(cluster, "n2", Status.CONFIRMED, 1);
     assertThat(write(cluster, "n3", 10)).isEqualTo(Status.UNKNOWN);
@@ -80,7 +80,7 @@ class EngineQuorumsTest {
     cluster.setConsistency(Consistency.EVENTUAL);
     assertRead(cluster, "n3", Status.STALE, 10);
 
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
     cluster.setConsistency(new Consistency(ConsistencyLevel.ALL, ConsistencyLevel.ALL));
     assertRead(cluster, "n1", Status.CONFIRMED, 11);
     assertThat(write(cluster, "n2", -1)).isEqualTo(Status.CONFIRMED);

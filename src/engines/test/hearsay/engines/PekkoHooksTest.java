@@ -62,7 +62,7 @@ class PekkoHooksTest {
   @Test
   void testModeDropsAllMessagesOfALinkAndLetsThemPassAgain() {
     var ways = Set.of(new Link("n1", "n2"), new Link("n2", "n1"));
-    cluster.steps().sever(ways);
+    cluster.linkEditor().sever(ways);
     var before = cluster.journal().latest().node("n2").orElseThrow().shownValue();
     cluster.operate("n1", 7).join();
     await()
@@ -73,7 +73,7 @@ class PekkoHooksTest {
                     .anyMatch(seen -> seen.state() == hearsay.engine.node.peer.PeerState.SUSPECT));
     assertThat(cluster.journal().latest().node("n2").orElseThrow().shownValue()).isEqualTo(before);
 
-    cluster.steps().heal(ways);
+    cluster.linkEditor().heal(ways);
 
     await().atMost(30, SECONDS).until(() -> cluster.journal().latest().isAgreed());
   }

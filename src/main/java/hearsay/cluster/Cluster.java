@@ -297,7 +297,7 @@ public final class Cluster implements Engine {
   }
 
   @Override
-  public LinkEditor steps() {
+  public LinkEditor linkEditor() {
     return steps;
   }
 

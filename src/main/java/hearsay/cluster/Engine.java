@@ -52,7 +52,7 @@ public interface Engine extends AutoCloseable {
 
   LinkFaults faults(Link link);
 
-  LinkEditor steps();
+  LinkEditor linkEditor();
 
   /// Returns the correct time that an update would get now, or 0 without clocks. It does not block.
   default long nextClockMillis() {

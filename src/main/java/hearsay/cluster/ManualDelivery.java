@@ -132,12 +132,12 @@ public final class ManualDelivery {
 
   /// Drops a waiting or moving message. Returns false if it has arrived or is lost.
   public synchronized boolean drop(FrameKey frame) {
-    return onWaiting(frame, Step.Drop::new) || cluster.steps().dropFrame(frame);
+    return onWaiting(frame, Step.Drop::new) || cluster.linkEditor().dropFrame(frame);
   }
 
   /// Duplicates a waiting or moving message. Returns false if it has arrived or is lost.
   public synchronized boolean duplicate(FrameKey frame) {
-    return onWaiting(frame, Step.Duplicate::new) || cluster.steps().duplicateFrame(frame);
+    return onWaiting(frame, Step.Duplicate::new) || cluster.linkEditor().duplicateFrame(frame);
   }
 
   /// Acts on a message that is moving in automatic mode.

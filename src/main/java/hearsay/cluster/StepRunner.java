@@ -118,11 +118,11 @@ public final class StepRunner {
       }
       case Step.Round(var node) ->
           (node == null ? engine.nodes() : List.of(node)).forEach(engine.asCluster()::runRound);
-      case Step.Cut(var links) -> engine.steps().sever(links);
-      case Step.Split(var groups) -> engine.steps().partition(groups);
-      case Step.Isolate(var node) -> engine.steps().partition(List.of(Set.of(node)));
-      case Step.Heal(var links) when links.isEmpty() -> engine.steps().healAll();
-      case Step.Heal(var links) -> engine.steps().heal(links);
+      case Step.Cut(var links) -> engine.linkEditor().sever(links);
+      case Step.Split(var groups) -> engine.linkEditor().partition(groups);
+      case Step.Isolate(var node) -> engine.linkEditor().partition(List.of(Set.of(node)));
+      case Step.Heal(var links) when links.isEmpty() -> engine.linkEditor().healAll();
+      case Step.Heal(var links) -> engine.linkEditor().heal(links);
       case Step.Lose(double loss, var links) -> lose(loss, links);
       case Step.SetFaults(var groups) -> setFaults(groups);
       case Step.Rewire(var topology) -> engine.asCluster().setTopology(topology);
@@ -225,13 +225,13 @@ public final class StepRunner {
   private void lose(double loss, Collection<Link> links) {
     var lossy =
         orAll(links).stream().collect(toMap(it -> it, it -> engine.faults(it).withLoss(loss)));
-    engine.steps().setFaults(lossy);
+    engine.linkEditor().setFaults(lossy);
   }
 
   private void setFaults(List<Step.SetFaults.Group> groups) {
     var faults = new LinkedHashMap<Link, LinkFaults>();
     groups.forEach(group -> orAll(group.links()).forEach(link -> faults.put(link, group.faults())));
-    engine.steps().setFaults(faults);
+    engine.linkEditor().setFaults(faults);
   }
 
   private Collection<Link> orAll(Collection<Link> links) {

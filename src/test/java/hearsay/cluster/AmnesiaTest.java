@@ -47,14 +47,14 @@ class AmnesiaTest {
     assertThat(now().environment().isAmnesiac()).isTrue();
 
     cluster.crash("n2");
-    cluster.steps().sever(Partitions.isolate("n2", cluster.links()).links());
+    cluster.linkEditor().sever(Partitions.isolate("n2", cluster.links()).links());
     cluster.restart("n2");
 
     assertThat(actor("n2")).isEqualTo(before);
     assertThat(now().node("n2").orElseThrow().activity()).isEqualTo(Detail.of("card.forgot"));
 
     cluster.operate("n2", 3).join();
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
 
     var hidden = new Verdict.LostToAmnesia(Map.of("n2", new Tally(3, 0)), Map.of());
     eventually().untilAsserted(() -> assertThat(Verdict.of(now())).isEqualTo(hidden));

@@ -63,7 +63,7 @@ class CartClusterTest {
     var cluster = start(rule, 4);
     var faults = new LinkFaults(false, 0, 2_000_000, 0.3, 0.3, 0.5);
     cluster
-        .steps()
+        .linkEditor()
         .setFaults(cluster.links().stream().collect(Collectors.toMap(l -> l, _ -> faults)));
     cluster.operate("n1", new Add(MILK)).join();
     awaitItems(cluster, MILK);

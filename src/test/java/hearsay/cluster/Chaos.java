@@ -49,12 +49,12 @@ final class Chaos {
       case 0, 1, 2, 3, 4, 5, 6 -> operate(pick(up), random.nextInt(4) == 0 ? -1 : 1);
       case 7 -> fireTogether(up);
       case 8, 9 -> cut();
-      case 10, 11 -> cluster.steps().heal(Set.of(pick(List.copyOf(cluster.links()))));
+      case 10, 11 -> cluster.linkEditor().heal(Set.of(pick(List.copyOf(cluster.links()))));
       case 12, 13, 14 -> spoil();
       case 15 -> crash(pick(up));
       case 16 -> restart();
-      case 17 -> cluster.steps().healAll();
-      case 18 -> cluster.steps().partition(List.of(Set.of(pick(up))));
+      case 17 -> cluster.linkEditor().healAll();
+      case 18 -> cluster.linkEditor().partition(List.of(Set.of(pick(up))));
       default -> cluster.runRound(pick(up));
     }
   }
@@ -78,7 +78,7 @@ final class Chaos {
   private void cut() {
     var link = pick(List.copyOf(cluster.links()));
     var cut = random.nextBoolean() ? Set.of(link) : Set.of(link, link.reversed());
-    cluster.steps().sever(cut);
+    cluster.linkEditor().sever(cut);
   }
 
   private void spoil() {
@@ -91,7 +91,7 @@ final class Chaos {
             random.nextDouble() / 2,
             random.nextDouble() / 2,
             random.nextDouble() / 2);
-    cluster.steps().setFaults(Map.of(link, faults));
+    cluster.linkEditor().setFaults(Map.of(link, faults));
   }
 
   /// Crashes and restarts leave the running nodes connected: one behind a crashed node could not be

@@ -48,7 +48,7 @@ class ClusterPropertyTest {
         chaos.act();
       }
 
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
 
       eventually()
           .untilAsserted(
@@ -91,7 +91,7 @@ class ClusterPropertyTest {
 
       chaos.crashAll();
       chaos.restartAll();
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
 
       eventually()
           .untilAsserted(
@@ -123,7 +123,7 @@ class ClusterPropertyTest {
         chaos.act();
       }
 
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
 
       eventually().until(() -> isSettledAsStatesSay(cluster));
     }

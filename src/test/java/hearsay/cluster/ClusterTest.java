@@ -41,7 +41,7 @@ class ClusterTest {
   @Test
   void twoHalvesDifferUntilTheyAreHealed() throws IOException {
     try (var cluster = Clusters.start(5)) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2")));
+      cluster.linkEditor().partition(List.of(Set.of("n1", "n2")));
       cluster.operate("n1", 3);
       cluster.operate("n5", 4);
 
@@ -52,7 +52,7 @@ class ClusterTest {
                   assertThat(Verdict.of(cluster.journal().latest()))
                       .isInstanceOf(Verdict.Partitioned.class));
 
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
 
       awaitConverged(cluster, 7);
     }
@@ -66,7 +66,7 @@ class ClusterTest {
       awaitConverged(cluster, 2);
       eventually().until(() -> cluster.openSockets(new Link("n1", "n2")) == 2);
 
-      cluster.steps().sever(both("n1", "n2"));
+      cluster.linkEditor().sever(both("n1", "n2"));
 
       assertThat(cluster.openSockets(new Link("n1", "n2"))).isZero();
       assertThat(cluster.openSockets(new Link("n2", "n1"))).isZero();
@@ -80,7 +80,7 @@ class ClusterTest {
   @Test
   void aOneWayCutLetsTheOtherWayThrough() throws IOException {
     try (var cluster = Clusters.start(2)) {
-      cluster.steps().sever(Set.of(new Link("n1", "n2")));
+      cluster.linkEditor().sever(Set.of(new Link("n1", "n2")));
 
       cluster.operate("n2", 1);
       awaitConverged(cluster, 1);
@@ -89,7 +89,7 @@ class ClusterTest {
 
       eventually().until(() -> value(cluster, "n1") == 3);
       assertThat(value(cluster, "n2")).isEqualTo(2);
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
       awaitConverged(cluster, 3);
     }
   }
@@ -153,8 +153,8 @@ class ClusterTest {
   @Test
   void theTopologyRewiresLiveAndKeepsCutsOnLinksThatStay() throws IOException {
     try (var cluster = Clusters.start(5)) {
-      cluster.steps().sever(both("n1", "n2"));
-      cluster.steps().sever(both("n1", "n3"));
+      cluster.linkEditor().sever(both("n1", "n2"));
+      cluster.linkEditor().sever(both("n1", "n3"));
 
       cluster.setTopology(Topology.LINE);
 
@@ -174,10 +174,10 @@ class ClusterTest {
   @Test
   void cutsOfLinksThatAreAwayAreForgottenOnceLinksAreCutOrHealed() throws IOException {
     try (var cluster = Clusters.start(5)) {
-      cluster.steps().sever(both("n1", "n3"));
+      cluster.linkEditor().sever(both("n1", "n3"));
       cluster.setTopology(Topology.LINE);
 
-      cluster.steps().sever(both("n4", "n5"));
+      cluster.linkEditor().sever(both("n4", "n5"));
       cluster.setTopology(Topology.MESH);
 
       assertThat(cluster.faults(new Link("n1", "n3"))).isEqualTo(LinkFaults.NONE);
@@ -224,7 +224,7 @@ class ClusterTest {
       assertThatThrownBy(() -> cluster.operate("n9", 1))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessage(CLUSTER.text("refused.node", "n9"));
-      assertThatThrownBy(() -> cluster.steps().sever(Set.of(new Link("n1", "n7"))))
+      assertThatThrownBy(() -> cluster.linkEditor().sever(Set.of(new Link("n1", "n7"))))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessage(CLUSTER.text("refused.link", "n1", "n7"));
       assertThatThrownBy(() -> cluster.operate("n1", 0))

@@ -111,7 +111,7 @@ class ClusterTimeTest {
       cluster.operate("n1", 1).join();
       cluster.time().step(Clusters::unexpected);
 
-      cluster.steps().sever(Clusters.both("n1", "n2"));
+      cluster.linkEditor().sever(Clusters.both("n1", "n2"));
 
       eventually().until(() -> cluster.journal().latest().isPaused());
       assertThat(knowing(cluster, 1)).isEqualTo(1);

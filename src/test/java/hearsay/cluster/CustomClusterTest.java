@@ -51,10 +51,10 @@ class CustomClusterTest {
   @Test
   void correctCounterSurvivesAPartitionARestartAndChangesOfMembership() throws IOException {
     var cluster = start(TestRules.counter(), 3);
-    cluster.steps().sever(cluster.links());
+    cluster.linkEditor().sever(cluster.links());
     cluster.operate("n1", Operation.of(10)).join();
     cluster.operate("n2", Operation.of(-1)).join();
-    cluster.steps().heal(cluster.links());
+    cluster.linkEditor().heal(cluster.links());
     awaitConverged(cluster, 9);
 
     cluster.crash("n1");

@@ -74,11 +74,11 @@ class FrameStepsTest {
     start(Rule.PN);
     var frame = onItsWay();
 
-    assertThat(cluster.steps().dropFrame(frame)).isTrue();
+    assertThat(cluster.linkEditor().dropFrame(frame)).isTrue();
 
     assertThat(events(cluster, JournalEvent.FrameLost.class))
         .contains(new JournalEvent.FrameLost(frame, LINK, LossReason.DROPPED.detail()));
-    assertThat(cluster.steps().dropFrame(frame)).as("lost already").isFalse();
+    assertThat(cluster.linkEditor().dropFrame(frame)).as("lost already").isFalse();
     cluster.time().resume();
     awaitConverged(cluster, 1);
   }
@@ -88,7 +88,7 @@ class FrameStepsTest {
     start(Rule.PN);
     var frame = onItsWay();
 
-    assertThat(cluster.steps().duplicateFrame(frame)).isTrue();
+    assertThat(cluster.linkEditor().duplicateFrame(frame)).isTrue();
 
     assertThat(flights(FrameStepsTest::isPush)).hasSize(2);
     cluster.time().resume();
@@ -103,9 +103,9 @@ class FrameStepsTest {
     cluster.time().resume();
     awaitConverged(cluster, 1);
 
-    assertThat(cluster.steps().dropFrame(frame)).isFalse();
-    assertThat(cluster.steps().duplicateFrame(frame)).isFalse();
-    assertThat(cluster.steps().dropFrame(new FrameKey(-77, 1, 0))).isFalse();
+    assertThat(cluster.linkEditor().dropFrame(frame)).isFalse();
+    assertThat(cluster.linkEditor().duplicateFrame(frame)).isFalse();
+    assertThat(cluster.linkEditor().dropFrame(new FrameKey(-77, 1, 0))).isFalse();
   }
 
   @Test
@@ -113,7 +113,7 @@ class FrameStepsTest {
     start(Rule.PN);
     var frame = onItsWay();
     cluster.crash("n1");
-    assertThat(cluster.steps().duplicateFrame(frame)).isTrue();
+    assertThat(cluster.linkEditor().duplicateFrame(frame)).isTrue();
     var copy = new FrameKey(frame.connection(), frame.ordinal(), 1);
 
     cluster.crash("n2");
@@ -146,7 +146,7 @@ class FrameStepsTest {
               .orElseThrow()
               .frame();
 
-      assertThat(cluster.steps().dropFrame(frame)).isTrue();
+      assertThat(cluster.linkEditor().dropFrame(frame)).isTrue();
 
       cluster.time().resume();
       cluster.operate("n1", 1).join();

@@ -16,11 +16,11 @@ class HiddenCutsTest {
   @CsvSource({"ring mesh, 12", "ring heal mesh, 0"})
   void returnUnlessHealedWithTheOthers(String deeds, int cut) throws IOException {
     try (var cluster = Cluster.start(ClusterSettings.of(5))) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2")));
+      cluster.linkEditor().partition(List.of(Set.of("n1", "n2")));
 
       for (var deed : deeds.split(" ")) {
         switch (deed) {
-          case "heal" -> cluster.steps().healAll();
+          case "heal" -> cluster.linkEditor().healAll();
           default -> cluster.setTopology(Topology.parse(deed));
         }
       }

@@ -61,8 +61,8 @@ class JournalOrderTest {
       cluster.operate(last, 1).join();
       cluster.crash(last);
       cluster.restart(last);
-      cluster.steps().sever(Clusters.both(names.get(i), last));
-      cluster.steps().healAll();
+      cluster.linkEditor().sever(Clusters.both(names.get(i), last));
+      cluster.linkEditor().healAll();
     }
     clickers.forEach(Clusters::join);
     eventually().until(() -> isQuiet(cluster));

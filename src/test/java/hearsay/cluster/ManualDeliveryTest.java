@@ -245,14 +245,14 @@ class ManualDeliveryTest {
     startManual(4);
     update("n1", 1);
 
-    cluster.steps().sever(Clusters.both("n1", "n2"));
+    cluster.linkEditor().sever(Clusters.both("n1", "n2"));
     cluster.removeNode("n3");
     var added = cluster.addNode();
     assertThat(waiting()).containsExactly("m1>n4");
     assertThat(Clusters.value(cluster, added)).isZero();
 
     manual.send("n1");
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
     manual.send("n1", List.of("n2"));
     assertThat(waiting()).containsExactly("m1>n4", "m2>n4", "m2>n5", "m3>n2");
   }

@@ -38,10 +38,10 @@ class MistakeTest {
   }
 
   private void bothCountWhileApart() {
-    cluster.steps().sever(Partitions.isolate("n1", cluster.links()).links());
+    cluster.linkEditor().sever(Partitions.isolate("n1", cluster.links()).links());
     cluster.operate("n1", 1).join();
     cluster.operate("n2", 1).join();
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
   }
 
   @Test
@@ -92,7 +92,7 @@ class MistakeTest {
   @Test
   void whatIsAcknowledgedBeforeItIsOnDiskDiesWithTheNode() throws IOException {
     start(InjectedBug.EARLY_ACK, 2, Topology.MESH);
-    cluster.steps().sever(Partitions.isolate("n1", cluster.links()).links());
+    cluster.linkEditor().sever(Partitions.isolate("n1", cluster.links()).links());
 
     cluster.operate("n1", 1).join();
     cluster.crash("n1");

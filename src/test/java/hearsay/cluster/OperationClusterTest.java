@@ -41,13 +41,13 @@ class OperationClusterTest {
   @EnumSource(names = {"FIFO", "CAUSAL"})
   void anyNodeResendsAfterAPartitionARestartAndAJoin(DeliveryOrder order) throws Exception {
     try (var cluster = start(order, 3)) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
+      cluster.linkEditor().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
       cluster.operate("n1", 10).join();
       cluster.operate("n3", -1).join();
       eventually().until(() -> Clusters.value(cluster, "n2") == 10);
       cluster.crash("n1");
 
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
       awaitConverged(cluster, 9);
       cluster.restart("n1");
       cluster.addNode();
@@ -75,12 +75,12 @@ class OperationClusterTest {
     try (var cluster = start(DeliveryOrder.ARRIVAL, 3)) {
       cluster.operate("n1", 1).join();
       awaitConverged(cluster, 1);
-      cluster.steps().sever(both("n1", "n3"));
+      cluster.linkEditor().sever(both("n1", "n3"));
       cluster.operate("n1", 10).join();
       eventually().until(() -> Clusters.value(cluster, "n2") == 11);
       cluster.crash("n2");
       cluster.restart("n2");
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
 
       cluster.operate("n1", 100).join();
 
@@ -95,10 +95,10 @@ class OperationClusterTest {
   @Test
   void inArrivalOrderAHealedPartitionHasNoSides() throws Exception {
     try (var cluster = start(DeliveryOrder.ARRIVAL, 3)) {
-      cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
+      cluster.linkEditor().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
       cluster.operate("n3", 1).join();
 
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
 
       assertThat(cluster.journal().latest().isAgreed()).isFalse();
       assertThat(cluster.journal().latest().sides()).hasSize(1);
@@ -114,7 +114,7 @@ class OperationClusterTest {
     var faults = new LinkFaults(false, 2_000_000, 2_000_000, 0.3, 0.3, 0.3);
     try (var cluster = start(order, 4)) {
       cluster
-          .steps()
+          .linkEditor()
           .setFaults(cluster.links().stream().collect(Collectors.toMap(it -> it, _ -> faults)));
       long total = 0;
       for (int i = 1; i <= 120; i++) {

@@ -54,7 +54,7 @@ class QuorumClusterTest {
   }
 
   private static void isolateThird(Cluster cluster) {
-    cluster.steps().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
+    cluster.linkEditor().partition(List.of(Set.of("n1", "n2"), Set.of("n3")));
   }
 
   @Test
@@ -62,7 +62,7 @@ class QuorumClusterTest {
   void onlyTheMajorityConfirmsButBothWritesCountAfterHealing() throws Exception {
     try (var cluster = Cluster.start(Clusters.settings(5).withLog(true))) {
       cluster.setConsistency(Consistency.MAJORITY);
-      cluster.steps().partition(List.of(Set.of("n1", "n2", "n3"), Set.of("n4", "n5")));
+      cluster.linkEditor().partition(List.of(Set.of("n1", "n2", "n3"), Set.of("n4", "n5")));
 
       assertThat(write(cluster, "n1").status()).isEqualTo(Status.CONFIRMED);
       var minorityRead = cluster.read("n4");
@@ -76,7 +76,7 @@ class QuorumClusterTest {
       assertThat(split.withoutQuorum(split.replicaCount() / 2 + 1))
           .containsExactlyInAnyOrderElementsOf(split.groups().getLast().members());
 
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
       awaitConverged(cluster, 2);
       var rerun = Rerun.of(cluster.journal()).play();
       assertThat(rerun.differences()).isEmpty();

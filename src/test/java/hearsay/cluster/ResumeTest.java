@@ -96,9 +96,9 @@ class ResumeTest {
   @EnumSource(names = {"PN", "VERSIONED"})
   void startsAsTheMomentWasAndThenConverges(Rule rule) throws IOException {
     var source = started(4, rule);
-    source.steps().partition(List.of(Set.of("n1", "n2")));
+    source.linkEditor().partition(List.of(Set.of("n1", "n2")));
     source
-        .steps()
+        .linkEditor()
         .setFaults(Map.of(new Link("n1", "n2"), new LinkFaults(false, 5, 6, 0.5, 0.25, 0.125)));
     click(source, "n1", 3);
     click(source, "n3", 2);
@@ -121,7 +121,7 @@ class ResumeTest {
     assertThat(next.openSockets(new Link("n1", "n3"))).isZero();
     next.time().setHopNanos(0);
     next.time().resume();
-    next.steps().healAll();
+    next.linkEditor().healAll();
     awaitValue(next, rule == Rule.PN ? 5 : 3);
   }
 
@@ -129,13 +129,13 @@ class ResumeTest {
   void theLastWriterBeforeAResumeStillWins() throws IOException {
     var source =
         started(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1).withBug(InjectedBug.CLOCK));
-    source.steps().sever(source.links());
+    source.linkEditor().sever(source.links());
     for (var number : List.of(5, 1, 4, 2, 3)) {
       click(source, "n" + number, number);
     }
 
     var next = resumed(resumed(source));
-    next.steps().healAll();
+    next.linkEditor().healAll();
 
     awaitValue(next, 3);
   }
@@ -160,7 +160,7 @@ class ResumeTest {
   @Test
   void theJournalKeepsThePastAndAddsNothingThatAViewShows() throws IOException {
     var source = started(ClusterSettings.of(3).withLog(true));
-    source.steps().partition(List.of(Set.of("n1")));
+    source.linkEditor().partition(List.of(Set.of("n1")));
     click(source, "n2", 1);
     source.crash("n3");
     source.time().pause();
@@ -262,7 +262,7 @@ class ResumeTest {
     var read = isLinearizable ? ConsistencyLevel.LINEARIZABLE : ConsistencyLevel.MAJORITY;
     var levels = new Consistency(ConsistencyLevel.MAJORITY, read);
     var source = started(ClusterSettings.of(5).withConsistency(levels));
-    source.steps().partition(List.of(Set.of("n1", "n2")));
+    source.linkEditor().partition(List.of(Set.of("n1", "n2")));
     StepRunner.perform(
         source, isWrite ? new Step.Operate("n1", Operation.of(1), null) : new Step.Read("n1"));
     eventually()
@@ -284,7 +284,7 @@ class ResumeTest {
         resumed(
             source.journal(), progress.position() + 1, source.settings().withHopNanos(5 * SECOND));
     next.crash("n2");
-    next.steps().heal(both("n1", "n3"));
+    next.linkEditor().heal(both("n1", "n3"));
     next.time().pause();
     eventually()
         .until(
@@ -375,7 +375,7 @@ class ResumeTest {
   void aLinkThatATopologyRemovedReturnsAsItWas() throws IOException {
     var source = started(3, Rule.PN);
     var lossy = LinkFaults.NONE.withLoss(0.5);
-    source.steps().setFaults(Map.of(new Link("n1", "n3"), lossy));
+    source.linkEditor().setFaults(Map.of(new Link("n1", "n3"), lossy));
     source.setTopology(Topology.parse("line"));
 
     var next = resumed(resumed(source));
@@ -432,7 +432,7 @@ class ResumeTest {
   @EnumSource(names = {"PN", "VERSIONED"})
   void aPartitionStays(Rule rule) throws IOException {
     var source = started(3, rule);
-    source.steps().partition(List.of(Set.of("n1")));
+    source.linkEditor().partition(List.of(Set.of("n1")));
     click(source, "n1", 2);
 
     var next = resumed(source);
@@ -449,7 +449,7 @@ class ResumeTest {
   void aCrashedNodeIsCrashedAndComesBackWithWhatItsLogHolds(Rule rule, boolean isLogged)
       throws IOException {
     var source = started(new ClusterSettings(3, rule, Topology.MESH, 0, 1).withLog(isLogged));
-    source.steps().partition(List.of(Set.of("n2")));
+    source.linkEditor().partition(List.of(Set.of("n2")));
     click(source, "n2", 4);
     source.crash("n2");
     var moment = source.journal().latest();
@@ -462,7 +462,7 @@ class ResumeTest {
     assertThat(Verdict.of(next.journal().latest())).isEqualTo(Verdict.of(moment));
     next.restart("n2");
     assertThat(value(next, "n2")).isEqualTo(isLogged ? 4 : 0);
-    next.steps().healAll();
+    next.linkEditor().healAll();
     awaitValue(next, isLogged ? 4 : 0);
   }
 
@@ -502,15 +502,15 @@ class ResumeTest {
     click(source, "n1", 3);
     awaitConverged(source, 3);
     source.setAmnesia(true);
-    source.steps().sever(Set.copyOf(both("n1", "n2")));
-    source.steps().sever(Set.copyOf(both("n1", "n3")));
+    source.linkEditor().sever(Set.copyOf(both("n1", "n2")));
+    source.linkEditor().sever(Set.copyOf(both("n1", "n3")));
     source.crash("n1");
     source.restart("n1");
     click(source, "n1", 1);
 
     var amnesiac = resumed(source);
     assertThat(amnesiac.journal().latest().environment().isAmnesiac()).isTrue();
-    amnesiac.steps().healAll();
+    amnesiac.linkEditor().healAll();
     awaitValue(amnesiac, 3);
     assertThat(events(amnesiac, JournalEvent.ActorRenewed.class)).isEmpty();
   }

@@ -27,7 +27,9 @@ class SeededClusterTest {
   private static long firstDelayDays(long seed) throws IOException {
     try (var cluster = Cluster.start(new ClusterSettings(2, Rule.PN, Topology.MESH, 0, seed))) {
       cluster.crash("n2");
-      cluster.steps().setFaults(Map.of(LINK, new LinkFaults(false, DAY, 10_000 * DAY, 0, 0, 0)));
+      cluster
+          .linkEditor()
+          .setFaults(Map.of(LINK, new LinkFaults(false, DAY, 10_000 * DAY, 0, 0, 0)));
       cluster.restart("n2");
       return Clusters.eventually()
           .until(() -> delayDays(cluster), days -> !days.isEmpty())

@@ -35,7 +35,7 @@ class StepRunnerTest {
   private static Cluster manualRun() throws IOException {
     var cluster = Cluster.start(Clusters.settings(4).withManual(true));
     cluster.operate("n1", 1).join();
-    cluster.steps().sever(Set.of(CUT));
+    cluster.linkEditor().sever(Set.of(CUT));
     cluster.crash("n4");
     return cluster;
   }

@@ -13,8 +13,8 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.verify.rule.DeliveryReport;
+import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStep;
-import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.Value;
 import java.io.PrintWriter;
@@ -42,7 +42,7 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
       List<String> details) {}
 
   /// Reads the end of a story in the checker's model.
-  static Ending of(Situation<?> end, @Nullable DeliveryReport report) {
+  static Ending of(ModelState<?> end, @Nullable DeliveryReport report) {
     var nodes = new ArrayList<Node>();
     for (int node = 1; node <= end.size(); node++) {
       nodes.add(

@@ -13,9 +13,9 @@ import hearsay.story.StoryFile;
 import hearsay.story.StoryRecorder;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.FailedCall;
+import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.RuleFailure;
-import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.check.CheckOutcome;
@@ -148,7 +148,7 @@ final class PlayCommand implements Callable<Integer> {
           story.check(builtIn);
           var order = builtIn.deliveryOrder();
           var report = order.isPresent() ? new DeliveryReport(order.get(), model.get()) : null;
-          print(Situation.play(Subject.of(builtIn), model.get()), report);
+          print(ModelState.play(Subject.of(builtIn), model.get()), report);
         }
         case NamedRule.BuiltIn(var builtIn) ->
             playLive(story, ClusterSettings.of(1).withRule(builtIn));
@@ -172,7 +172,7 @@ final class PlayCommand implements Callable<Integer> {
   private Optional<CheckOutcome> play(RuleProgram running, ModelStory story) throws StoryException {
     FailedCall call;
     try {
-      print(Situation.play(running, story), null);
+      print(ModelState.play(running, story), null);
       return Optional.empty();
     } catch (RuleFault fault) {
       call = FailedCall.ofEmpty(fault);
@@ -197,7 +197,7 @@ final class PlayCommand implements Callable<Integer> {
     }
   }
 
-  private void print(Situation<?> end, @Nullable DeliveryReport report) {
+  private void print(ModelState<?> end, @Nullable DeliveryReport report) {
     IntUnaryOperator released = report == null ? _ -> 0 : report::released;
     print(Ending.of(end, report), () -> StoryClocks.of(end.story(), released));
   }

@@ -239,7 +239,7 @@ final class ProcessCluster implements Engine {
   }
 
   @Override
-  public LinkEditor steps() {
+  public LinkEditor linkEditor() {
     return steps;
   }
 

@@ -28,7 +28,7 @@ import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.narration.Audience;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.narration.ExternalReports;
-import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.pulse.JournalReader;
 import hearsay.ui.model.pulse.PulseListeners;
@@ -98,7 +98,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Lessons lessons;
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
-  private final StoryLine story;
+  private final StatusFollower story;
   private final ObservableMap<String, double[]> positions = FXCollections.observableHashMap();
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
@@ -127,7 +127,7 @@ public final class LabViewModel implements AutoCloseable {
     timeline = new Timeline(running, captions);
     gate = new CommandGate(running, captions, permissions);
     selection = new SelectionState(timeline::journal, question.openProperty());
-    story = new StoryLine(timeline::journal);
+    story = new StatusFollower(timeline::journal);
     appearance = new Appearance(settings);
     activity = new UserActivity(settings.activity());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
@@ -390,7 +390,7 @@ public final class LabViewModel implements AutoCloseable {
     return verdict.badgesProperty();
   }
 
-  public StoryLine story() {
+  public StatusFollower story() {
     return story;
   }
 

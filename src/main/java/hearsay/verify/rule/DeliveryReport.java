@@ -28,11 +28,11 @@ public final class DeliveryReport {
 
   private final Map<StampedOperation, Origin> origins = new LinkedHashMap<>();
   private final List<Integer> released = new ArrayList<>();
-  private final Situation<OperationModel.State> end;
+  private final ModelState<OperationModel.State> end;
 
   /// Plays the story.
   public DeliveryReport(DeliveryOrder order, ModelStory story) throws StoryException {
-    var now = Situation.start(new OperationModel(order), story.nodes());
+    var now = ModelState.start(new OperationModel(order), story.nodes());
     for (var step : story.steps()) {
       var before = now.state(step.node()).applied();
       now = now.then(step);

@@ -1,7 +1,7 @@
 package hearsay.verify.rule;
 
 import hearsay.engine.rule.RuleFault;
-import hearsay.verify.rule.Lockstep.Played;
+import hearsay.verify.rule.StoryBatch.Played;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -89,7 +89,7 @@ final class Laws<S> {
   }
 
   /// Returns the different states that the nodes hold.
-  List<Term<S>> statesOfNodes(Situation<S> situation) {
+  List<Term<S>> statesOfNodes(ModelState<S> situation) {
     return distinct(IntStream.rangeClosed(1, situation.size()).mapToObj(n -> named(situation, n)));
   }
 
@@ -213,7 +213,7 @@ final class Laws<S> {
     return subject.key(state(term));
   }
 
-  private Term<S> named(Situation<S> situation, int node) {
+  private Term<S> named(ModelState<S> situation, int node) {
     return new Named<>(ModelStep.nodeName(node), situation.state(node));
   }
 

@@ -2,8 +2,8 @@ package hearsay.verify.rule;
 
 import hearsay.story.Story;
 import hearsay.verify.rule.Laws.Equation;
-import hearsay.verify.rule.Lockstep.Plan;
-import hearsay.verify.rule.Lockstep.Played;
+import hearsay.verify.rule.StoryBatch.Plan;
+import hearsay.verify.rule.StoryBatch.Played;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -63,7 +63,7 @@ public final class StorySearch<S> {
   private final Subject<S> subject;
   private final Witnesses<S> witnesses;
   private final Laws<S> laws;
-  private final Situation<S> start;
+  private final ModelState<S> start;
   private final Random random;
   private Optional<Counterexample> brokenLaw = Optional.empty();
   private boolean isShort;
@@ -75,7 +75,7 @@ public final class StorySearch<S> {
     random = new Random(seed);
     witnesses = new Witnesses<>(subject, properties.contains(Property.MEANING));
     laws = new Laws<>(subject);
-    start = Situation.start(subject, Story.MAX_NODES);
+    start = ModelState.start(subject, Story.MAX_NODES);
   }
 
   public static int randomStories(Meaning meaning) {
@@ -147,15 +147,15 @@ public final class StorySearch<S> {
   /// Of the stories that lead to the same situation, only the first is continued.
   private Optional<Finding> breadthFirst(DoubleConsumer progress) {
     var reached = new HashSet<Object>();
-    var level = List.of(Situation.start(subject, NODES));
+    var level = List.of(ModelState.start(subject, NODES));
     for (int length = 1; length <= EXHAUSTIVE_STEPS; length++) {
       boolean isExact = !isShort && length <= EXACT_STEPS;
-      var next = new ArrayList<Situation<S>>();
+      var next = new ArrayList<ModelState<S>>();
       var plans = level.stream().flatMap(this::everyNextStep);
       for (var batch : plans.gather(Gatherers.windowFixed(BATCH_STORIES)).toList()) {
         stories += batch.size();
         var found =
-            Lockstep.play(
+            StoryBatch.play(
                 subject,
                 batch,
                 played -> {
@@ -173,7 +173,7 @@ public final class StorySearch<S> {
     return Optional.empty();
   }
 
-  private Stream<Plan<S>> everyNextStep(Situation<S> situation) {
+  private Stream<Plan<S>> everyNextStep(ModelState<S> situation) {
     var steps = new ArrayList<ModelStep>();
     for (int node = 1; node <= NODES; node++) {
       for (var operation : subject.meaning().operations()) {
@@ -233,7 +233,7 @@ public final class StorySearch<S> {
       int length = random.nextInt(wave.shortest(), wave.longest());
       plans.add(new Plan<>(start, wave.author().story(subject.meaning(), length, random)));
     }
-    return Lockstep.play(
+    return StoryBatch.play(
         subject, plans, played -> judge(played, () -> played.stream().flatMap(this::someLaws)));
   }
 
@@ -268,12 +268,13 @@ public final class StorySearch<S> {
   /// A rule that has stopped answering fails in every story, so its story stays as it is.
   private Finding shrink(Finding found) {
     return subject.isAnswering()
-        ? Shrinker.shrink(found, found.isForLaw() ? this::lawBrokenAtEnd : this::firstWrongValue)
+        ? StoryShrinker.shrink(
+            found, found.isForLaw() ? this::lawBrokenAtEnd : this::firstWrongValue)
         : found;
   }
 
   private Optional<Finding> firstWrongValue(List<ModelStep> steps) {
-    return Lockstep.play(subject, List.of(new Plan<>(start, steps)), witnesses::among);
+    return StoryBatch.play(subject, List.of(new Plan<>(start, steps)), witnesses::among);
   }
 
   private Optional<Finding> lawBrokenAtEnd(List<ModelStep> steps) {
@@ -321,7 +322,7 @@ public final class StorySearch<S> {
   private List<Played<S>> played(List<ModelStep> steps) {
     var all = new ArrayList<Played<S>>();
     var _ =
-        Lockstep.play(
+        StoryBatch.play(
             subject,
             List.of(new Plan<>(start, steps)),
             played -> {

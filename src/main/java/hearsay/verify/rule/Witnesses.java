@@ -1,7 +1,7 @@
 package hearsay.verify.rule;
 
 import hearsay.base.text.Texts;
-import hearsay.verify.rule.Lockstep.Played;
+import hearsay.verify.rule.StoryBatch.Played;
 import hearsay.verify.rule.Violation.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ record Witnesses<S>(Subject<S> subject, boolean checksMeaning) {
     return Optional.empty();
   }
 
-  private Optional<Violation> meaning(Situation<S> now, int node) {
+  private Optional<Violation> meaning(ModelState<S> now, int node) {
     var expected = now.expected(node);
     if (now.shown(node).equals(expected)) {
       return Optional.empty();
@@ -33,7 +33,7 @@ record Witnesses<S>(Subject<S> subject, boolean checksMeaning) {
     return violation(Property.MEANING, now, List.of(node), new Row(label, expected.text()));
   }
 
-  private Optional<Violation> agreement(Situation<S> now, int node) {
+  private Optional<Violation> agreement(ModelState<S> now, int node) {
     for (int other = 1; other <= now.size(); other++) {
       if (now.haveSeenTheSame(node, other)
           && !now.shown(node).equals(now.shown(other))
@@ -45,7 +45,7 @@ record Witnesses<S>(Subject<S> subject, boolean checksMeaning) {
   }
 
   private Optional<Violation> violation(
-      Property property, Situation<S> now, List<Integer> nodes, Row... more) {
+      Property property, ModelState<S> now, List<Integer> nodes, Row... more) {
     var rows = new ArrayList<Row>();
     nodes.forEach(
         node -> rows.add(new Row(ModelStep.nodeName(node), subject.text(now.state(node)))));

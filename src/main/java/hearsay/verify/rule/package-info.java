@@ -1,3 +1,3 @@
-/// Stories, which are lists of updates and merges. [Situation] plays a story on a pure rule,
+/// Stories, which are lists of updates and merges. [ModelState] plays a story on a pure rule,
 /// [StorySearch] looks for one that shows a wrong value.
 package hearsay.verify.rule;

@@ -157,7 +157,7 @@ class ForeignNodeJoinsTest {
     assertThat(cluster.openSockets(from("n1"))).isPositive();
     assertThat(cluster.openSockets(to("n1"))).isPositive();
 
-    cluster.steps().sever(Set.of(from("n1"), to("n1")));
+    cluster.linkEditor().sever(Set.of(from("n1"), to("n1")));
 
     assertThat(link(from("n1")).isPassable()).isFalse();
     assertThat(cluster.openSockets(from("n1"))).isZero();
@@ -166,7 +166,7 @@ class ForeignNodeJoinsTest {
     assertThat(refused.getInputStream().read()).as("the end of the connection").isNegative();
     assertThat(cluster.state("n1").asCounter().value()).isOne();
 
-    cluster.steps().heal(Set.of(from("n1"), to("n1")));
+    cluster.linkEditor().heal(Set.of(from("n1"), to("n1")));
 
     stranger.say(cluster.address("n1"), counted(3));
     awaitValue(cluster, 3);
@@ -177,18 +177,18 @@ class ForeignNodeJoinsTest {
   void partitionsAndTopologiesCopeWithIt() throws IOException, InterruptedException {
     join();
 
-    cluster.steps().partition(List.of(Set.of("n1", stranger.name()), Set.of("n2", "n3")));
+    cluster.linkEditor().partition(List.of(Set.of("n1", stranger.name()), Set.of("n2", "n3")));
     assertThat(cluster.faults(from("n1")).isSevered()).isFalse();
     assertThat(cluster.faults(from("n2")).isSevered()).isTrue();
     cluster.setTopology(Topology.LINE);
     assertThat(now().links()).containsKeys(from("n1"), to("n3"));
     assertThat(cluster.faults(to("n2")).isSevered()).isTrue();
 
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
     stranger.say(cluster.address("n3"), counted(2));
     awaitConverged(cluster, 2);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> cluster.steps().partition(List.of(Set.of("127.0.0.1:1"))))
+        .isThrownBy(() -> cluster.linkEditor().partition(List.of(Set.of("127.0.0.1:1"))))
         .withMessageContaining("127.0.0.1:1");
   }
 
@@ -196,7 +196,7 @@ class ForeignNodeJoinsTest {
   @Tag("long")
   void aNodeThatRestartsFindsTheLinkAsItWasLeft() throws IOException, InterruptedException {
     join();
-    cluster.steps().sever(Set.of(to("n1")));
+    cluster.linkEditor().sever(Set.of(to("n1")));
     cluster.crash("n1");
     long heardBefore = stranger.bytesHeard();
 
@@ -230,7 +230,7 @@ class ForeignNodeJoinsTest {
     assertThat(FaultsPreview.of(now(), wanted).lines().getLast())
         .contains(CLUSTER.text("effect.foreign"));
 
-    cluster.steps().setFaults(wanted);
+    cluster.linkEditor().setFaults(wanted);
 
     assertThat(link(from("n1")).faults()).isEqualTo(LinkFaults.NONE);
     assertThat(link(to("n1")).faults()).isEqualTo(lossy);
@@ -241,7 +241,7 @@ class ForeignNodeJoinsTest {
   void itsCutsOutliveAResumeAndCanBeHealedThere() throws IOException, InterruptedException {
     join();
     var cut = Set.of(from("n1"), to("n1"));
-    cluster.steps().sever(cut);
+    cluster.linkEditor().sever(cut);
 
     try (var old = cluster) {
       cluster = Clusters.resume(old.journal(), old.settings());
@@ -254,7 +254,7 @@ class ForeignNodeJoinsTest {
     assertThat(cluster.openSockets(from("n1"))).isZero();
     assertThat(Cluster.obstacle(now(), cluster.settings()))
         .contains(Wording.CLUSTER.text("resume.external"));
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
     eventually().until(() -> cluster.openSockets(from("n1")) > 0);
   }
 
@@ -282,7 +282,7 @@ class ForeignNodeJoinsTest {
         .as("left open")
         .isFalse();
     assertThat(now().node(unmet.name()).orElseThrow().state().asCounter().value()).isZero();
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
     assertThat(now().cutLinks()).isEmpty();
   }
 }

@@ -50,7 +50,7 @@ class PartitionRewiringTest {
       perform(cluster, action);
       assertThat(before.containsAll(cluster.journal().latest().cutLinks())).isFalse();
 
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
 
       assertThat(cluster.journal().latest().cutLinks()).isEmpty();
     }
@@ -58,7 +58,7 @@ class PartitionRewiringTest {
 
   private static Cluster partitioned(String topology) throws IOException {
     var cluster = Cluster.start(new ClusterSettings(5, Rule.PN, Topology.parse(topology), 0, 1));
-    cluster.steps().partition(List.of(Set.of("n1", "n2")));
+    cluster.linkEditor().partition(List.of(Set.of("n1", "n2")));
     return cluster;
   }
 
@@ -68,8 +68,8 @@ class PartitionRewiringTest {
       case "remove" -> cluster.removeNode("n5");
       case "crash" -> cluster.crash("n1");
       case "restart" -> cluster.restart("n1");
-      case "isolate" -> cluster.steps().partition(List.of(Set.of("n5")));
-      case "bridge" -> cluster.steps().letNewLinksBridge();
+      case "isolate" -> cluster.linkEditor().partition(List.of(Set.of("n5")));
+      case "bridge" -> cluster.linkEditor().letNewLinksBridge();
       default -> cluster.setTopology(Topology.parse(action));
     }
   }

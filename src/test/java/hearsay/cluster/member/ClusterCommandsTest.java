@@ -41,14 +41,16 @@ class ClusterCommandsTest {
           Thread.startVirtualThread(
               () -> {
                 for (var i = 0; i < 300; i++) {
-                  cluster.steps().sever(halves.links());
-                  cluster.steps().heal(halves.links());
+                  cluster.linkEditor().sever(halves.links());
+                  cluster.linkEditor().heal(halves.links());
                 }
               });
       var answers = new ArrayList<CompletableFuture<Void>>();
       for (var i = 0; i < clicks; i++) {
         answers.add(
-            cluster.operate("n" + (1 + i % 4), 1).thenRun(() -> cluster.steps().heal(Set.of())));
+            cluster
+                .operate("n" + (1 + i % 4), 1)
+                .thenRun(() -> cluster.linkEditor().heal(Set.of())));
       }
 
       CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)).join();

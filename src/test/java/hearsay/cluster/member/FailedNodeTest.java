@@ -49,7 +49,7 @@ class FailedNodeTest {
 
   @Test
   void whatOnlyItHeldWithoutALogIsNamedAsLost() {
-    cluster.steps().partition(List.of(Set.of("n2")));
+    cluster.linkEditor().partition(List.of(Set.of("n2")));
     cluster.operate("n2", 3).join();
 
     breakNode("n2");

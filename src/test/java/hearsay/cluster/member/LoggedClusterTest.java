@@ -94,12 +94,12 @@ class LoggedClusterTest {
   @Test
   void aNodeComesBackAsWhoItWasWithWhatItHadCounted() throws IOException {
     start(3, Rule.PN);
-    cluster.steps().sever(Set.copyOf(cluster.links()));
+    cluster.linkEditor().sever(Set.copyOf(cluster.links()));
     click("n1", 4);
     var before = node("n1").actor();
 
     cluster.crash("n1");
-    cluster.steps().heal(cluster.links());
+    cluster.linkEditor().heal(cluster.links());
 
     var held = new Verdict.HeldOnlyByCrashed(Map.of("n1", new Tally(4, 0)));
     assertThat(verdict()).isEqualTo(held);
@@ -230,7 +230,7 @@ class LoggedClusterTest {
   @Test
   void whatARemovedNodeAloneKnewIsLost() throws IOException {
     start(2, Rule.PN);
-    cluster.steps().sever(Set.of(new Link("n1", "n2"), new Link("n2", "n1")));
+    cluster.linkEditor().sever(Set.of(new Link("n1", "n2"), new Link("n2", "n1")));
     click("n2", 2);
 
     cluster.removeNode("n2");

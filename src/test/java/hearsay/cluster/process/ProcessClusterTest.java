@@ -58,11 +58,11 @@ class ProcessClusterTest {
 
   @Test
   void cutNodesCountApartAndMeetOnceHealed() {
-    cluster.steps().partition(List.of(Set.of("n3")));
+    cluster.linkEditor().partition(List.of(Set.of("n3")));
     cluster.operate("n3", 5).join();
     assertThat(value("n3")).isNotEqualTo(value("n1"));
 
-    cluster.steps().healAll();
+    cluster.linkEditor().healAll();
 
     awaitAgreement();
   }
@@ -104,7 +104,8 @@ class ProcessClusterTest {
   void whatItCannotDoIsRefusedByName() {
     var oneWay = Map.of(new Link("n1", "n2"), LinkFaults.SEVERED);
 
-    assertThatThrownBy(() -> cluster.steps().setFaults(oneWay)).hasMessage(PROCESS.text("cut"));
+    assertThatThrownBy(() -> cluster.linkEditor().setFaults(oneWay))
+        .hasMessage(PROCESS.text("cut"));
     assertThat(cluster.faults(new Link("n1", "n2"))).isEqualTo(LinkFaults.NONE);
     assertThatThrownBy(() -> cluster.asCluster().time())
         .hasMessage(CLUSTER.text("refused.engine", "Tiny 1"));

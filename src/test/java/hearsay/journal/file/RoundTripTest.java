@@ -140,7 +140,7 @@ class RoundTripTest {
     try (var cluster = Cluster.start(settings)) {
       cluster.operate("n1", 1).join();
       var faults = new LinkFaults(false, 1, 2, 0.1, 1 / 3.0, 1e-9);
-      cluster.steps().setFaults(Map.of(new Link("n1", "n2"), faults));
+      cluster.linkEditor().setFaults(Map.of(new Link("n1", "n2"), faults));
       cluster.crash("n3");
       cluster.operate("n2", 2).join();
       cluster.restart("n3");

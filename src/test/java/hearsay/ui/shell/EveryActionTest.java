@@ -79,7 +79,7 @@ class EveryActionTest {
     lab.run(lab.viewModel().lessons()::startNextLesson);
     lab.until(() -> lab.viewModel().lessons().viewProperty().get() instanceof Lessons.View.Playing);
     settle();
-    lab.onFx(lab.viewModel()::cluster).steps().partition(List.of(Set.of("n1")));
+    lab.onFx(lab.viewModel()::cluster).linkEditor().partition(List.of(Set.of("n1")));
     lab.until(() -> lab.viewModel().links().somethingToHealProperty().get());
 
     lab.until(() -> lab.node("#addNode").isDisabled());
@@ -95,7 +95,7 @@ class EveryActionTest {
     settle();
     var cluster = lab.onFx(lab.viewModel()::cluster);
     cluster.setConsistency(Consistency.MAJORITY);
-    cluster.steps().partition(List.of(Set.of("n1", "n2")));
+    cluster.linkEditor().partition(List.of(Set.of("n1", "n2")));
     cluster.time().pause();
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.untilSnapshot(now -> now.requests().pending() == 1);

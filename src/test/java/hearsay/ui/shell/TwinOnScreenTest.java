@@ -242,7 +242,7 @@ class TwinOnScreenTest {
 
   @Test
   void healAllIsThereForWhatIsCutInTheOtherAlone() {
-    twin().cluster().steps().sever(Set.of(new Link("n1", "n2")));
+    twin().cluster().linkEditor().sever(Set.of(new Link("n1", "n2")));
 
     lab.until(() -> !lab.node("#healAll").isDisabled());
     lab.click("#healAll");

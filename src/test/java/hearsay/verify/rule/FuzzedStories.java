@@ -20,7 +20,7 @@ public final class FuzzedStories implements FuzzedReader {
         return true;
       }
       assertThat(Stories.model(story.toString())).isEqualTo(story);
-      var end = Situation.play(Subject.of(Rule.OR_SET), story);
+      var end = ModelState.play(Subject.of(Rule.OR_SET), story);
       assertThat(end.shown(1)).isEqualTo(end.expected(1));
       return true;
     } catch (StoryException _) {

@@ -54,7 +54,7 @@ class ModelOnRealNodesTest {
   /// Plays a story on real sockets, and compares every node with the pure model after every step.
   private static void playAndCompare(Cluster cluster, ModelStory story) throws Exception {
     var real = story.toStory();
-    Situation<?> pure = Situation.start(Subject.of(cluster.settings().rule()), story.nodes());
+    ModelState<?> pure = ModelState.start(Subject.of(cluster.settings().rule()), story.nodes());
     for (int i = 0; i < story.steps().size(); i++) {
       StoryRunner.play(cluster, real.group(i));
       pure = pure.then(story.steps().get(i));
@@ -123,7 +123,7 @@ class ModelOnRealNodesTest {
         playAndCompare(cluster, story);
 
         var copied = Stories.model(storyOf(cluster).toString());
-        var pure = Situation.play(Subject.of(rule), copied);
+        var pure = ModelState.play(Subject.of(rule), copied);
         for (int node = 1; node <= story.nodes(); node++) {
           assertThat(pure.shown(node))
               .as("seed %d: %s", seed, copied)
@@ -135,7 +135,7 @@ class ModelOnRealNodesTest {
 
   private static ModelStory randomStory(Rule rule, long seed) throws StoryException {
     var random = new Random(seed);
-    Situation<?> now = Situation.start(Subject.of(rule), 4);
+    ModelState<?> now = ModelState.start(Subject.of(rule), 4);
     while (now.story().steps().size() < 30) {
       int node = 1 + random.nextInt(4);
       int unused = Stories.unusedMessage(now.story());
@@ -183,7 +183,7 @@ class ModelOnRealNodesTest {
     story.toStory().check(Rule.PN);
     for (var rule : Rule.OPERATIONS) {
       assertThatThrownBy(() -> story.toStory().check(rule)).hasMessage(message);
-      assertThatThrownBy(() -> Situation.play(Subject.of(rule), story))
+      assertThatThrownBy(() -> ModelState.play(Subject.of(rule), story))
           .isInstanceOf(StoryException.class);
     }
   }

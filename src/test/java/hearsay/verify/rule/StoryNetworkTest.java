@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Stories with named messages, times and restarts.
 class StoryNetworkTest {
-  private static Situation<?> play(Rule rule, String story) throws StoryException {
-    return Situation.play(Subject.of(rule), Stories.model(story));
+  private static ModelState<?> play(Rule rule, String story) throws StoryException {
+    return ModelState.play(Subject.of(rule), Stories.model(story));
   }
 
   private static List<String> texts(IntFunction<Value> ofNode) {
@@ -65,7 +65,7 @@ class StoryNetworkTest {
     var subject = CounterRules.pn();
     var story = Stories.model("n1:restart n1+1 n1>n2 n1:restart n1:restart n1+2 n1>n2");
 
-    assertThat(subject.text(Situation.play(subject, story).state(2)))
+    assertThat(subject.text(ModelState.play(subject, story).state(2)))
         .isEqualTo("3 (n1 +1 -0, n1#2 +2 -0)");
   }
 
@@ -96,7 +96,7 @@ class StoryNetworkTest {
       throws StoryException {
     var random = new SplittableRandom(seed);
     var subject = Subject.of(rule);
-    Situation<?> now = Situation.start(subject, Story.MAX_NODES);
+    ModelState<?> now = ModelState.start(subject, Story.MAX_NODES);
     while (now.story().steps().size() < Story.MAX_STEPS) {
       var step = randomStep(subject.meaning(), Stories.unusedMessage(now.story()), random);
       if (now.allows(step)) {

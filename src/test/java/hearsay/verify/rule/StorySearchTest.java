@@ -154,7 +154,7 @@ class StorySearchTest {
 
     assertThat(witness.property()).isEqualTo(Property.AGREEMENT);
     assertThat(witness.story()).hasToString("n1-1 n1>n2");
-    var end = Situation.play(subject, witness.story());
+    var end = ModelState.play(subject, witness.story());
     assertThat(end.shown(1)).isNotEqualTo(end.shown(2));
   }
 
@@ -184,7 +184,7 @@ class StorySearchTest {
 
     assertThat(story.toString()).containsPattern(feature);
     assertThat(story.steps()).hasSizeLessThanOrEqualTo(steps);
-    var end = Situation.play(subject, Stories.model(story.toString()));
+    var end = ModelState.play(subject, Stories.model(story.toString()));
     int node = story.steps().getLast().node();
     assertThat(end.shown(node)).isNotEqualTo(end.expected(node));
   }

@@ -89,7 +89,7 @@ public final class Rerun {
   private List<DivergencePoint> takeSteps(Cluster cluster, long beginNanos)
       throws IOException, InterruptedException {
     if (steps.stream().noneMatch(this::cutsNewLinks)) {
-      cluster.steps().letNewLinksBridge();
+      cluster.linkEditor().letNewLinksBridge();
     }
     cluster.time().pause();
     cluster.time().setHopNanos(Math.min(start.hopNanos(), MAX_HOP_NANOS));

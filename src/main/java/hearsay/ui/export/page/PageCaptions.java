@@ -4,7 +4,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class PageCaptions {
   /// broadcast replaces that of a partial one.
   private static final long BROADCAST_MILLIS = 30;
 
-  private final StoryLine story;
+  private final StatusFollower story;
   private final ArrayNode verdicts;
   private final ArrayNode captions;
   private final List<JournalEntry> fresh = new ArrayList<>();
@@ -30,7 +30,7 @@ final class PageCaptions {
   private long changedMillis;
 
   PageCaptions(Journal journal, ArrayNode verdicts, ArrayNode captions) {
-    story = new StoryLine(() -> journal);
+    story = new StatusFollower(() -> journal);
     this.verdicts = verdicts;
     this.captions = captions;
   }

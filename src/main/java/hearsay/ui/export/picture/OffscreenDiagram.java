@@ -3,7 +3,7 @@ package hearsay.ui.export.picture;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.DiagramReader;
-import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import javafx.beans.property.ObjectProperty;
@@ -58,7 +58,7 @@ final class OffscreenDiagram {
     picture.show(position);
     if (caption != null) {
       caption.show(position, 0);
-      verdict.set(StoryLine.at(journal, position).text());
+      verdict.set(StatusFollower.at(journal, position).text());
     }
     return OffscreenGraph.settled(scene);
   }

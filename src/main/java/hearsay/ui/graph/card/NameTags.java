@@ -7,7 +7,7 @@ import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.CollapsedNodes;
-import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import javafx.scene.layout.Pane;
 /// mentioned in the narration or the "Why?" explanation get a label. JavaFX thread only.
 public final class NameTags extends Pane {
   private final ObservableValue<ClusterSnapshot> snapshots;
-  private final StoryLine story;
+  private final StatusFollower story;
   private final VerdictViewModel verdict;
   private final SelectionState selectionState;
   private CardPlan plan = CardPlan.EMPTY;
@@ -29,7 +29,7 @@ public final class NameTags extends Pane {
 
   public NameTags(
       ObservableValue<ClusterSnapshot> snapshots,
-      StoryLine story,
+      StatusFollower story,
       VerdictViewModel verdict,
       SelectionState selectionState) {
     this.snapshots = snapshots;

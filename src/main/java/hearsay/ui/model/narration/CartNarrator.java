@@ -26,7 +26,7 @@ final class CartNarrator implements DataNarrator {
   /// The most missing or lost updates that one line names.
   private static final int MAX_NAMED = 2;
 
-  private final Situation situation;
+  private final StatusInput situation;
   private final ClusterSnapshot now;
   private final Verdict verdict;
   private final VerdictText wording;
@@ -34,7 +34,7 @@ final class CartNarrator implements DataNarrator {
   private final List<Update> lost;
   private final List<Explanation.Missing> missing;
 
-  CartNarrator(Situation situation) {
+  CartNarrator(StatusInput situation) {
     this.situation = situation;
     now = situation.now();
     verdict = Verdict.of(now);
@@ -231,10 +231,10 @@ final class CartNarrator implements DataNarrator {
     }
     var story =
         updates.size() == 1
-            ? StoryText.of(updates, now)
-            : StoryText.sentence(
+            ? UpdateSummary.of(updates, now)
+            : UpdateSummary.sentence(
                 "story.concurrent",
-                StoryText.names(updates.stream().map(Spread::origin).toList(), now));
+                UpdateSummary.names(updates.stream().map(Spread::origin).toList(), now));
     return story.text().isEmpty()
         ? Optional.empty()
         : Optional.of(new ClusterClaim.Narrated(updates, story));

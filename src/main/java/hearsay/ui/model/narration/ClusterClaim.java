@@ -72,7 +72,7 @@ public sealed interface ClusterClaim extends Claim {
   record Reconnected() implements ClusterClaim {}
 
   /// How the latest updates have spread.
-  record Narrated(List<Spread> updates, StoryText wording) implements ClusterClaim {}
+  record Narrated(List<Spread> updates, UpdateSummary wording) implements ClusterClaim {}
 
   record Restarted(String node, Phrase wording) implements ClusterClaim {
     /// Words the restart of a node without a log, with the `restarted` texts of a bundle.

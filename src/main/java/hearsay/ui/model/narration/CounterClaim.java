@@ -59,7 +59,7 @@ public sealed interface CounterClaim extends Claim
   record Maxima(List<MergeText.Maximum> terms) implements CounterClaim {}
 
   /// What a delivery did to its receiver, which is still in the resulting state.
-  record Arrival(FrameDelivered delivery, StoryText wording) implements CounterClaim {}
+  record Arrival(FrameDelivered delivery, UpdateSummary wording) implements CounterClaim {}
 
   @Override
   default String text() {

@@ -24,12 +24,12 @@ sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
   /// The largest cluster whose nodes all have a + button in a window of the usual size.
   private static final int MAX_WITH_BUTTONS = 12;
 
-  private final Situation situation;
+  private final StatusInput situation;
   private final ClusterSnapshot now;
   private final Convergence convergence;
   private final Optional<Claim> merged;
 
-  CounterNarrator(Situation situation) {
+  CounterNarrator(StatusInput situation) {
     this.situation = situation;
     now = situation.now();
     convergence = Convergence.of(now);
@@ -126,8 +126,8 @@ sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
     var story =
         situation
             .external()
-            .map(brought -> StoryText.of(brought, now))
-            .orElseGet(() -> StoryText.of(updates, now));
+            .map(brought -> UpdateSummary.of(brought, now))
+            .orElseGet(() -> UpdateSummary.of(updates, now));
     return story.text().isEmpty()
         ? Optional.empty()
         : Optional.of(new ClusterClaim.Narrated(updates, story));

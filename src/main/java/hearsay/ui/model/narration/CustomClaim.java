@@ -35,7 +35,7 @@ public sealed interface CustomClaim extends Claim {
       implements Defect {}
 
   /// The line under a defect.
-  record Evidence(Defect defect, StoryText wording) implements CustomClaim {}
+  record Evidence(Defect defect, UpdateSummary wording) implements CustomClaim {}
 
   /// What a delivery did to its receiver, which is still in the resulting state.
   ///

@@ -17,13 +17,13 @@ import java.util.Optional;
 final class CustomNarrator implements DataNarrator {
   private static final Texts RULE = Texts.of(CustomNarrator.class, "rule");
 
-  private final Situation situation;
+  private final StatusInput situation;
   private final ClusterSnapshot now;
   private final DataNarrator ofType;
   private final RuleAudit audit;
   private final Optional<Defect> defect;
 
-  CustomNarrator(Situation situation, DataNarrator ofType) {
+  CustomNarrator(StatusInput situation, DataNarrator ofType) {
     this.situation = situation;
     this.ofType = ofType;
     now = situation.now();
@@ -56,7 +56,7 @@ final class CustomNarrator implements DataNarrator {
     return defect.map(
         it ->
             new CustomClaim.Evidence(
-                it, new StoryText(audit.evidence(it).getFirst(), audit.witnesses())));
+                it, new UpdateSummary(audit.evidence(it).getFirst(), audit.witnesses())));
   }
 
   private Optional<Claim> allRight() {

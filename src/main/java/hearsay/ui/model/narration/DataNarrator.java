@@ -8,7 +8,7 @@ import java.util.Optional;
 /// Finds the claims about the replicated data that hold at one moment. [StatusRules] chooses among
 /// them.
 sealed interface DataNarrator permits CounterNarrator, CartNarrator, CustomNarrator {
-  static DataNarrator of(Situation situation) {
+  static DataNarrator of(StatusInput situation) {
     var broadcasts = situation.now().broadcasts();
     if (broadcasts.isPresent()) {
       return new OperationNarrator(situation, broadcasts.get());

@@ -27,7 +27,7 @@ final class ManualNarrator {
   private final ManualClaim.Step made;
   private final Optional<Anomaly> anomaly;
 
-  ManualNarrator(ManualStep step, Situation situation, DataNarrator data) {
+  ManualNarrator(ManualStep step, StatusInput situation, DataNarrator data) {
     this.step = step;
     this.data = data;
     now = situation.now();

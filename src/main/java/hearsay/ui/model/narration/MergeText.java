@@ -111,19 +111,19 @@ public final class MergeText {
   /// merged, as with a digest, or if an injected bug has replaced the merge rule.
   public static Optional<String> arrival(
       FrameDelivered delivery, Message message, ClusterSnapshot now) {
-    return narrate(delivery, message, now).map(StoryText::text);
+    return narrate(delivery, message, now).map(UpdateSummary::text);
   }
 
-  static Optional<StoryText> narrate(
+  static Optional<UpdateSummary> narrate(
       FrameDelivered delivery, Message message, ClusterSnapshot now) {
     if (!hasCorrectMerge(now)) {
       return Optional.empty();
     }
-    var receiver = StoryText.names(List.of(delivery.link().to()), now);
+    var receiver = UpdateSummary.names(List.of(delivery.link().to()), now);
     var isChange = delivery.reception() == Reception.CHANGED;
     if (isChange && !delivery.before().rule().type().hasHistory()) {
       return Optional.of(
-          StoryText.sentence(
+          UpdateSummary.sentence(
               "merge.overwrite", receiver, pair(delivery.before()), pair(delivery.after())));
     }
     var before = PnOperations.of(delivery.before());
@@ -144,10 +144,10 @@ public final class MergeText {
     return terms.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            StoryText.sentence(
+            UpdateSummary.sentence(
                 isChange ? "merge.changed" : "merge.redundant",
                 receiver,
-                new StoryText(all, owners(terms))));
+                new UpdateSummary(all, owners(terms))));
   }
 
   private static boolean hasCorrectMerge(ClusterSnapshot now) {

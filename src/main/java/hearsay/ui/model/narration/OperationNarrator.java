@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 /// Narrates the operation-based counter. It has the counter's verdicts, but its nodes neither merge
 /// nor relay.
 final class OperationNarrator extends CounterNarrator {
-  private final Situation situation;
+  private final StatusInput situation;
   private final ClusterSnapshot now;
   private final OperationFacts facts;
 
-  OperationNarrator(Situation situation, Broadcasts broadcasts) {
+  OperationNarrator(StatusInput situation, Broadcasts broadcasts) {
     super(situation);
     this.situation = situation;
     now = situation.now();

@@ -69,6 +69,6 @@ public final class QuorumSummary {
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            REQUESTS.get(key, quorum, now.replicaCount(), StoryText.names(nodes, now).text()));
+            REQUESTS.get(key, quorum, now.replicaCount(), UpdateSummary.names(nodes, now).text()));
   }
 }

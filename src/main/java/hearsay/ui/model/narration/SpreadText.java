@@ -1,10 +1,10 @@
 package hearsay.ui.model.narration;
 
-import static hearsay.ui.model.narration.StoryText.isLost;
-import static hearsay.ui.model.narration.StoryText.lostAlone;
-import static hearsay.ui.model.narration.StoryText.present;
-import static hearsay.ui.model.narration.StoryText.sentence;
-import static hearsay.ui.model.narration.StoryText.updateName;
+import static hearsay.ui.model.narration.UpdateSummary.isLost;
+import static hearsay.ui.model.narration.UpdateSummary.lostAlone;
+import static hearsay.ui.model.narration.UpdateSummary.present;
+import static hearsay.ui.model.narration.UpdateSummary.sentence;
+import static hearsay.ui.model.narration.UpdateSummary.updateName;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
@@ -23,12 +23,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Builder of the [StoryText] for an update that is not concurrent with any other.
+/// Builder of the [UpdateSummary] for an update that is not concurrent with any other.
 final class SpreadText {
 
   private final Spread spread;
   private final String origin;
-  private final StoryText originName;
+  private final UpdateSummary originName;
   private final ClusterSnapshot now;
   private final List<Group> groups;
   private final Set<String> others;
@@ -42,7 +42,7 @@ final class SpreadText {
     this.now = now;
     groups = now.external().addToGroups(now.groups());
     origin = spread.origin();
-    originName = StoryText.names(List.of(origin), now);
+    originName = UpdateSummary.names(List.of(origin), now);
     // Receivers stay in the narration even if they have since crashed or left.
     others = present(now);
     others.addAll(spread.receipts().keySet());
@@ -82,9 +82,9 @@ final class SpreadText {
         .collect(Collectors.toSet());
   }
 
-  StoryText build() {
+  UpdateSummary build() {
     if (others.isEmpty()) {
-      return StoryText.NONE;
+      return UpdateSummary.NONE;
     }
     if (received.isEmpty()
         && spread.cost().inFlight() > 0
@@ -99,7 +99,9 @@ final class SpreadText {
           ? lostAlone(spread, now)
           : sentence("story.alone", originName)
               .followedBy(
-                  present(now).contains(origin) ? sentence("story.alone.more") : StoryText.NONE);
+                  present(now).contains(origin)
+                      ? sentence("story.alone.more")
+                      : UpdateSummary.NONE);
     }
     var isDone = received.size() + unreachable.size() == others.size();
 
@@ -137,14 +139,14 @@ final class SpreadText {
         .allMatch(spread.directTargets()::contains);
   }
 
-  private StoryText beginning() {
+  private UpdateSummary beginning() {
     var recipients = new HashSet<>(spread.directTargets());
     recipients.retainAll(others);
     if (recipients.isEmpty()) {
       return switch (now.rule().type()) {
         case PN, VERSIONED, CUSTOM_COUNTER -> sentence("story.counted", originName);
         case CART ->
-            new StoryText(
+            new UpdateSummary(
                 Texts.of(SpreadText.class, "cart").get("updated", originName.text()),
                 originName.nodes());
       };
@@ -170,7 +172,7 @@ final class SpreadText {
         : sentence("story.tells.some", originName, names(recipients)).followedBy(cutOff());
   }
 
-  private StoryText done() {
+  private UpdateSummary done() {
     var direct = receivedFrom(origin);
     if (direct.size() == received.size()) {
       return sentence("story.told", originName, namesUnlessAll(received), all(received))
@@ -184,7 +186,7 @@ final class SpreadText {
       var first = direct.isEmpty() ? spread.directTargets() : direct;
       return sentence("story.reached", originName, namesUnlessAll(received), all(received), hops)
           .followedBy(
-              first.isEmpty() ? StoryText.NONE : sentence("story.reached.more", names(first)));
+              first.isEmpty() ? UpdateSummary.NONE : sentence("story.reached.more", names(first)));
     }
     var later = new HashSet<>(received);
     later.removeAll(direct);
@@ -200,7 +202,7 @@ final class SpreadText {
         .followedBy(unreachable.isEmpty() ? duplicatesText() : cutOff());
   }
 
-  private StoryText inProgress() {
+  private UpdateSummary inProgress() {
     var direct = receivedFrom(origin);
     return direct.isEmpty()
         ? beginning()
@@ -272,31 +274,31 @@ final class SpreadText {
     return nodes.size() == others.size() && nodes.size() > 2 ? nodes.size() : 0;
   }
 
-  private StoryText namesUnlessAll(Set<String> nodes) {
-    return all(nodes) > 0 ? StoryText.NONE : names(nodes);
+  private UpdateSummary namesUnlessAll(Set<String> nodes) {
+    return all(nodes) > 0 ? UpdateSummary.NONE : names(nodes);
   }
 
-  private StoryText names(Collection<String> nodes) {
-    return StoryText.names(nodes, now);
+  private UpdateSummary names(Collection<String> nodes) {
+    return UpdateSummary.names(nodes, now);
   }
 
-  private StoryText cutOff() {
-    return unreachable.isEmpty() ? StoryText.NONE : sentence("story.deaf", names(unreachable));
+  private UpdateSummary cutOff() {
+    return unreachable.isEmpty() ? UpdateSummary.NONE : sentence("story.deaf", names(unreachable));
   }
 
   /// Describes duplicate deliveries, which occur while the broadcast tree is forming.
-  private StoryText duplicatesText() {
+  private UpdateSummary duplicatesText() {
     var again = new HashMap<>(spread.cost().redundantByNode());
     again.keySet().retainAll(received);
     // A buggy merge treats duplicates as new, so the count would be wrong.
     if (again.isEmpty() || now.environment().bug().affectsMerge()) {
-      return StoryText.NONE;
+      return UpdateSummary.NONE;
     }
     var times = again.values().stream().distinct().toList();
     return sentence(
         "story.again",
         again.size() > 1 && again.size() == received.size() ? 0 : again.size(),
-        again.size() == 1 ? names(again.keySet()) : StoryText.NONE,
+        again.size() == 1 ? names(again.keySet()) : UpdateSummary.NONE,
         times.size() > 1 ? 0 : times.getFirst() + 1);
   }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The pure function from a [Situation] to its [Status]. It says when the claim of each [Topic]
+/// The pure function from a [StatusInput] to its [Status]. It says when the claim of each [Topic]
 /// holds.
 final class StatusRules {
   /// How long a finished request stays prominent, in real time.
@@ -34,7 +34,7 @@ final class StatusRules {
   private final Optional<ManualStep> step;
   private final Optional<ManualNarrator> manual;
 
-  private StatusRules(Situation situation, Map<String, Badge> badges) {
+  private StatusRules(StatusInput situation, Map<String, Badge> badges) {
     this.badges = badges;
     now = situation.now();
     recent = situation.recent();
@@ -46,7 +46,7 @@ final class StatusRules {
     manual = step.map(it -> new ManualNarrator(it, situation, data));
   }
 
-  static Status apply(Situation situation) {
+  static Status apply(StatusInput situation) {
     var badges = badges(situation);
     if (!situation.audience().isStatusHidden()) {
       return new StatusRules(situation, badges).status();
@@ -65,7 +65,7 @@ final class StatusRules {
   }
 
   /// The snapshot has already dropped the results from before a change of the network or the level.
-  private static Map<String, Badge> badges(Situation situation) {
+  private static Map<String, Badge> badges(StatusInput situation) {
     var now = situation.now();
     var hasAsked = situation.audience().isAsked() || situation.askedAt() <= now.position();
     var badges = new HashMap<String, Badge>();

@@ -1,6 +1,6 @@
 package hearsay.ui.model.narration;
 
-import static hearsay.ui.model.narration.StoryLine.setIfChanged;
+import static hearsay.ui.model.narration.StatusFollower.setIfChanged;
 
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.pulse.ShownMoment;

@@ -7,10 +7,10 @@ import hearsay.engine.rule.RuleFault;
 import hearsay.story.StoryException;
 import hearsay.verify.rule.Call;
 import hearsay.verify.rule.Counterexample;
+import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStep;
 import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.Property;
-import hearsay.verify.rule.Situation;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.Value;
 import java.util.ArrayList;
@@ -29,12 +29,12 @@ final class Hints<S> {
   private final Subject<S> subject;
   private final ModelStory story;
   private final List<Update> updates = new ArrayList<>();
-  private final Situation<S> end;
+  private final ModelState<S> end;
 
   private Hints(Subject<S> subject, ModelStory story) throws StoryException {
     this.subject = subject;
     this.story = story;
-    var now = Situation.start(subject, story.nodes());
+    var now = ModelState.start(subject, story.nodes());
     for (var step : story.steps()) {
       if (now.call(step).orElse(null) instanceof Call.Apply<S>(_, var update)) {
         updates.add(update);

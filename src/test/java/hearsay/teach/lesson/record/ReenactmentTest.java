@@ -86,7 +86,7 @@ class ReenactmentTest {
     try (var first = start(0)) {
       first.operate("n1", 7).join();
       agreed(first);
-      first.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")));
+      first.linkEditor().partition(List.of(Set.of("n1"), Set.of("n2", "n3")));
       try (var fork = Clusters.resume(first.journal(), first.settings())) {
         StepRunner.perform(fork, new Step.Operate("n1", 1));
 
@@ -113,7 +113,7 @@ class ReenactmentTest {
     try (var cluster = start(0)) {
       cluster.operate("n1", 7).join();
       agreed(cluster);
-      cluster.steps().partition(List.of(Set.of("n1"), Set.of("n2", "n3")));
+      cluster.linkEditor().partition(List.of(Set.of("n1"), Set.of("n2", "n3")));
       cluster.operate("n1", 1).join();
 
       var end = sameEnd(cluster.journal().recordedUntil(cluster.journal().end()));

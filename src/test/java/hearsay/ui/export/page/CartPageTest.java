@@ -14,7 +14,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.vote.Phone;
-import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.StatusFollower;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ class CartPageTest {
       assertThat(reader.says("nodes[0].entries.textContent")).contains(basis);
       assertThat(reader.says("nodes[1].entries.textContent")).contains(CartText.clockName(10_000));
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
-          .isEqualTo(StoryLine.at(journal, journal.end()).headline().text());
+          .isEqualTo(StatusFollower.at(journal, journal.end()).headline().text());
       assertThat(
               reader.says(
                   "document.querySelector('main').textContent + byId('legend').textContent"))

@@ -7,7 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.CustomJournal;
 import hearsay.journal.file.Session;
 import hearsay.teach.vote.Phone;
-import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ class CustomRulePageTest {
       assertThat(reader.says("nodes[0].value.textContent"))
           .isEqualTo(rule.type().isCounter() ? "11" : "");
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
-          .isEqualTo(StoryLine.at(journal, journal.end()).headline().text());
+          .isEqualTo(StatusFollower.at(journal, journal.end()).headline().text());
       assertThat(reader.says("document.querySelector('main').textContent"))
           .contains("KeyError")
           .doesNotContain("undefined", "NaN");

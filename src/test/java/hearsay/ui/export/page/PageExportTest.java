@@ -19,7 +19,7 @@ import hearsay.journal.file.Session;
 import hearsay.journal.importer.SessionLoader;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.vote.Phone;
-import hearsay.ui.model.narration.StoryLine;
+import hearsay.ui.model.narration.StatusFollower;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class PageExportTest {
 
         assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
             .as("bookmark %d", i)
-            .isEqualTo(StoryLine.at(journal, then.position()).headline().text());
+            .isEqualTo(StatusFollower.at(journal, then.position()).headline().text());
         assertThat(reader.says("byId('note').textContent"))
             .isEqualTo(session.bookmarks().get(i).text());
         assertThat(reader.says("flying.querySelectorAll('.frame:not(.lost)').length"))

@@ -102,7 +102,7 @@ class WaitingOnScreenTest {
   void aMovingMessageStopsForItsMenuAndCanBeHeld() {
     var link = new Link("n1", "n2");
     var cluster = lab.viewModel().cluster();
-    cluster.steps().setFaults(Map.of(link, new LinkFaults(false, MINUTE_NANOS, 0, 0, 0, 0)));
+    cluster.linkEditor().setFaults(Map.of(link, new LinkFaults(false, MINUTE_NANOS, 0, 0, 0, 0)));
     // Without other links, n2 cannot hear of the update through a third node.
     lab.run(
         () ->

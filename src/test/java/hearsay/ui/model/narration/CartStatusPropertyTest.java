@@ -64,7 +64,7 @@ class CartStatusPropertyTest {
   }
 
   private void check(Journal journal, int seed) {
-    var line = new StoryLine(() -> journal);
+    var line = new StatusFollower(() -> journal);
     var checker = new CartClaimChecker(seen);
     var shown = ClusterSnapshot.EMPTY;
     for (var entry : journal.read(0, (int) journal.end())) {
@@ -76,7 +76,7 @@ class CartStatusPropertyTest {
       try {
         checker.check(status, now);
         var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-        assertThat(new StoryLine(() -> journal).onFrame(jump)).isEqualTo(status);
+        assertThat(new StatusFollower(() -> journal).onFrame(jump)).isEqualTo(status);
         assertThat(status.text().spoken() + status.totalsText())
             .doesNotContainPattern(COUNTER_TALK);
         assertThat(String.join(" ", WhyText.of(now, new JournalTimes(journal), 0).lines()))

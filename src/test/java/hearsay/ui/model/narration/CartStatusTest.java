@@ -2,7 +2,6 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.analysis.RequestText;
 import hearsay.base.text.Approvals;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
@@ -10,6 +9,7 @@ import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
+import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.verdict.Verdict;
@@ -238,6 +238,6 @@ class CartStatusTest {
   private static Status status(CartJournal journal, Audience audience) {
     var now = journal.snapshot();
     var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-    return new StoryLine(journal::journal).onFrame(moment, audience);
+    return new StatusFollower(journal::journal).onFrame(moment, audience);
   }
 }

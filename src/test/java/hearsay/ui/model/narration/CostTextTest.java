@@ -71,7 +71,7 @@ class CostTextTest {
         new PulsedLab(
             new ClusterSettings(2, Rule.PN, Topology.MESH, hopNanos, 1).withGossip(rarely))) {
       var twice = new LinkFaults(false, 0, 0, 0, 1, 0);
-      lab.model().cluster().steps().setFaults(Map.of(new Link("n1", "n2"), twice));
+      lab.model().cluster().linkEditor().setFaults(Map.of(new Link("n1", "n2"), twice));
 
       lab.model().operations().operate("n1", 1);
 

@@ -94,7 +94,7 @@ class CustomStatusPropertyTest {
   }
 
   private void check(Journal journal, int seed) {
-    var line = new StoryLine(() -> journal);
+    var line = new StatusFollower(() -> journal);
     var checker = new CustomClaimChecker(seen);
     var shown = ClusterSnapshot.EMPTY;
     for (var entry : journal.read(0, (int) journal.end())) {
@@ -113,7 +113,7 @@ class CustomStatusPropertyTest {
       try {
         checker.check(status, now);
         var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-        assertThat(new StoryLine(() -> journal).onFrame(jump)).isEqualTo(status);
+        assertThat(new StatusFollower(() -> journal).onFrame(jump)).isEqualTo(status);
         assertThat(said.toString()).doesNotContainPattern(BUILT_IN_TALK);
       } catch (AssertionError e) {
         throw new AssertionError("seed %d, after %s: %s".formatted(seed, entry, said), e);

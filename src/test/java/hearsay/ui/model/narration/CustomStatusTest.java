@@ -155,6 +155,6 @@ class CustomStatusTest {
   private static Status status(CustomRun run) {
     var now = run.story.snapshot();
     var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-    return new StoryLine(() -> run.story.spread(1)).onFrame(moment);
+    return new StatusFollower(() -> run.story.spread(1)).onFrame(moment);
   }
 }

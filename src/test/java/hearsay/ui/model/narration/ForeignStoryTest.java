@@ -42,7 +42,9 @@ class ForeignStoryTest {
 
     adaTells("n1", PnCounter.of(ACTOR, new Tally(5, 0)));
     assertThat(
-            news().externalUpdates().map(brought -> StoryText.of(brought, story.snapshot()).text()))
+            news()
+                .externalUpdates()
+                .map(brought -> UpdateSummary.of(brought, story.snapshot()).text()))
         .contains(LAB.text("story.foreign", "ada", "+5"));
 
     story.click("n2", 1);
@@ -81,7 +83,7 @@ class ForeignStoryTest {
 
     story.click("n2", 1);
 
-    assertThat(StoryText.of(news().spreads(), story.snapshot()).text())
+    assertThat(UpdateSummary.of(news().spreads(), story.snapshot()).text())
         .isEqualTo(LAB.text("story.alone", "n2") + LAB.text("story.alone.more"));
   }
 
@@ -91,7 +93,7 @@ class ForeignStoryTest {
 
     adaTells("n2", (PnCounter) story.node("n1").state());
 
-    assertThat(StoryText.of(news().spreads(), story.snapshot()).text())
+    assertThat(UpdateSummary.of(news().spreads(), story.snapshot()).text())
         .matches(LAB.pattern("story.unseen", ANY, ANY, 0));
     assertThat(CostText.of(news().spreads(), story.snapshot()).text()).isEmpty();
   }

@@ -43,7 +43,7 @@ class ManualLossTest {
     var journal = Stories.record(Rule.VERSIONED, story).journal();
 
     assertThat(String.join(" ", losers(journal.latest()))).isEqualTo(loser);
-    assertThat(StoryLine.at(journal, journal.end()).headline())
+    assertThat(StatusFollower.at(journal, journal.end()).headline())
         .isNotInstanceOf(ManualClaim.Outdated.class);
   }
 

@@ -105,7 +105,7 @@ class ManualStatusPropertyTest {
 
   /// Also covers the moments in the middle of a move, which a live window can show.
   private static void checkFrames(Journal journal) {
-    var line = new StoryLine(() -> journal);
+    var line = new StatusFollower(() -> journal);
     var shown = ClusterSnapshot.EMPTY;
     for (var entry : journal.read(0, (int) journal.end())) {
       var now = shown.with(entry);
@@ -116,7 +116,7 @@ class ManualStatusPropertyTest {
         continue;
       }
       var jump = new ShownMoment(now, now, List.of(), true, false, now.atNanos(), 0);
-      assertThat(new StoryLine(() -> journal).onFrame(jump)).isEqualTo(status);
+      assertThat(new StatusFollower(() -> journal).onFrame(jump)).isEqualTo(status);
       if (now.isManual()) {
         var why = WhyText.of(now, new JournalTimes(journal), 0).withStep(status);
         assertThat(status.text().spoken() + status.totalsText() + why.lines())
@@ -156,7 +156,7 @@ class ManualStatusPropertyTest {
       if (now.rule().isOperationBased()) {
         oracle.accept(move, "u" + before.position());
       }
-      var status = StoryLine.at(cluster.journal(), now.position());
+      var status = StatusFollower.at(cluster.journal(), now.position());
       var claims = new ArrayList<>(ClaimChecker.claims(status).toList());
       if (status.line().orElseThrow() instanceof ManualClaim.Account(var parts)) {
         claims.addAll(parts);

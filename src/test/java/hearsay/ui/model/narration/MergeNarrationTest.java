@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MergeNarrationTest {
   private Story story = Story.of(Rule.PN, "n1", "n2");
-  private final StoryLine line = new StoryLine(() -> story.spread(1));
+  private final StatusFollower line = new StatusFollower(() -> story.spread(1));
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
   @Test
@@ -146,7 +146,7 @@ class MergeNarrationTest {
   }
 
   private String headline() {
-    return StoryLine.at(story.spread(1), story.snapshot().position()).headline().text();
+    return StatusFollower.at(story.spread(1), story.snapshot().position()).headline().text();
   }
 
   private Story heal() {

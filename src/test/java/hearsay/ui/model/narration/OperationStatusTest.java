@@ -64,12 +64,12 @@ class OperationStatusTest {
   }
 
   private static Status status(Journal journal) {
-    return StoryLine.at(journal, journal.end());
+    return StatusFollower.at(journal, journal.end());
   }
 
   /// Returns the status after each entry, as a window that draws every entry would show it.
   private static List<Status> statuses(Journal journal) {
-    var line = new StoryLine(() -> journal);
+    var line = new StatusFollower(() -> journal);
     var all = new ArrayList<Status>();
     var now = journal.base();
     for (var entry : journal.read(journal.begin(), Integer.MAX_VALUE)) {
@@ -199,13 +199,13 @@ class OperationStatusTest {
     try (var cluster = start(CAUSAL, 3)) {
       var journal = cluster.journal();
       cluster.manual().setOn(true);
-      cluster.steps().sever(both("n1", "n3"));
+      cluster.linkEditor().sever(both("n1", "n3"));
       cluster.operate("n1", 10).join();
       deliverAll(cluster, 1);
       cluster.operate("n2", -1).join();
       deliverAll(cluster, 2);
       cluster.manual().setOn(false);
-      cluster.steps().healAll();
+      cluster.linkEditor().healAll();
       awaitConverged(cluster, 9);
 
       assertThat(lines(journal))
@@ -285,7 +285,7 @@ class OperationStatusTest {
     try (var cluster = start(order, 3)) {
       var faults = new LinkFaults(false, 2_000_000, 2_000_000, 0.2, 0.2, 0.3);
       cluster
-          .steps()
+          .linkEditor()
           .setFaults(cluster.links().stream().collect(Collectors.toMap(it -> it, _ -> faults)));
       cluster.manual().setOn(isManual);
       for (int i = 0; i < 50; i++) {
@@ -296,10 +296,10 @@ class OperationStatusTest {
         } else if (action == 0) {
           cluster.crash(node);
         } else if (action == 1) {
-          cluster.steps().sever(both("n1", "n3"));
-          cluster.steps().sever(both("n2", "n3"));
+          cluster.linkEditor().sever(both("n1", "n3"));
+          cluster.linkEditor().sever(both("n2", "n3"));
         } else if (action == 2) {
-          cluster.steps().healAll();
+          cluster.linkEditor().healAll();
         } else if (i == 45) {
           cluster.addNode();
         } else if (action < 9 || !isManual) {

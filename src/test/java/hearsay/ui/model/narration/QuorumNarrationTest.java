@@ -20,7 +20,7 @@ class QuorumNarrationTest {
 
   private static final Texts TEXTS = Texts.of(RequestSentences.class, "requests");
   private final Story story = QuorumStory.waiting().partition(Set.of("n1", "n2"), Set.of("n3"));
-  private final StoryLine line = new StoryLine(() -> story.spread(1));
+  private final StatusFollower line = new StatusFollower(() -> story.spread(1));
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
   @Test
@@ -65,7 +65,7 @@ class QuorumNarrationTest {
 
   @Test
   void statusNamesTheSideThatCannotConfirmWrites() {
-    var status = StoryLine.at(story.spread(1), story.snapshot().position());
+    var status = StatusFollower.at(story.spread(1), story.snapshot().position());
 
     assertThat(status.text().text())
         .isEqualTo(
@@ -77,7 +77,7 @@ class QuorumNarrationTest {
   void crashedNodesStillCountTowardsTheMajority() {
     var now = story.crash("n1").crash("n2").happens(QuorumStory.timeout()).snapshot();
 
-    var status = StoryLine.at(story.spread(1), now.position());
+    var status = StatusFollower.at(story.spread(1), now.position());
     assertThat(status.text().text()).isEqualTo(TEXTS.get("unavailable.write", 0, "n3"));
     assertThat(status.totalsText()).isEqualTo(TEXTS.get("count.unknown", 1));
     assertThat(QuorumSummary.explanation(now))

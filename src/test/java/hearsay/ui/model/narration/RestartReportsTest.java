@@ -144,6 +144,6 @@ class RestartReportsTest {
   }
 
   private Status status() {
-    return StoryLine.at(journal, journal.end());
+    return StatusFollower.at(journal, journal.end());
   }
 }

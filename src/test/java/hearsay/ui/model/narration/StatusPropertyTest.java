@@ -62,7 +62,7 @@ class StatusPropertyTest {
 
   private void play(List<JournalEntry> entries, int seed) {
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
-    var line = new StoryLine(() -> journal);
+    var line = new StatusFollower(() -> journal);
     var checker = new ClaimChecker();
     var shown = ClusterSnapshot.EMPTY;
     var fresh = new ArrayList<JournalEntry>();
@@ -83,8 +83,8 @@ class StatusPropertyTest {
           checker.check(status, now);
           if (++frames % SEEK_EVERY == 0) {
             var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), wallNanos);
-            assertThat(new StoryLine(() -> journal).onFrame(jump)).isEqualTo(status);
-            checker.check(StoryLine.at(journal, now.position()), now);
+            assertThat(new StatusFollower(() -> journal).onFrame(jump)).isEqualTo(status);
+            checker.check(StatusFollower.at(journal, now.position()), now);
           }
         } catch (AssertionError e) {
           throw new AssertionError(

@@ -26,7 +26,7 @@ class StatusRulesTest {
   private static final Audience ASKED = new Audience(false, true, true, false, Optional.empty());
 
   private Story story = Story.of(Rule.PN, "n1", "n2", "n3");
-  private final StoryLine line = new StoryLine(() -> story.spread(1));
+  private final StatusFollower line = new StatusFollower(() -> story.spread(1));
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
   @Test
@@ -56,7 +56,7 @@ class StatusRulesTest {
     story.partition(Set.of("n1"), Set.of("n2", "n3"));
 
     assertThat(frame().line()).containsInstanceOf(CounterClaim.Explained.class);
-    assertThat(StoryLine.at(story.spread(1), before).line())
+    assertThat(StatusFollower.at(story.spread(1), before).line())
         .containsInstanceOf(ClusterClaim.Narrated.class);
   }
 

@@ -28,7 +28,7 @@ class SteppedEventsTest {
       format.write(journal, 0, journal.end(), exports, _ -> {});
     }
     var withoutPositions = exports.toString().replaceAll("(?m)^([0-9.]+),[0-9]+,", "$1,");
-    var bar = StoryLine.at(journal, journal.end()).text();
+    var bar = StatusFollower.at(journal, journal.end()).text();
     return List.of(SpokenEvents.of(events, 1_000), withoutPositions, bar.text(), bar.detail());
   }
 

@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /// The nodes and the network after some steps of a story. Immutable, so keeping an earlier
 /// situation undoes a step. Nodes are numbered from 1.
-public final class Situation<S> {
+public final class ModelState<S> {
   /// What a node holds or a message carries: a state, and the updates that went into it. The latter
   /// mean nothing unless the subject [sends states][Subject#sendsStates].
   private record Content<S>(S state, UpdateIds seen) {
@@ -58,7 +58,7 @@ public final class Situation<S> {
   /// Every message that has been sent, by number. A delivery leaves it here, to arrive again.
   private final Map<Integer, Content<S>> network;
 
-  private Situation(
+  private ModelState(
       Subject<S> subject,
       ModelStory story,
       List<Content<S>> nodes,
@@ -71,8 +71,8 @@ public final class Situation<S> {
     this.network = network;
   }
 
-  public static <S> Situation<S> start(Subject<S> subject, int nodes) {
-    return new Situation<>(
+  public static <S> ModelState<S> start(Subject<S> subject, int nodes) {
+    return new ModelState<>(
         subject,
         ModelStory.EMPTY,
         Collections.nCopies(nodes, new Content<>(subject.empty(), UpdateIds.NONE)),
@@ -83,7 +83,7 @@ public final class Situation<S> {
   /// Returns the situation at the end of a story.
   ///
   /// @throws StoryException as [#then] does
-  public static <S> Situation<S> play(Subject<S> subject, ModelStory story) throws StoryException {
+  public static <S> ModelState<S> play(Subject<S> subject, ModelStory story) throws StoryException {
     var now = start(subject, story.nodes());
     for (var step : story.steps()) {
       now = now.then(step);
@@ -95,7 +95,7 @@ public final class Situation<S> {
   ///
   /// @throws StoryException if the step does not suit the data type, the messages so far or what
   ///   its node shows, or if the rule fails
-  public Situation<S> then(ModelStep step) throws StoryException {
+  public ModelState<S> then(ModelStep step) throws StoryException {
     require(new ModelStory(List.of(step)).nodes() <= size(), "the step names an unknown node");
     var refusal = refusal(step);
     if (refusal.isPresent()) {
@@ -196,7 +196,7 @@ public final class Situation<S> {
   }
 
   /// Plays a step that this situation allows.
-  Situation<S> after(ModelStep step) {
+  ModelState<S> after(ModelStep step) {
     var own = nodes.get(step.node() - 1);
     var writer = writers.get(step.node() - 1);
     return switch (step) {
@@ -220,7 +220,7 @@ public final class Situation<S> {
         step.timeMillisAt(story.steps().size() + 1));
   }
 
-  private Situation<S> applied(ModelStep.Apply step, Content<S> before, Writer writer) {
+  private ModelState<S> applied(ModelStep.Apply step, Content<S> before, Writer writer) {
     // The ID ignores other nodes' steps, so that their order does not affect the key.
     int id = writer.updates().size() * size() + step.node() - 1;
     var update = update(step);
@@ -251,10 +251,10 @@ public final class Situation<S> {
     return Map.copyOf(more);
   }
 
-  private Situation<S> next(
+  private ModelState<S> next(
       ModelStep step, Content<S> own, Writer writer, Map<Integer, Content<S>> messages) {
     int index = step.node() - 1;
-    return new Situation<>(
+    return new ModelState<>(
         subject, story.then(step), with(nodes, index, own), with(writers, index, writer), messages);
   }
 

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class SituationTest {
-  private static Situation<?> play(Rule rule, String story) throws StoryException {
-    return Situation.play(Subject.of(rule), Stories.model(story));
+class ModelStateTest {
+  private static ModelState<?> play(Rule rule, String story) throws StoryException {
+    return ModelState.play(Subject.of(rule), Stories.model(story));
   }
 
   @ParameterizedTest

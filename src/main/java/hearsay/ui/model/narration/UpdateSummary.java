@@ -24,31 +24,31 @@ import java.util.stream.Stream;
 ///
 /// @param text the text; may be empty
 /// @param nodes the nodes that the text names
-public record StoryText(String text, List<String> nodes) {
-  private static final Texts TEXTS = Texts.of(StoryText.class);
+public record UpdateSummary(String text, List<String> nodes) {
+  private static final Texts TEXTS = Texts.of(UpdateSummary.class);
 
-  static final StoryText NONE = plain("");
+  static final UpdateSummary NONE = plain("");
 
-  static StoryText plain(String text) {
-    return new StoryText(text, List.of());
+  static UpdateSummary plain(String text) {
+    return new UpdateSummary(text, List.of());
   }
 
-  /// Formats a text. An argument that is itself a `StoryText` contributes its nodes.
-  static StoryText sentence(String key, Object... arguments) {
+  /// Formats a text. An argument that is itself a `UpdateSummary` contributes its nodes.
+  static UpdateSummary sentence(String key, Object... arguments) {
     var nodes =
         Stream.of(arguments)
-            .map(it -> it instanceof StoryText part ? part.nodes : List.<String>of());
-    var words = Stream.of(arguments).map(it -> it instanceof StoryText part ? part.text : it);
-    return new StoryText(TEXTS.get(key, words.toArray()), Mentions.all(nodes));
+            .map(it -> it instanceof UpdateSummary part ? part.nodes : List.<String>of());
+    var words = Stream.of(arguments).map(it -> it instanceof UpdateSummary part ? part.text : it);
+    return new UpdateSummary(TEXTS.get(key, words.toArray()), Mentions.all(nodes));
   }
 
-  StoryText followedBy(StoryText next) {
-    return new StoryText(text + next.text, Mentions.all(Stream.of(nodes, next.nodes)));
+  UpdateSummary followedBy(UpdateSummary next) {
+    return new UpdateSummary(text + next.text, Mentions.all(Stream.of(nodes, next.nodes)));
   }
 
   /// Narrates the latest update, which must be the last element of `updates`. Any earlier elements
   /// are updates concurrent with it.
-  static StoryText of(List<Spread> updates, ClusterSnapshot now) {
+  static UpdateSummary of(List<Spread> updates, ClusterSnapshot now) {
     return switch (updates.size()) {
       case 0 -> massUpdate(now);
       // During a partition, reachability is more informative than the loss.
@@ -61,7 +61,7 @@ public record StoryText(String text, List<String> nodes) {
   }
 
   /// Narrates updates that an external node made or forwarded.
-  static StoryText of(LatestUpdates.ExternalUpdates brought, ClusterSnapshot now) {
+  static UpdateSummary of(LatestUpdates.ExternalUpdates brought, ClusterSnapshot now) {
     var sender = names(List.of(brought.sender()), now);
     var own = brought.operations().get(now.displayName(brought.sender()));
     return own != null && brought.operations().size() == 1
@@ -70,7 +70,7 @@ public record StoryText(String text, List<String> nodes) {
   }
 
   /// Narrates the outcome of concurrent updates: whether all were counted or some were lost.
-  private static StoryText concurrent(List<Spread> updates, ClusterSnapshot now) {
+  private static UpdateSummary concurrent(List<Spread> updates, ClusterSnapshot now) {
     // At the ledger's limit, the list may be incomplete.
     var isPart = updates.size() >= OperationLedger.MAX_REQUESTS;
     var who =
@@ -83,9 +83,9 @@ public record StoryText(String text, List<String> nodes) {
       var which =
           lost.size() > NodeNames.MAX_NAMED
               ? sentence("story.clicks", lost.size())
-              : new StoryText(
-                  NodeNames.joinWithAnd(lost.stream().map(StoryText::text).toList()),
-                  Mentions.all(lost.stream().map(StoryText::nodes)));
+              : new UpdateSummary(
+                  NodeNames.joinWithAnd(lost.stream().map(UpdateSummary::text).toList()),
+                  Mentions.all(lost.stream().map(UpdateSummary::nodes)));
       return sentence("story.lost", who, which, lost.size());
     }
     var all = present(now);
@@ -101,7 +101,7 @@ public record StoryText(String text, List<String> nodes) {
 
   /// Narrates a large batch of concurrent updates from the snapshot alone, because the journal may
   /// already have discarded the batch's events.
-  private static StoryText massUpdate(ClusterSnapshot now) {
+  private static UpdateSummary massUpdate(ClusterSnapshot now) {
     var clicks = now.operations().recentRequests();
     if (!now.operations().isLargeBatch()
         || clicks.stream().anyMatch(click -> click.applied() == null)) {
@@ -124,11 +124,11 @@ public record StoryText(String text, List<String> nodes) {
     return now.running().stream().allMatch(node -> CounterNarrator.value(node.state()).equals(sum));
   }
 
-  static StoryText lostAlone(Spread spread, ClusterSnapshot now) {
+  static UpdateSummary lostAlone(Spread spread, ClusterSnapshot now) {
     return sentence("story.lost.one", updateName(spread, now));
   }
 
-  static StoryText updateName(Spread spread, ClusterSnapshot now) {
+  static UpdateSummary updateName(Spread spread, ClusterSnapshot now) {
     var update = spread.operation().update();
     var what =
         update == null
@@ -193,8 +193,9 @@ public record StoryText(String text, List<String> nodes) {
         .collect(Collectors.toSet());
   }
 
-  static StoryText names(Collection<String> nodes, ClusterSnapshot now) {
+  static UpdateSummary names(Collection<String> nodes, ClusterSnapshot now) {
     var shown = nodes.stream().map(now::displayName).toList();
-    return new StoryText(NodeNames.namesOrCount(shown, TEXTS.get("nodes")), Mentions.named(nodes));
+    return new UpdateSummary(
+        NodeNames.namesOrCount(shown, TEXTS.get("nodes")), Mentions.named(nodes));
   }
 }

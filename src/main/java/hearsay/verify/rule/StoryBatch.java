@@ -11,15 +11,15 @@ import java.util.function.Function;
 /// Plays many stories side by side, one step of each at a time, so that a rule in another process
 /// gets its calls in batches. A step that is impossible when its turn comes is left out, so a plan
 /// can be written without knowing the rule.
-final class Lockstep {
+final class StoryBatch {
   /// Steps to play from a situation.
-  record Plan<S>(Situation<S> start, List<ModelStep> steps) {}
+  record Plan<S>(ModelState<S> start, List<ModelStep> steps) {}
 
-  record Played<S>(Situation<S> before, ModelStep step, Situation<S> after) {}
+  record Played<S>(ModelState<S> before, ModelStep step, ModelState<S> after) {}
 
   private static final class Player<S> {
     final Iterator<ModelStep> rest;
-    Situation<S> now;
+    ModelState<S> now;
     boolean hasEnded;
 
     Player(Plan<S> plan) {
@@ -40,7 +40,7 @@ final class Lockstep {
 
   private record Move<S>(Player<S> player, ModelStep step, Optional<Call<S>> call) {}
 
-  private Lockstep() {}
+  private StoryBatch() {}
 
   /// Plays the plans until a call fails, or `judge` finds something in the steps of one round.
   static <S> Optional<Finding> play(

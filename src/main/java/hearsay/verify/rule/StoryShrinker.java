@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Makes a story shorter and plainer for as long as it shows the same mistake.
-final class Shrinker {
+final class StoryShrinker {
   /// The steps that all attempts together may play.
   private static final int MAX_WORK = 30_000;
 
@@ -30,14 +30,14 @@ final class Shrinker {
   private Finding best;
   private int work;
 
-  private Shrinker(Finding found, Function<List<ModelStep>, Optional<Finding>> replay) {
+  private StoryShrinker(Finding found, Function<List<ModelStep>, Optional<Finding>> replay) {
     this.replay = replay;
     best = found;
   }
 
   /// Returns the plainest finding like `found`. `replay` must leave out impossible steps.
   static Finding shrink(Finding found, Function<List<ModelStep>, Optional<Finding>> replay) {
-    var shrinker = new Shrinker(found, replay);
+    var shrinker = new StoryShrinker(found, replay);
     ModelStory before;
     do {
       before = shrinker.best.story();
@@ -74,7 +74,7 @@ final class Shrinker {
     attemptOnUpdates(it -> at(it, OptionalLong.of(times.indexOf(it.timeMillisAt(0)) + 1)));
     long earliest = times().min(Long::compare).orElse(0L);
     attemptOnUpdates(it -> at(it, OptionalLong.of(it.timeMillisAt(0) - earliest)));
-    attemptOnUpdates(Shrinker::byOne);
+    attemptOnUpdates(StoryShrinker::byOne);
   }
 
   private void simplifyEachStep() {

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param step the latest step of manual delivery, whose delivery is then the `arrival`
 /// @param wallMillis the time shown, since the epoch
 /// @param askedAt the journal position at which the latest lesson question opened, or 0
-record Situation(
+record StatusInput(
     ClusterSnapshot now,
     RecentEvents recent,
     List<Spread> updates,

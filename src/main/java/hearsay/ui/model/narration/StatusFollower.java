@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Follows a journal from frame to frame, and applies [StatusRules] when their input changes. Not
 /// thread-safe.
-public final class StoryLine {
+public final class StatusFollower {
   private final Supplier<Journal> journal;
-  private final ReadOnlyObjectWrapper<StoryText> text = new ReadOnlyObjectWrapper<>(StoryText.NONE);
+  private final ReadOnlyObjectWrapper<UpdateSummary> text =
+      new ReadOnlyObjectWrapper<>(UpdateSummary.NONE);
   private final ReadOnlyObjectWrapper<CostText> cost = new ReadOnlyObjectWrapper<>(CostText.NONE);
   private final ArrivalNarrator arrivals;
   private LatestUpdates updates = new LatestUpdates();
@@ -25,11 +26,11 @@ public final class StoryLine {
   private List<Spread> spreads = List.of();
   private Optional<ManualStep> step = Optional.empty();
   private Optional<Arrival> stepArrival = Optional.empty();
-  private @Nullable Situation last;
+  private @Nullable StatusInput last;
   private Status status = Status.NONE;
   private long askedAt;
 
-  public StoryLine(Supplier<Journal> journal) {
+  public StatusFollower(Supplier<Journal> journal) {
     this.journal = journal;
     arrivals = new ArrivalNarrator(journal);
   }
@@ -41,11 +42,11 @@ public final class StoryLine {
     var millis = journal.find(position - 1).map(entry -> entry.wallMillis()).orElse(0L);
     var moment =
         new ShownMoment(now, now, List.of(), true, false, Long.MAX_VALUE / 2, millis * 1_000_000);
-    return new StoryLine(() -> journal).onFrame(moment);
+    return new StatusFollower(() -> journal).onFrame(moment);
   }
 
   /// The line under the headline.
-  public ReadOnlyObjectProperty<StoryText> textProperty() {
+  public ReadOnlyObjectProperty<UpdateSummary> textProperty() {
     return text.getReadOnlyProperty();
   }
 
@@ -79,7 +80,7 @@ public final class StoryLine {
         || !last.arrival().equals(arrival)
         || (last.wallMillis() / 1_000 != showing.second() && !status.badges().isEmpty())) {
       last =
-          new Situation(
+          new StatusInput(
               now,
               recent,
               spreads,
@@ -92,7 +93,10 @@ public final class StoryLine {
       status = StatusRules.apply(last);
       setIfChanged(
           text,
-          status.line().map(it -> new StoryText(it.text(), it.nodes())).orElse(StoryText.NONE));
+          status
+              .line()
+              .map(it -> new UpdateSummary(it.text(), it.nodes()))
+              .orElse(UpdateSummary.NONE));
       setIfChanged(
           cost,
           audience.isStatusHidden() || now.isManual() ? CostText.NONE : CostText.of(spreads, now));
