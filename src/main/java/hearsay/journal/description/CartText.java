@@ -2,8 +2,6 @@ package hearsay.journal.description;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
-import hearsay.engine.crdt.PnCounter;
-import java.util.List;
 
 /// The notation for clocks, timestamps, dots and version vectors in all views.
 public final class CartText {
@@ -31,12 +29,5 @@ public final class CartText {
   /// Returns "n1·2".
   public static String dot(Basis.Dot dot, Replicas replicas) {
     return replicas.label(dot.replica()) + "·" + dot.number();
-  }
-
-  /// Returns the entries that are not zero, such as "n1:2".
-  public static List<String> entries(PnCounter vector, Replicas replicas) {
-    return replicas.entries(vector).stream()
-        .map(entry -> entry.label() + ":" + entry.increments())
-        .toList();
   }
 }

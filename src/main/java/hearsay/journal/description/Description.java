@@ -1,48 +1,254 @@
 package hearsay.journal.description;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.DeliveryBuffer;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.event.CartNames;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// What a state or a message holds, as a value and labelled rows in the current language. Views
-/// draw it without knowing the rule.
+/// draw a row by its [Kind], and do not know the rule.
 ///
-/// @param value the number, or the items of a cart
+/// @param value the number, or the items of a cart; empty for a message without a whole state
 public record Description(String value, List<Row> rows) {
+  private static final Texts ROWS = Texts.of(Description.class, "rows");
+
+  /// The rows that show what a state consists of, so that its value adds nothing.
+  private static final Set<Kind> CONTENTS =
+      Set.of(Kind.ENTRIES, Kind.SIBLING, Kind.DOTS, Kind.PRINTED, Kind.DELIVERED);
+
   public Description {
     rows = List.copyOf(rows);
   }
 
-  /// One line, such as the entries, a sibling or the buffer.
+  /// What the cells of a row are.
+  public enum Kind {
+    /// Entries that add up to the value, or the other parts of a counter's message.
+    ENTRIES,
+    /// The same, where they are too many for a row.
+    BAR,
+    /// The slices of a state, which a card shows in a cluster that is too large for entries.
+    PROGRESS,
+    /// None: the label is a version number.
+    VERSION,
+    /// None: the label says it all.
+    TEXT,
+    /// A longer explanation, if any, of why an update was discarded.
+    WARNING,
+    /// The version vector of one version of a cart.
+    SIBLING,
+    /// The version vector of all that a state has seen.
+    SEEN,
+    /// The dots of one item.
+    DOTS,
+    /// The text that a rule file prints, of any length and with any characters.
+    PRINTED,
+    /// The vector of the operations that a node has delivered.
+    DELIVERED,
+    /// The vector of an operation in a buffer.
+    BUFFERED,
+    /// The vector of an operation in a message, or of one that is leaving a buffer.
+    OPERATION
+  }
+
+  /// A reason to emphasise a cell on a card.
+  public enum Mark {
+    CHANGED,
+    UNCONFIRMED,
+    POINTED_AT
+  }
+
+  /// One line, such as the entries, a sibling or a buffered operation.
   ///
-  /// @param label what the cells are; may be empty
-  public record Row(String label, List<Cell> cells) {
+  /// @param brief the label where there is little room; like `label`, it may be empty
+  public record Row(Kind kind, String label, String brief, List<Cell> cells) {
     public Row {
       cells = List.copyOf(cells);
     }
 
-    public String text() {
-      return Stream.concat(Stream.of(label), cells.stream().map(Cell::text))
-          .filter(part -> !part.isEmpty())
-          .collect(Collectors.joining(" "));
+    public static Row text(String text) {
+      return new Row(Kind.TEXT, text, text, List.of());
+    }
+
+    public Row with(List<Cell> others) {
+      return new Row(kind, label, brief, others);
+    }
+
+    /// Whether the cells are the entries of a version vector.
+    public boolean isVector() {
+      return kind == Kind.SIBLING || kind == Kind.SEEN;
+    }
+
+    /// Returns the texts of the cells, without the entries that have no updates.
+    public List<String> texts() {
+      return cells.stream().filter(cell -> !cell.isEmpty()).map(Cell::text).toList();
+    }
+
+    /// Returns the cells as unabridged text.
+    public String content() {
+      var text = String.join(" ", texts());
+      if (isVector() && !text.isEmpty()) {
+        return ROWS.get("version.vector", text);
+      }
+      return kind == Kind.PRINTED ? PrintedText.lines(text) : text;
+    }
+
+    /// Returns the label and the content, for tooltips and screen readers.
+    public String sentence() {
+      return switch (kind) {
+        case ENTRIES, BAR -> String.join(", ", texts()).replace(":", ": ");
+        case PRINTED -> label + ": " + PrintedText.excerpt(content());
+        case BUFFERED, OPERATION, DELIVERED -> joined(" ", label, content());
+        case PROGRESS, VERSION, TEXT, WARNING, SIBLING, SEEN, DOTS ->
+            joined(": ", label, content());
+      };
+    }
+
+    /// Returns the row as short plain text. Only a printed state has several lines.
+    public List<String> lines() {
+      var text = String.join(" ", texts());
+      var lines =
+          switch (kind) {
+            case PRINTED -> PrintedText.firstLines(text);
+            case SIBLING -> List.of(text.isEmpty() ? brief : brief + " (" + text + ")");
+            case SEEN -> List.of(text.isEmpty() ? "" : brief + " (" + text + ")");
+            case BUFFERED -> List.of(ROWS.get("buffered", brief + " " + text));
+            case WARNING -> List.of(brief);
+            case ENTRIES, BAR, PROGRESS, VERSION, TEXT, DOTS, DELIVERED, OPERATION ->
+                List.of(joined(" ", brief, text));
+          };
+      return lines.stream().filter(line -> !line.isBlank()).toList();
+    }
+
+    private static String joined(String separator, String one, String other) {
+      return one.isEmpty() || other.isEmpty() ? one + other : one + separator + other;
     }
   }
 
-  /// @param replica the replica that the cell belongs to, which gives it its colour
-  public record Cell(String text, @Nullable ActorId replica) {}
+  /// A figure, such as an entry's "3−1", a dot or a vector.
+  ///
+  /// @param label the name of an entry; otherwise empty
+  /// @param colour the index of a node colour, [#EMPTY], [#NEUTRAL] or [#REPLY]
+  /// @param updates the number of updates in an entry, which is its share of a stacked bar
+  /// @param replica the owner of an entry; otherwise null
+  public record Cell(
+      String label,
+      String figure,
+      int colour,
+      double updates,
+      @Nullable ActorId replica,
+      Set<Mark> marks) {
+    /// The colour of an entry without updates.
+    public static final int EMPTY = -1;
 
-  /// Describes a state, with the buffer of its node if the rule has one.
-  public static Description of(
-      ReplicaState state, @Nullable DeliveryBuffer buffer, Replicas replicas) {
-    return new Describer(replicas).state(state, buffer);
+    /// The colour of a figure that belongs to no particular node.
+    public static final int NEUTRAL = -2;
+
+    /// The colour of the reply to a quorum request.
+    public static final int REPLY = -3;
+
+    public Cell(String label, String figure, int colour, double updates) {
+      this(label, figure, colour, updates, null, Set.of());
+    }
+
+    public static Cell of(String figure, int colour) {
+      return new Cell("", figure, colour, 1);
+    }
+
+    public Cell with(Set<Mark> others) {
+      return new Cell(label, figure, colour, updates, replica, others);
+    }
+
+    public boolean is(Mark mark) {
+      return marks.contains(mark);
+    }
+
+    public boolean isEmpty() {
+      return colour == EMPTY;
+    }
+
+    public String text() {
+      return label.isEmpty() ? figure : label + ":" + figure;
+    }
   }
 
-  /// Returns the rows as plain text.
+  /// Describes a state. If its node has a buffer, that takes the place of the entries.
+  public static Description of(
+      ReplicaState state, @Nullable DeliveryBuffer buffer, Replicas replicas) {
+    var describer = new Describer(replicas, false);
+    return new Description(
+        value(state, NodeNames::number),
+        buffer == null ? describer.state(state) : describer.buffer(buffer));
+  }
+
+  /// Describes a node's state and buffer, with notes on what it has discarded or is waiting for.
+  /// Entries have the same columns on every node, and are left out in a large cluster.
+  public static Description of(NodeSnapshot node, Replicas replicas) {
+    return new Description(
+        value(node, NodeNames::number), new Describer(replicas, true).node(node));
+  }
+
+  /// Returns the rows of a state that a node had, in the columns that nodes have now.
+  public static List<Row> aligned(ReplicaState state, Replicas replicas) {
+    return new Describer(replicas, true).state(state);
+  }
+
+  public static Description of(Message message, Replicas replicas) {
+    return new MessageDescriber(replicas).message(message);
+  }
+
+  /// Returns a counter's value in the given format, or the items of a cart.
+  public static String value(ReplicaState state, Function<BigInteger, String> format) {
+    return switch (state) {
+      case CounterState counter -> format.apply(counter.value());
+      case CartState cart -> CartNames.items(cart.items());
+    };
+  }
+
+  /// Returns the value that a node shows, or "?" if an external node has not told it.
+  public static String value(NodeSnapshot node, Function<BigInteger, String> format) {
+    return switch (node.state()) {
+      case CounterState _ -> node.hasKnownValue() ? format.apply(node.shownValue()) : "?";
+      case CartState cart -> value(cart, format);
+    };
+  }
+
+  /// Describes any one node, which tells a layout or a legend what kinds of rows to expect.
+  public static Description sample(ClusterSnapshot snapshot) {
+    return snapshot.nodes().values().stream()
+        .findFirst()
+        .map(node -> of(node, Replicas.of(snapshot)))
+        .orElse(new Description("", List.of()));
+  }
+
+  public List<Row> rows(Kind kind) {
+    return rows.stream().filter(row -> row.kind() == kind).toList();
+  }
+
+  public boolean has(Kind kind) {
+    return !rows(kind).isEmpty();
+  }
+
+  /// Returns short lines of plain text that tell the whole state without colour.
   public List<String> lines() {
-    return rows.stream().map(Row::text).toList();
+    var lines = new ArrayList<String>();
+    if (!value.isEmpty()
+        && rows.stream().noneMatch(it -> CONTENTS.contains(it.kind()) && !it.lines().isEmpty())) {
+      lines.add(value);
+    }
+    rows.forEach(row -> lines.addAll(row.lines()));
+    return List.copyOf(lines);
   }
 }

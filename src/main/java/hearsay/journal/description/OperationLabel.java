@@ -4,6 +4,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Broadcasts;
+import java.util.List;
 
 /// A broadcast operation as cards, messages and the inspector write it: "m2 −1 (1, 1, 0)".
 ///
@@ -28,6 +29,11 @@ public record OperationLabel(String name, String amount, String vector, int colo
 
   public String title() {
     return name + " " + amount;
+  }
+
+  public Description.Row row(Description.Kind kind) {
+    return new Description.Row(
+        kind, title(), title(), List.of(Description.Cell.of(vector, colour)));
   }
 
   public String text() {

@@ -121,6 +121,10 @@ public final class Replicas {
     return style;
   }
 
+  ClusterSnapshot snapshot() {
+    return snapshot;
+  }
+
   public Optional<Broadcasts> broadcasts() {
     return snapshot.broadcasts();
   }

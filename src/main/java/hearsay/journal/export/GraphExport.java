@@ -6,6 +6,9 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.FaultText;
 import hearsay.journal.analysis.RequestText;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -43,6 +46,16 @@ final class GraphExport {
 
   private static String version(NodeSnapshot node) {
     return node.hasKnownValue() && !node.isTraced() ? node.shownVersion().toString() : "?";
+  }
+
+  /// Returns the lines of a node's description, except those that its version sums up.
+  private static String rows(NodeSnapshot node, Replicas replicas) {
+    var buffer = replicas.broadcasts().filter(_ -> node.isRunning()).map(all -> all.buffer(node));
+    return Description.of(node.state(), buffer.orElse(null), replicas).rows().stream()
+        .filter(row -> row.kind() != Kind.ENTRIES && row.kind() != Kind.VERSION)
+        .flatMap(row -> row.lines().stream())
+        .map(line -> "\n" + line)
+        .collect(Collectors.joining());
   }
 
   /// Returns a node's vector, as `(1, 0, 0)`. It is empty unless the nodes broadcast operations.
@@ -149,26 +162,22 @@ final class GraphExport {
   static void dot(ClusterSnapshot snapshot, Appendable out) throws IOException {
     out.append("digraph hearsay {\n  layout=circo;\n  node [shape=box, style=rounded];\n");
     var footnotes = new ArrayList<String>();
+    var replicas = Replicas.of(snapshot);
     for (var node : nodes(snapshot)) {
       var version = version(node);
       var vector = vector(snapshot, node);
-      var buffer = buffer(snapshot, node);
-      var detail = version.equals("?") ? "" : " (v" + version + ")";
-      var attributes = "";
-      if (!vector.isEmpty()) {
-        detail = " " + vector + (buffer.isEmpty() ? "" : "\nbuffer: " + buffer.replace("; ", "\n"));
-        attributes = ", vector=%s, buffer=%s".formatted(quoted(vector), quoted(buffer));
-      }
+      var detail = version.equals("?") || !vector.isEmpty() ? "" : " (v" + version + ")";
+      var label =
+          snapshot.displayName(node.name()) + "\n" + value(node) + detail + rows(node, replicas);
+      var attributes =
+          vector.isEmpty()
+              ? ""
+              : ", vector=%s, buffer=%s".formatted(quoted(vector), quoted(buffer(snapshot, node)));
       out.append(
           "  %s [label=%s, value=%s, version=%s, state=%s%s%s];\n"
               .formatted(
                   quoted(node.name()),
-                  quoted(
-                      // Graphviz decodes HTML entities in labels.
-                      snapshot.displayName(node.name()).replace("&", "&amp;")
-                          + "\n"
-                          + value(node)
-                          + detail),
+                  quoted(label.replace("&", "&amp;")), // Graphviz decodes HTML entities in labels
                   quoted(value(node)),
                   quoted(version),
                   quoted(state(snapshot, node)),

@@ -368,7 +368,8 @@ final class ClusterFold {
     var flight = flights.ended(event.frame());
     var to = event.link().to();
     boolean changedState = event.reception() == Reception.CHANGED;
-    links.delivered(event.link(), changedState, flight, atNanos, clockRate);
+    var isUseful = changedState || event.reception() == Reception.BUFFERED;
+    links.delivered(event.link(), isUseful, flight, atNanos, clockRate);
     switch (event.after()) {
       case VersionedCounter after ->
           operations.delivered(

@@ -27,7 +27,7 @@ public record LinkSnapshot(
   /// Cumulative traffic statistics of a link.
   ///
   /// @param framesSent includes injected duplicates
-  /// @param framesUseful delivered frames that changed the receiver's state
+  /// @param framesUseful delivered frames that changed the receiver's state or buffer
   /// @param framesUnsent frames dropped before they were written to a socket
   /// @param losses the number of lost and unsent frames by reason
   /// @param lastDeliveredAtNanos cluster time, valid only after the first delivery

@@ -64,8 +64,6 @@ final class EventFields {
   private static final List<String> COUNTER_FIELDS = List.of("increments", "decrements");
   private static final List<String> CART_FIELDS = List.of("update", "operation");
 
-  private static final List<String> OPERATION_FIELDS = List.of("broadcast", "handled");
-
   private EventFields() {}
 
   static List<Row> of(InspectionContext context, JournalEvent event) {
@@ -77,12 +75,22 @@ final class EventFields {
           && !(event instanceof JournalEvent.FrameHeld held
               && held.name() == null
               && storedName(component).equals("name"))
-          && (rule.isOperationBased() || !OPERATION_FIELDS.contains(storedName(component)))
+          && !isWithoutOperations(event, storedName(component))
           && (rule.isCustom() || !storedName(component).equals("ruleName"))) {
         rows.add(Row.labelled(name(component), value(context, component, event)));
       }
     }
     return rows;
+  }
+
+  /// Whether this is a field for broadcast operations, and the event has none.
+  private static boolean isWithoutOperations(JournalEvent event, String field) {
+    if (event instanceof JournalEvent.OperationsApplied applied) {
+      return field.equals("broadcast") && applied.broadcast() == null;
+    }
+    return event instanceof JournalEvent.FrameDelivered frame
+        && field.equals("handled")
+        && frame.handlings().isEmpty();
   }
 
   private static boolean isShown(RecordComponent component, boolean isNoted, boolean isCounter) {

@@ -1,6 +1,7 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.WholeState;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -40,11 +41,11 @@ final class EventInspection {
     var sections = new ArrayList<Section>();
     sections.add(description(context, entry));
     if (entry.event() instanceof JournalEvent.OperationsApplied applied
-        && applied.after().rule().isCustom()) {
-      sections.addAll(new CustomSections(context.snapshot()).update(applied));
+        && applied.after() instanceof WholeState) {
+      sections.addAll(StateSections.of(context.snapshot()).update(applied));
     }
     if (entry.event() instanceof JournalEvent.RuleFailed failed) {
-      sections.add(CustomSections.fault(failed.reason()));
+      sections.add(StateSections.fault(failed.reason()));
     }
     sections.add(when(context, entry, zone));
     sections.add(

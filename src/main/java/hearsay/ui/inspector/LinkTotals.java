@@ -5,7 +5,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 /// Traffic totals over all links, computed in one pass because a large mesh has many links.
 ///
 /// @param severed the number of cut links, counting each direction separately
-/// @param effective the number of messages that changed their receiver's state
+/// @param effective the number of messages that changed their receiver's state or buffer
 /// @param unsent the number of messages dropped before they reached a socket
 record LinkTotals(
     long severed,

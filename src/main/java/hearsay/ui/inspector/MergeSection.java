@@ -8,6 +8,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
@@ -41,12 +42,12 @@ final class MergeSection {
     if (operations.isPresent()) {
       return List.of(operations.get().comparison(title(one.name(), other.name()), one, other));
     }
-    return snapshot.rule().isCustom()
-        ? new CustomSections(snapshot).comparison(title(one.name(), other.name()), one, other)
+    return one.state() instanceof WholeState
+        ? StateSections.of(snapshot).comparison(title(one.name(), other.name()), one, other)
         : List.of(of(snapshot, one, other, snapshot.environment().bug()));
   }
 
-  /// Compares two nodes that run a built-in rule.
+  /// Compares two nodes that run a built-in counter.
   static Section of(
       ClusterSnapshot snapshot, NodeSnapshot one, NodeSnapshot other, InjectedBug bug) {
     var title = title(one.name(), other.name());
@@ -61,11 +62,6 @@ final class MergeSection {
               Replicas.of(snapshot));
       case Pair(VersionedCounter mine, VersionedCounter theirs) ->
           adoption(one.name(), mine, other.name(), theirs);
-      case Pair(CartState mine, CartState theirs) ->
-          Section.of(
-              title,
-              SectionColumn.FACTS,
-              CartMergeSections.comparison(snapshot, one.name(), mine, other.name(), theirs));
       case Pair(PnCounter _, _),
           Pair(VersionedCounter _, _),
           Pair(CartState _, _),

@@ -10,7 +10,7 @@ import hearsay.ui.model.selection.Selection;
 import org.jspecify.annotations.Nullable;
 
 /// A node's latest state change and latest received message. Each is null if it was not found.
-record NodeHistory(String node, @Nullable StateChange change, @Nullable Received received) {
+record NodeHistory(String node, @Nullable LatestChange change, @Nullable Received received) {
   /// The maximum number of journal entries to search. The limit keeps a search under a millisecond.
   private static final int MAX_BACK = 20_000;
 
@@ -58,7 +58,7 @@ record NodeHistory(String node, @Nullable StateChange change, @Nullable Received
     if (isComplete()) {
       return this;
     }
-    var older = change == null ? StateChange.of(node, entry).orElse(null) : change;
+    var older = change == null ? LatestChange.of(node, entry).orElse(null) : change;
     var frame = received == null ? received(entry, journal, recent) : received;
     return new NodeHistory(node, older, frame);
   }

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.Link;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 /// The inspector content for a node: its replica ID, state, sockets, peers, last message and log.
 record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory history) {
   private static final Texts TEXTS = Texts.of(NodeInspection.class);
-  private static final Texts CART = Texts.of(NodeInspection.class, "cart");
+
   private static final int MAX_LOG_ENTRIES = 3;
 
   /// Builds the inspector content for a node. If `compared` names another node, the content
@@ -52,10 +53,11 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     sections.add(identity());
     var fault = context.snapshot().ruleFaults().get(node.name());
     if (fault != null) {
-      sections.add(CustomSections.fault(fault));
+      sections.add(StateSections.fault(fault));
     }
-    OperationSections.of(context.snapshot()).ifPresent(it -> sections.add(it.node(node)));
-    sections.addAll(state());
+    var buffer = OperationSections.of(context.snapshot()).map(it -> it.node(node));
+    buffer.ifPresent(sections::add);
+    sections.addAll(state(TEXTS.get(buffer.isPresent() ? "vector.applied" : "vector")));
     requests().ifPresent(sections::add);
     var other = context.snapshot().nodes().get(compared);
     if (other != null && !compared.equals(node.name())) {
@@ -103,10 +105,12 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     };
   }
 
-  private List<Section> state() {
+  private List<Section> state(String entriesTitle) {
     return switch (node.state()) {
       case PnCounter state ->
-          List.of(VectorSection.of(context.snapshot(), node.name(), state, history.change()));
+          List.of(
+              VectorSection.of(
+                  entriesTitle, context.snapshot(), node.name(), state, history.change()));
       case VersionedCounter state ->
           List.of(
               Section.of(
@@ -116,9 +120,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
                   Row.labelled(
                       TEXTS.get("state.version"), withPrevious(state, CounterState::version)),
                   Row.text(TEXTS.get("state.rule"))));
-      case CartState cart -> CartSections.of(context, node, cart, history.change());
-      case CustomCounterState counter ->
-          new CustomCounterSections(context.snapshot(), counter).all(history.change());
+      case WholeState state -> new WholeStateSections(context, node, history.change()).of(state);
     };
   }
 
@@ -232,13 +234,8 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   }
 
   private Section log() {
-    if (context.snapshot().rule().isOperationBased()) {
-      return Section.of(TEXTS.get("log"), Row.text(TEXTS.get("log.operations")));
-    }
     if (!context.snapshot().rule().supportsLog()) {
-      var texts =
-          context.snapshot().rule().isCustom() ? Texts.of(NodeInspection.class, "rule") : CART;
-      return Section.of(TEXTS.get("log"), Row.text(texts.get("log.none")));
+      return Section.of(TEXTS.get("log"), Row.text(TEXTS.get("log.unsupported")));
     }
     if (!context.snapshot().environment().isLogged()) {
       return Section.of(TEXTS.get("log"), Row.text(TEXTS.get("log.none")));

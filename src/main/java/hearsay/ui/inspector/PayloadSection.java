@@ -18,7 +18,6 @@ import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
-import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +54,7 @@ record PayloadSection(
             .stream()
             .toList();
       }
-      case Message.Cart cart when !cart.state().rule().isCustom() ->
-          CartMergeSections.ofMessage(snapshot, cart.state(), delivery);
-      case Message.Whole whole -> new CustomSections(snapshot).message(whole.state(), delivery);
+      case Message.Whole whole -> StateSections.of(snapshot).message(whole.state(), delivery);
     };
   }
 
@@ -92,14 +89,9 @@ record PayloadSection(
 
   private Row entry(ActorId actor, Tally tally) {
     var isChanged = isChanged(actor);
-    var cells =
-        List.of(
-            Cell.ofNode(replicas.label(actor), actor.name()),
-            Cell.of(InspectorFormat.plus(tally.increments())),
-            Cell.quiet(InspectorFormat.minus(tally.decrements())),
-            Cell.quiet(effectText(actor, tally, isChanged)));
     var highlight = isChanged ? Row.Highlight.CHANGED : Row.Highlight.NONE;
-    return new Row.Cells(cells, highlight, Selection.NONE);
+    var effect = effectText(actor, tally, isChanged);
+    return VectorSection.row(replicas.label(actor), actor, tally, effect, highlight);
   }
 
   private boolean isChanged(ActorId actor) {

@@ -1,14 +1,12 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
-import hearsay.journal.event.CartNames;
+import hearsay.journal.description.Description;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -87,11 +85,7 @@ final class TwinSection {
     if (node == null) {
       return "–";
     }
-    var shown =
-        switch (node.state()) {
-          case CounterState _ -> NodeNames.number(node.shownValue());
-          case CartState cart -> CartNames.items(cart.items());
-        };
+    var shown = Description.value(node, NodeNames::number);
     return TEXTS.get("beside.says", shown, NodeNames.number(node.shownVersion()));
   }
 

@@ -32,11 +32,11 @@ final class VectorSection {
   private final ClusterSnapshot snapshot;
   private final Replicas replicas;
   private final String owner;
-  private final @Nullable StateChange last;
+  private final @Nullable LatestChange last;
   private final List<Row> rows = new ArrayList<>();
   private final StringBuilder copy = new StringBuilder("actor\tincrements\tdecrements\n");
 
-  private VectorSection(ClusterSnapshot snapshot, String owner, @Nullable StateChange last) {
+  private VectorSection(ClusterSnapshot snapshot, String owner, @Nullable LatestChange last) {
     this.snapshot = snapshot;
     this.replicas = Replicas.of(snapshot);
     this.owner = owner;
@@ -45,7 +45,11 @@ final class VectorSection {
 
   /// Builds the section for the node `owner`. `last` is the node's latest state change, or null.
   static Section of(
-      ClusterSnapshot snapshot, String owner, PnCounter state, @Nullable StateChange last) {
+      String title,
+      ClusterSnapshot snapshot,
+      String owner,
+      PnCounter state,
+      @Nullable LatestChange last) {
     var section = new VectorSection(snapshot, owner, last);
     section.byName(state).forEach(section::addName);
     if (section.rows.isEmpty()) {
@@ -56,11 +60,7 @@ final class VectorSection {
         .node(owner)
         .map(NodeSnapshot::writtenNanos)
         .ifPresent(nanos -> section.rows.add(PayloadSection.timestampRow(nanos)));
-    return new Section(
-        TEXTS.get(snapshot.rule().isOperationBased() ? "vector.applied" : "vector"),
-        section.copy.toString(),
-        SectionColumn.VECTOR,
-        section.rows);
+    return new Section(title, section.copy.toString(), SectionColumn.VECTOR, section.rows);
   }
 
   private static Row sum(PnCounter state) {
@@ -111,17 +111,22 @@ final class VectorSection {
     copy.append("%s\t%d\t%d%n".formatted(actor, tally.increments(), tally.decrements()));
     var behind = behind(actor, tally);
     var changed = changed(actor, tally);
+    var highlight =
+        !behind.isEmpty()
+            ? Row.Highlight.BEHIND
+            : changed.isEmpty() ? Row.Highlight.NONE : Row.Highlight.CHANGED;
+    rows.add(row(label, actor, tally, behind.isEmpty() ? changed : behind, highlight));
+  }
+
+  /// Returns the row of one entry, in the columns of [SectionColumn#VECTOR].
+  static Row row(String label, ActorId actor, Tally tally, String note, Row.Highlight highlight) {
     var cells =
         List.of(
             Cell.ofNode(label, actor.name()),
             Cell.of(InspectorFormat.plus(tally.increments())),
             Cell.quiet(InspectorFormat.minus(tally.decrements())),
-            Cell.quiet(behind.isEmpty() ? changed : behind));
-    var highlight =
-        !behind.isEmpty()
-            ? Row.Highlight.BEHIND
-            : changed.isEmpty() ? Row.Highlight.NONE : Row.Highlight.CHANGED;
-    rows.add(new Row.Cells(cells, highlight, Selection.NONE));
+            Cell.quiet(note));
+    return new Row.Cells(cells, highlight, Selection.NONE);
   }
 
   /// Returns a note with the actual totals of `actor`, or an empty string if `known` is up to date.

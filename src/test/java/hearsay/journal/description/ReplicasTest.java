@@ -18,7 +18,7 @@ class ReplicasTest {
     story.click("n2", -1).tell("n2", "n1").crash("n2").start("n2");
 
     assertThat(Replicas.of(story.snapshot()).row(story.node("n1").state()))
-        .extracting(Entry::label, Entry::colour, Entry::value)
+        .extracting(Entry::label, Entry::colour, entry -> entry.increments() - entry.decrements())
         .containsExactly(
             tuple("n1", 0, 0L), tuple("n2", 1, 3L), tuple("n2′", 1, -1L), tuple("n2″", 1, 0L));
   }
@@ -29,7 +29,7 @@ class ReplicasTest {
     story.click("n2", 2).tell("n2", "n3").remove("n1").remove("n2");
 
     assertThat(Replicas.of(story.snapshot()).row(story.node("n3").state()))
-        .extracting(Entry::label, Entry::colour, Entry::value)
+        .extracting(Entry::label, Entry::colour, entry -> entry.increments() - entry.decrements())
         .containsExactly(tuple("n2", 1, 2L), tuple("n3", 2, 0L));
   }
 

@@ -12,6 +12,7 @@ import hearsay.journal.CartJournal;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.FrameHistory;
 import hearsay.journal.description.CartText;
+import hearsay.journal.description.Description;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.inspector.content.Inspection;
@@ -28,8 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CartInspectionTest {
-  private static final Texts CART = Texts.of(CartRows.class, "cart");
-  private static final Texts TEXTS = Texts.of(CartRows.class);
+  private static final Texts CART = Texts.of(StateSections.class, "cart");
+  private static final Texts ROWS = Texts.of(Description.class, "rows");
+  private static final Texts RULE = Texts.of(StateSections.class, "rule");
+  private static final Texts TEXTS = Texts.of(StateSections.class);
 
   /// n1 removes milk while n2, which still has it, adds eggs.
   private static final String CONFLICT = "n1+milk n1>n2 n1-milk n2+eggs";
@@ -49,8 +52,8 @@ class CartInspectionTest {
             row("unexpected", items(MILK)));
     assertThat(rows(node, CART.get("basis")))
         .containsExactlyInAnyOrder(
-            row("sibling", CART.get("sibling.with", items(), "n1:2")),
-            row("sibling", CART.get("sibling.with", items(MILK, EGGS), "n1:1 n2:1")));
+            ROWS.get("sibling", items()) + "|" + ROWS.get("version.vector", "n1:2"),
+            ROWS.get("sibling", items(MILK, EGGS)) + "|" + ROWS.get("version.vector", "n1:1 n2:1"));
   }
 
   @Test
@@ -59,9 +62,9 @@ class CartInspectionTest {
 
     assertThat(rows(node, CART.get("basis")))
         .containsExactly(
-            CART.get("dots", items(MILK)) + "|n1·1",
-            CART.get("dots", items(EGGS)) + "|n2·1",
-            row("vector", "n1:1 n2:1"));
+            ROWS.get("dots", items(MILK)) + "|n1·1",
+            ROWS.get("dots", items(EGGS)) + "|n2·1",
+            ROWS.get("seen") + "|" + ROWS.get("version.vector", "n1:1 n2:1"));
     assertThat(rows(node, CART.get("history")))
         .filteredOn(row -> row.endsWith(CART.get("history.unseen")))
         .singleElement()
@@ -91,17 +94,21 @@ class CartInspectionTest {
     var journal = play(Rule.OR_SET, CONFLICT + " n1>n2").journal();
     var sent = journal.end() - 2;
 
-    assertThat(rows(message(journal, sent, journal.end()), CART.get("merge", "n2")))
-        .containsSubsequence(
-            row("new", CART.get("update.at", "−" + items(MILK), "n1")),
-            row("before", items(MILK, EGGS)),
-            row("after", items(EGGS)));
-    assertThat(rows(message(journal, sent, journal.end()), CART.get("merge", "n2")).getFirst())
-        .contains("n1·1");
+    var message = message(journal, sent, journal.end());
+    assertThat(rows(message, RULE.get("before.merge", "n2")))
+        .endsWith(RULE.get("right.cart", items(MILK, EGGS)));
+    assertThat(rows(message, RULE.get("after.merge", "n2")))
+        .endsWith(RULE.get("right.cart", items(EGGS)));
+    assertThat(
+            message.sections().stream()
+                .filter(it -> it.title().isEmpty())
+                .flatMap(it -> texts(it).stream()))
+        .contains(row("new", CART.get("update.at", "−" + items(MILK), "n1")))
+        .anyMatch(why -> why.contains("n1·1"));
     assertThat(message(journal, sent, sent + 1).sections())
         .extracting(Section::title)
-        .contains(CART.get("carried"))
-        .doesNotContain(CART.get("merge", "n2"));
+        .contains(RULE.get("carried"))
+        .doesNotContain(RULE.get("after.merge", "n2"));
   }
 
   @Test

@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CustomInspectionTest {
-  private static final Texts RULE = Texts.of(CustomSections.class, "rule");
+  private static final Texts RULE = Texts.of(StateSections.class, "rule");
   private static final Detail FAULT = Detail.literal("mine.py, line 7:\nKeyError {0} 'n1'");
 
   /// n1 has seen three of four increments, and shows 2.
@@ -59,9 +59,9 @@ class CustomInspectionTest {
     var message = lastMessage(journal, journal.end());
 
     assertThat(rows(message, RULE.get("before.merge", "n1")))
-        .containsExactly(text(1), RULE.get("right", "1"));
+        .containsExactly(text(1), RULE.get("right.counter", "1"));
     assertThat(rows(message, RULE.get("received", "n2")))
-        .containsExactly(text(2), RULE.get("right", "2"));
+        .containsExactly(text(2), RULE.get("right.counter", "2"));
     assertThat(rows(message, RULE.get("after.merge", "n1")))
         .containsExactly(text(2), RULE.get("wrong.counter", "2", "3"));
   }
@@ -93,7 +93,7 @@ class CustomInspectionTest {
 
     var node = node(world.journal(), "n1", "n2");
 
-    assertThat(rows(node, Texts.of(CustomSections.class).get("compare", "n1", "n2")))
+    assertThat(rows(node, Texts.of(StateSections.class).get("compare", "n1", "n2")))
         .endsWith(RULE.get("compare.diverged"));
     assertThat(node.sections()).extracting(Section::copy).contains(text(1), text(2));
   }

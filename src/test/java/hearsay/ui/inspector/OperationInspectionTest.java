@@ -53,6 +53,15 @@ class OperationInspectionTest {
             "m3 +3|(3, 0, 0) · " + TEXTS.get("value.released"));
   }
 
+  @Test
+  void bufferedOperationIsNotRedundantButItsDuplicateIs() throws Exception {
+    var once = SummaryInspection.of(context(play("n1+1>m1 n1+2>m2 m2>n3")));
+    var twice = SummaryInspection.of(context(play("n1+1>m1 n1+2>m2 m2>n3 m2>n3")));
+
+    assertThat(rows(once, TEXTS.get("traffic"))).contains(TEXTS.get("traffic.redundant") + "|0");
+    assertThat(rows(twice, TEXTS.get("traffic"))).contains(TEXTS.get("traffic.redundant") + "|1");
+  }
+
   @ParameterizedTest
   @CsvSource({"causal, value.discarded", "resent, buffer.nothing"})
   void everyEventAndMessageOfARecordingCanBeInspected(String name, String key) throws Exception {

@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.QuickRun;
@@ -21,6 +22,7 @@ import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkDegradation;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.history.Playback;
@@ -74,7 +76,7 @@ final class PageData {
   private final PageEntries entries = new PageEntries();
   private final PageStates states = new PageStates(entries, this::nodeIndex);
   private final PageRequests requests = new PageRequests();
-  private final PageBuffers buffers = new PageBuffers();
+
   private final PageMessages frames;
   private final PageCaptions captions;
   private final ArrayNode clock = page.putArray("clock");
@@ -127,7 +129,7 @@ final class PageData {
     var shown = journal.snapshotAt(first);
     page.put("begin", time.millis()).put("start", 0);
     sample(shown);
-    buffers.sample(shown, time);
+
     long sampledMillis = time.millis();
     long start = at == null ? Playback.start(journal) : Math.min(at.positionIn(journal), last);
     var isChanged = false;
@@ -152,12 +154,14 @@ final class PageData {
         time.advanceTo(entry, now, shown);
         shown = shown.with(entry);
         addEntry(entry);
-        buffers.sample(shown, time);
+
         addBookmarks(marks, shown.position());
         isChanged |=
             shown.nodes().size() <= MAX_EXACT_NODES
                 && (areLinksDirty
                     || entry.event() instanceof JournalEvent.RequestEvent
+                    || (entry.event() instanceof JournalEvent.FrameDelivered frame
+                        && frame.reception() == Reception.BUFFERED)
                     || StepSize.STATE.stopsAt(entry.event()));
         if (shown.position() == start) {
           page.put(
@@ -336,7 +340,7 @@ final class PageData {
             .snapped();
     page.put("card", plan.metrics().size().name().toLowerCase(Locale.ROOT));
     page.put("em", plan.metrics().em());
-    var hasBuffers = end.rule().isOperationBased() && plan.metrics().size() != CardSize.DOT;
+    var hasBuffers = CardForm.of(end) == CardForm.BUFFER && plan.metrics().size() != CardSize.DOT;
     page.put("bufferHeight", hasBuffers ? plan.metrics().bufferHeight() : 0);
     page.put("bufferLines", plan.metrics().bufferLines());
     var cards = page.putArray("nodes");
@@ -352,7 +356,6 @@ final class PageData {
       }
       card.set("states", states.of(node));
       card.set("requests", requests.of(node));
-      card.set("buffered", buffers.of(node));
     }
     var pairs = page.putArray("links");
     links.forEach(

@@ -1,206 +1,124 @@
 package hearsay.ui.export.page;
 
-import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.CustomCounterState;
-import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.StampedOperation;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
-import hearsay.journal.description.CustomState;
-import hearsay.journal.description.Entry;
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Row;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.Broadcasts;
+import hearsay.journal.description.Unconfirmed;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.LostUpdates;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.ui.graph.flight.CartBadge;
 import hearsay.ui.graph.flight.MessageContent;
-import hearsay.ui.graph.model.CardCell;
+import hearsay.ui.graph.model.CardContent;
+import hearsay.ui.graph.model.CardContents;
 import hearsay.ui.graph.model.CardMarks;
-import hearsay.ui.graph.model.CartContents;
-import hearsay.ui.graph.model.CustomContent;
 import hearsay.ui.graph.model.StateExcerpt;
-import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The rows of entries, the carts and the printed states that an exported page draws on cards and
-/// messages. Each distinct row and cell is stored once and referred to by its index.
+/// The contents of the cards and messages of an exported page, which `rows.js` draws. Each distinct
+/// content and cell is stored once and referred to by its index.
 final class PageEntries {
   static final int NO_ROW = -1;
 
   /// The room for a printed state on a card, in characters.
   private static final StateExcerpt.Room EXCERPT = new StateExcerpt.Room(25, 2, _ -> 1);
 
-  private static final int MAX_TIP_CHARACTERS = 500;
-
-  private static final Texts TEXTS = Texts.of(PageEntries.class);
-
-  /// @param colour the name of a CSS variable
-  /// @param weight the number of updates, which sizes the cell in a stacked bar
-  private record Cell(String label, String text, String colour, double weight) {}
-
   private final Map<Cell, Integer> cells = new LinkedHashMap<>();
-  private final Map<JsonNode, Integer> rows = new LinkedHashMap<>();
-  private ClusterSnapshot snapshot = ClusterSnapshot.EMPTY;
-  private Replicas replicas = Replicas.of(snapshot);
-  private Map<String, CustomContent> customContents = Map.of();
+  private final Map<ObjectNode, Integer> contents = new LinkedHashMap<>();
+  private Replicas replicas = Replicas.of(ClusterSnapshot.EMPTY);
+  private CardContents cards = cards(ClusterSnapshot.EMPTY);
 
-  /// Sets the snapshot that determines the labels and style of subsequent rows.
+  /// Sets the snapshot that determines the labels and style of subsequent contents.
   void advanceTo(ClusterSnapshot snapshot) {
-    this.snapshot = snapshot;
     replicas = Replicas.of(snapshot);
-    customContents =
-        snapshot.rule().isCustom() ? CustomContent.of(snapshot, CardMarks.NONE) : Map.of();
+    cards = cards(snapshot);
+  }
+
+  private CardContents cards(ClusterSnapshot snapshot) {
+    return new CardContents(snapshot, replicas, CardMarks.NONE, Unconfirmed.NONE);
   }
 
   int row(NodeSnapshot node) {
-    if (!node.hasKnownValue()) {
+    if (replicas.style() == EntryStyle.DOT) {
       return NO_ROW;
     }
-    return switch (node.state()) {
-      case CustomCounterState _ -> card(node, JsonNodeFactory.instance.objectNode());
-      case CounterState counter -> row(counter);
-      case CartState cart ->
-          card(
-              node,
-              PageCarts.card(
-                  CartContents.of(node, cart, snapshot, replicas, CardMarks.NONE), this::vector));
-    };
-  }
-
-  /// Adds the state of a custom rule to a card, and returns the card's index.
-  private int card(NodeSnapshot node, ObjectNode card) {
-    var content = customContents.get(node.name());
-    if (content != null) {
-      var printed =
-          card.putObject("printed")
-              .put("letter", content.letter())
-              .put("correction", content.correction());
-      printed.put("tip", CustomState.line(content.line(), MAX_TIP_CHARACTERS));
-      StateExcerpt.of(content.line(), content.differsAt(), EXCERPT)
-          .lines()
-          .forEach(printed.putArray("lines")::add);
+    var content = cards.of(node, List.of());
+    var card = JsonNodeFactory.instance.objectNode();
+    card.put("correction", content.correction()).put("buffered", content.buffered());
+    card.put("details", String.join("; ", content.sentences()));
+    var rows = card.putArray("rows");
+    content.rows().forEach(row -> add(rows, row.kind() == Kind.PRINTED ? cut(row, content) : row));
+    var cart = content.cart();
+    if (cart != null) {
+      card.put("initials", cart.initials()).put("clock", cart.clock());
+      var slots = card.putArray("slots");
+      for (var slot : cart.slots()) {
+        slots.addArray().add(CartNames.item(slot.item())).add(slot.isInCart()).add(of(slot.dots()));
+      }
+      var notes = card.putArray("notes");
+      content.notes(CardContent.MAX_NOTES).forEach(row -> add(notes, row));
+      var summary = card.putArray("summary");
+      content.notes(1).forEach(row -> add(summary, row));
     }
     return index(card);
   }
 
-  int row(CounterState state) {
-    return switch (state) {
-      case PnCounter entries -> row(replicas.row(entries));
-      case VersionedCounter pair ->
-          replicas.style() == EntryStyle.DOT
-              ? NO_ROW
-              : index(
-                  false, List.of(field("version", pair.version()), field("value", pair.value())));
-      case CustomCounterState _ -> NO_ROW; // shown only on cards and whole-state messages
-    };
+  /// Returns the letter of a printed state as the label, and each line that fits as a cell.
+  private static Row cut(Row printed, CardContent content) {
+    var lines = StateExcerpt.of(printed.content(), content.differsAt(), EXCERPT).lines();
+    var cells = lines.stream().map(line -> Cell.of(line, Cell.NEUTRAL)).toList();
+    return new Row(printed.kind(), printed.brief(), "", cells);
   }
 
   int row(Message message) {
     if (replicas.style() == EntryStyle.DOT || message instanceof Message.Pull) {
       return NO_ROW;
     }
-    var broadcasts = snapshot.broadcasts();
-    if (broadcasts.isPresent()) {
-      return row(message.operations(), broadcasts.get());
-    }
-    if (message instanceof Message.Cart cart) {
-      return index(PageCarts.message(CartBadge.of(cart.state().view(), replicas, false)));
-    }
-    if (message instanceof Message.CustomCounter counter) {
-      return index(PageCarts.message(MessageContent.ofCustom(counter.state(), false)));
-    }
-    if (message instanceof Message.Quorum quorum) {
-      return index(
-          false,
-          MessageContent.ofQuorum(quorum, replicas).cells().stream()
-              .map(PageEntries::cell)
-              .toList());
-    }
-    var pair = LostUpdates.carried(message);
-    return pair == null ? row(replicas.entries(message)) : row(pair);
-  }
-
-  /// Writes one operation with its vector, and several as their number.
-  private int row(List<StampedOperation> operations, Broadcasts broadcasts) {
-    if (operations.isEmpty()) {
+    var badge = MessageContent.of(message, replicas, Replicas.MAX_ROW_ENTRIES);
+    if (badge.cells().isEmpty()) {
       return NO_ROW;
     }
-    var message = JsonNodeFactory.instance.objectNode();
-    var line = message.putArray("lines").addArray();
-    if (operations.size() == 1) {
-      var operation = operations.getFirst();
-      line.add(NodeNames.signed(operation.tally())).add(broadcasts.text(operation.vector()));
-      message.put("colour", PageBuffers.colour(operation));
-    } else {
-      line.add(TEXTS.get("operations", operations.size())).add("");
-    }
-    return index(message);
+    var json = JsonNodeFactory.instance.objectNode();
+    json.putArray("rows").addArray().add(badge.form().name()).add("").add(of(badge.cells()));
+    return index(json);
   }
 
-  private int row(List<Entry> entries) {
-    return entries.isEmpty()
-        ? NO_ROW
-        : index(
-            replicas.style() == EntryStyle.BAR, entries.stream().map(PageEntries::cell).toList());
+  private void add(ArrayNode rows, Row row) {
+    rows.addArray().add(row.kind().name()).add(row.label()).add(of(row.cells()));
   }
 
-  private int vector(List<CardCell> vector) {
-    return index(
-        false,
-        vector.stream()
-            .map(
-                cell ->
-                    new Cell(cell.label(), cell.figure(), "node-" + cell.colour(), cell.updates()))
-            .toList());
-  }
-
-  private static Cell field(String key, BigInteger number) {
-    return new Cell(TEXTS.get(key), NodeNames.number(number), "muted", 1);
-  }
-
-  private static Cell cell(Entry entry) {
-    return new Cell(
-        entry.label(),
-        entry.increments() + (entry.decrements() == 0 ? "" : "−" + entry.decrements()),
-        "node-" + entry.colour(),
-        (double) entry.increments() + entry.decrements());
-  }
-
-  private static Cell cell(MessageContent.Cell cell) {
-    var colour =
-        switch (cell.colour()) {
-          case MessageContent.Cell.NEUTRAL -> "ink";
-          case MessageContent.Cell.REPLY -> "good";
-          default -> "node-" + cell.colour();
-        };
-    return new Cell(cell.label(), cell.figure(), colour, cell.updates());
-  }
-
-  private int index(boolean isBar, List<Cell> row) {
-    var indexes = JsonNodeFactory.instance.arrayNode().add(isBar);
+  private ArrayNode of(List<Cell> row) {
+    var indexes = JsonNodeFactory.instance.arrayNode();
     row.forEach(cell -> indexes.add(cells.computeIfAbsent(cell, _ -> cells.size())));
-    return index(indexes);
+    return indexes;
   }
 
-  private int index(JsonNode row) {
-    return rows.computeIfAbsent(row, _ -> rows.size());
+  private int index(ObjectNode content) {
+    return contents.computeIfAbsent(content, _ -> contents.size());
+  }
+
+  /// Returns the name of the CSS variable for a cell's colour.
+  private static String colour(int colour) {
+    return switch (colour) {
+      case Cell.EMPTY, Cell.NEUTRAL -> "ink";
+      case Cell.REPLY -> "good";
+      default -> "node-" + colour;
+    };
   }
 
   void writeTo(ObjectNode page) {
     var cellList = page.putArray("cells");
     for (var cell : cells.keySet()) {
-      cellList.addArray().add(cell.label()).add(cell.text()).add(cell.colour()).add(cell.weight());
+      var json = cellList.addArray().add(cell.label()).add(cell.figure());
+      json.add(colour(cell.colour())).add(cell.updates());
     }
-    page.putArray("rows").addAll(rows.keySet());
+    page.putArray("contents").addAll(contents.keySet());
   }
 }

@@ -3,7 +3,6 @@ package hearsay.ui.export.page;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Session;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.format.PointInTime;
@@ -92,11 +91,10 @@ public final class PageExport {
     var rule = end.rule();
     data.put("title", ClusterChoice.titled(title, end))
         .put("hasValues", rule.type().isCounter())
-        .put("hasVectors", rule.isOperationBased())
         .put("language", Language.current().toLanguageTag());
     var texts = data.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
-    texts.put("empty", TEXTS.get(rule == Rule.OPERATIONS_ARRIVAL ? "none" : "empty"));
+
     var legend =
         switch (rule.type()) {
           case PN, VERSIONED -> TEXTS;
@@ -115,9 +113,8 @@ public final class PageExport {
         .replace(
             "/* page.js */",
             resource("data.js")
-                + resource("entries.js")
+                + resource("rows.js")
                 + resource("carts.js")
-                + resource("printed.js")
                 + resource("buffers.js")
                 + resource("graph.js")
                 + resource("charts.js")

@@ -1,8 +1,10 @@
 package hearsay.ui.graph.card;
 
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Mark;
+import hearsay.journal.description.Description.Row;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.model.CardCell;
-import hearsay.ui.graph.model.CartContent.Row;
 import hearsay.ui.graph.style.Styles;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,17 +69,18 @@ final class BasisRows extends Pane {
         getChildren().addFirst(cell(cell, detail, bounds, size));
         right -= width + GAP * size;
       }
-      var font = row.vector().isEmpty() ? preferred : size;
+      var font = row.cells().isEmpty() ? preferred : size;
       var text = new FittedText(text(row, detail), false, 0, (i + 0.5) * line, font, right);
-      getChildren().add(Styles.styled(text, row.isWarning() ? "basis-warning" : "basis-text"));
+      getChildren()
+          .add(Styles.styled(text, row.kind() == Kind.WARNING ? "basis-warning" : "basis-text"));
     }
   }
 
-  private static Pane cell(CardCell cell, Detail detail, Box box, double size) {
+  private static Pane cell(Cell cell, Detail detail, Box box, double size) {
     var pane = Styles.styled(new Pane(), "entry", "vector-entry");
     StateCell.colour(pane, cell.colour());
-    Styles.toggle(pane, "zero", cell.colour() == CardCell.EMPTY);
-    pane.pseudoClassStateChanged(CHANGED, cell.isChanged() || cell.isPointedAt());
+    Styles.toggle(pane, "zero", cell.isEmpty());
+    pane.pseudoClassStateChanged(CHANGED, cell.is(Mark.CHANGED) || cell.is(Mark.POINTED_AT));
     pane.setManaged(false);
     pane.resizeRelocate(box.x(), box.y(), box.width(), box.height());
     var middle = box.height() / 2;
@@ -92,13 +95,13 @@ final class BasisRows extends Pane {
   }
 
   private static String text(Row row, Detail detail) {
-    return detail == Detail.ALL ? row.text() : row.brief();
+    return detail == Detail.ALL ? row.label() : row.brief();
   }
 
-  private static List<CardCell> cells(Row row, Detail detail) {
+  private static List<Cell> cells(Row row, Detail detail) {
     return switch (detail) {
-      case ALL, BRIEF_TEXT -> row.vector();
-      case NO_ZEROS, NO_LABELS -> row.vector().stream().filter(it -> it.updates() > 0).toList();
+      case ALL, BRIEF_TEXT -> row.cells();
+      case NO_ZEROS, NO_LABELS -> row.cells().stream().filter(it -> it.updates() > 0).toList();
     };
   }
 
@@ -106,7 +109,7 @@ final class BasisRows extends Pane {
   private static double widest(List<Row> rows, Detail detail) {
     var widest = 1.0;
     for (var row : rows) {
-      if (!row.vector().isEmpty()) {
+      if (!row.cells().isEmpty()) {
         var cells = cells(row, detail).stream().mapToDouble(it -> width(it, detail) + GAP).sum();
         widest = Math.max(widest, FittedText.ems(text(row, detail), false) + PADDING + cells);
       }
@@ -115,7 +118,7 @@ final class BasisRows extends Pane {
   }
 
   /// The width of an entry, in em. All digits count as equally wide, so that rows line up.
-  private static double width(CardCell cell, Detail detail) {
+  private static double width(Cell cell, Detail detail) {
     var label =
         detail == Detail.NO_LABELS ? 0 : LABEL_FONT * FittedText.ems(cell.label(), false) + PADDING;
     return 2 * PADDING + label + cell.figure().length() * FittedText.ems("0", true);

@@ -1,9 +1,10 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.description.OperationLabel;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Row;
 import hearsay.ui.control.Tooltips;
-import hearsay.ui.graph.model.BufferContent;
+import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.style.Styles;
 import javafx.scene.Node;
@@ -33,7 +34,7 @@ final class BufferBox extends Pane {
     Tooltips.install(this, () -> STATE.get("buffer.tip"));
   }
 
-  void show(BufferContent content, CardMetrics card) {
+  void show(CardContent content, CardMetrics card) {
     em = card.em();
     line = Math.rint(CardMetrics.BUFFER_LINE_EMS * em);
     var width = Math.floor(card.width() - 2 * MARGIN * em);
@@ -43,11 +44,12 @@ final class BufferBox extends Pane {
         Math.rint(card.height() - card.bufferHeight() - PADDING * em),
         width,
         (lines + 1) * line);
-    Styles.toggle(this, "occupied", !content.operations().isEmpty());
+    Styles.toggle(this, "occupied", !content.rows(Kind.OPERATION, Kind.BUFFERED).isEmpty());
     getChildren().setAll(place(new Region(), "buffer-tray", 0, line, width, lines * line + 2));
-    var word = STATE.get("vector");
+    var vector = content.rows(Kind.DELIVERED).getFirst();
+    var word = vector.label();
     var wordWidth = (FittedText.ems(word, false) * 0.9 + 2 * PADDING) * em;
-    var hasWord = wordWidth + 0.8 * em * FittedText.ems(content.vector(), true) <= width;
+    var hasWord = wordWidth + 0.8 * em * FittedText.ems(vector.content(), true) <= width;
     if (hasWord) {
       getChildren()
           .add(
@@ -58,36 +60,37 @@ final class BufferBox extends Pane {
     getChildren()
         .add(
             rightAligned(
-                content.vector(), true, width, 1.1 * em, hasWord ? width - wordWidth : width));
+                vector.content(), true, width, 1.1 * em, hasWord ? width - wordWidth : width));
     fill(content, lines, width);
   }
 
   /// Lists the operations. A free line has the note, and the last row counts those left out.
-  private void fill(BufferContent content, int lines, double width) {
-    var total = content.released() + content.buffered();
+  private void fill(CardContent content, int lines, double width) {
+    var operations = content.rows(Kind.OPERATION, Kind.BUFFERED);
+    var total = content.rows(Kind.OPERATION).size() + content.buffered();
     var listed = total <= lines ? total : Math.max(1, lines - 1);
     var more = total > listed ? STATE.get("buffer.more", total - listed) : "";
     for (var i = 0; i < listed; i++) {
       var suffix = i == listed - 1 ? more : "";
-      var row = row(content.operations().get(i), i < content.released(), suffix, width - 4);
+      var row = row(operations.get(i), suffix, width - 4);
       row.relocate(2, Math.rint((i + 1 - content.slide()) * line) + 2);
       row.setOpacity(i == 0 ? 1 - content.slide() : 1);
       getChildren().add(row);
     }
     if (listed < lines) {
       var middle = (listed + lines + 2) * line / 2 + 1;
-      var text =
-          new FittedText(content.note(), false, 0, middle, 0.95 * em, width - 2 * PADDING * em);
+      var note = content.rows(Kind.TEXT).getLast().label();
+      var text = new FittedText(note, false, 0, middle, 0.95 * em, width - 2 * PADDING * em);
       text.setLayoutX(Math.rint((width - text.width()) / 2));
       getChildren().add(Styles.styled(text, "buffer-note"));
     }
   }
 
   /// @param more replaces the vector, unless it is empty
-  private Node row(OperationLabel operation, boolean isReleased, String more, double width) {
+  private Node row(Row operation, String more, double width) {
     var row = place(new Pane(), "buffered", 0, 0, width, line - 2);
-    StateCell.colour(row, operation.colour());
-    Styles.toggle(row, "released", isReleased);
+    StateCell.colour(row, operation.cells().getFirst().colour());
+    Styles.toggle(row, "released", operation.kind() == Kind.OPERATION);
     var size = Math.rint(SIGN * em);
     var sign =
         place(
@@ -98,9 +101,9 @@ final class BufferBox extends Pane {
             size,
             size);
     var x = size + 2 * PADDING * em;
-    var title = new FittedText(operation.title(), true, x, line / 2 - 1, 1.05 * em, 0.55 * width);
+    var title = new FittedText(operation.label(), true, x, line / 2 - 1, 1.05 * em, 0.55 * width);
     row.getChildren().addAll(sign, title);
-    var rest = more.isEmpty() ? operation.vector() : more;
+    var rest = more.isEmpty() ? operation.content() : more;
     var room = width - x - title.width() - PADDING * em;
     if (!more.isEmpty() || MIN_VECTOR_SIZE * em * FittedText.ems(rest, false) <= room) {
       row.getChildren().add(rightAligned(rest, false, width, 1.05 * em, room));

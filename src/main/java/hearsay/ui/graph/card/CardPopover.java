@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.journal.description.Description.Kind;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
@@ -71,8 +72,11 @@ public final class CardPopover extends Pane {
       close();
       return;
     }
-    var counter = shown.buffer() == null ? CardMetrics.full(em) : CardMetrics.full(em).withBuffer();
-    var metrics = shown.cart() == null ? counter : CardMetrics.cart(em, CardFit.ROOMY);
+    var counter =
+        shown.content().has(Kind.DELIVERED)
+            ? CardMetrics.full(em).withBuffer()
+            : CardMetrics.full(em);
+    var metrics = shown.content().cart() == null ? counter : CardMetrics.cart(em, CardFit.ROOMY);
     card.show(shown, metrics);
     var isLeft = disc.right() + 10 + metrics.width() > getWidth() - 8;
     var x = isLeft ? disc.x() - 10 - metrics.width() : disc.right() + 10;

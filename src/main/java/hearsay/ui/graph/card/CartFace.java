@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
+import hearsay.journal.description.Description.Kind;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
@@ -16,8 +18,6 @@ import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import java.util.List;
 import java.util.stream.Stream;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.beans.property.StringProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -56,14 +56,15 @@ final class CartFace implements CardFace {
   private final HBox down = Styles.styled(new HBox(restart, recovery), "cart-down");
   private final List<ItemTile> tiles;
   private final BasisRows basis;
-  private final StateBox printed;
-  private final StringProperty printedTip = new SimpleStringProperty("");
+  private final StateRow printed;
+
   private List<String> details = List.of();
 
   CartFace(OperationCommands operations, NodeCommands nodes, String node) {
     tiles = Stream.of(Item.values()).map(item -> new ItemTile(operations, node, item)).toList();
     basis = new BasisRows(node);
-    printed = new StateBox(node);
+    printed = new StateRow(node);
+    printed.setManaged(false);
     name.setId("name-" + node);
     clock.setId("clock-" + node);
     recovery.setId("disk-" + node);
@@ -76,7 +77,7 @@ final class CartFace implements CardFace {
     Tooltips.install(clock, () -> CART.get("clock.tip"));
     Tooltips.install(
         basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
-    Tooltips.install(printed, printedTip::get, printedTip);
+
     var space = new Region();
     HBox.setHgrow(space, Priority.ALWAYS);
     header.getChildren().addAll(name, state, space, clock, new CardMenuButton(node));
@@ -97,8 +98,9 @@ final class CartFace implements CardFace {
 
   @Override
   public void show(CardModel model, CardMetrics metrics) {
-    var cart = requireNonNull(model.cart());
-    details = cart.details();
+    var content = model.content();
+    var cart = requireNonNull(content.cart());
+    details = content.sentences();
     name.setText(model.shortTitle(NAME_CHARACTERS));
     state.setText(model.statusText());
     clock.setText(cart.time().isEmpty() ? cart.clock() : cart.time());
@@ -106,19 +108,21 @@ final class CartFace implements CardFace {
     recovery.setText(model.recoveryText());
     Visibility.set(state, model.isDown());
     Visibility.set(clock, !clock.getText().isEmpty() && !model.isDown());
-    basis.setVisible(!model.isDown() && model.custom() == null);
-    printed.setVisible(model.custom() != null);
+    basis.setVisible(!model.isDown() && !content.has(Kind.PRINTED));
+    printed.setVisible(content.has(Kind.PRINTED));
     down.setVisible(model.isDown());
     restart.setDisable(model.isReadOnly());
     place(model, cart, metrics);
   }
 
   private void place(CardModel model, CartContent cart, CardMetrics metrics) {
+    var content = model.content();
     var isSmall = metrics.size() == CardSize.SMALL;
+    var hasSiblings = content.has(Kind.SIBLING);
     var spacing =
         isSmall
-            ? (cart.hasSiblings() ? Spacing.SMALL_WITH_SIBLINGS : Spacing.SMALL)
-            : cart.hasDots() ? Spacing.WITH_DOTS : Spacing.FULL;
+            ? (hasSiblings ? Spacing.SMALL_WITH_SIBLINGS : Spacing.SMALL)
+            : content.has(Kind.SEEN) ? Spacing.WITH_DOTS : Spacing.FULL;
     var em = metrics.em();
     var inner = new Box(0, 0, metrics.width(), metrics.height()).grown(-spacing.margin() * em);
     var gap = spacing.gap() * em;
@@ -127,11 +131,10 @@ final class CartFace implements CardFace {
     var foot = new Box(inner.x(), inner.bottom() - footHeight, inner.width(), footHeight).snapped();
     header.resizeRelocate(head.x(), head.y(), head.width(), head.height());
     down.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
-    basis.show(isSmall ? cart.summary() : cart.rows(), foot, isSmall ? 0.9 * em : em);
-    if (model.custom() != null) {
-      printed.show(model.custom(), foot, em);
-      printedTip.set(StateBox.tip(model.custom()));
-    }
+    var maxNotes = isSmall ? (hasSiblings ? 2 : 1) : CardContent.MAX_NOTES;
+    basis.show(content.notes(maxNotes), foot, isSmall ? 0.9 * em : em);
+    printed.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
+    printed.show(content, foot.width(), foot.height(), em);
     var step = (inner.width() + gap) / tiles.size();
     var top = head.bottom() + gap;
     for (var i = 0; i < tiles.size(); i++) {

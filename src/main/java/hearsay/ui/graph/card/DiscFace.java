@@ -69,7 +69,7 @@ final class DiscFace implements CardFace {
   @Override
   public void show(CardModel model, CardMetrics metrics) {
     var valueSize = valueSize(model, metrics);
-    var letter = model.custom() == null ? "" : model.custom().letter();
+    var letter = model.content().letter();
     name.setText((model.shortTitle(NAME_CHARACTERS) + " " + letter).strip());
     value.setText(model.shortValue());
     Visibility.set(name, metrics.fit() == CardFit.ROOMY);

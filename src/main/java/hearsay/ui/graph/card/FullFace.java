@@ -2,6 +2,7 @@ package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
+import hearsay.journal.description.Description.Kind;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -153,11 +154,11 @@ final class FullFace implements CardFace {
           case DENSE -> 1.95;
         };
     entries.show(
-        model,
+        model.content(),
         Math.floor(metrics.width() - metrics.em()),
         Math.rint(rowEm * metrics.em()),
         metrics.em());
-    Visibility.set(entries, !model.isDown() && StateRow.hasContent(model));
+    Visibility.set(entries, !model.isDown() && model.content().state().isPresent());
     // A node without a version comes from an imported trace and cannot be restarted.
     restart.setVisible(model.isDown() && !model.version().isEmpty());
     restart.setDisable(model.isReadOnly());
@@ -165,7 +166,8 @@ final class FullFace implements CardFace {
     plus.setDisable(model.isReadOnly());
     read.setDisable(model.isReadOnly());
     Visibility.set(
-        read, nodes.canRead() && model.buffer() == null && hasRoomForRead(model, metrics));
+        read,
+        nodes.canRead() && !model.content().has(Kind.DELIVERED) && hasRoomForRead(model, metrics));
   }
 
   private static boolean hasRoomForRead(CardModel model, CardMetrics metrics) {

@@ -120,7 +120,7 @@ final class ItemTile extends Pane {
     }
     for (var i = 0; i < dotLines; i++) {
       var more = i == dotLines - 1 && dots.size() > dotLines ? "…" : "";
-      var dot = addLine(dots.get(i).text() + more, true, box, y + i * line, line);
+      var dot = addLine(dots.get(i).figure() + more, true, box, y + i * line, line);
       StateCell.colour(dot, dots.get(i).colour());
       dot.getStyleClass().add("item-dot");
     }

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Language;
+import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -21,7 +22,6 @@ import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -111,13 +111,14 @@ public final class NodeCard extends Region {
     }
     var current = face;
     var hadFocus = isFocusWithin();
-    var isOtherType = shown != null && (shown.cart() == null) != (next.cart() == null);
+    var isOtherType =
+        shown != null && (shown.content().cart() == null) != (next.content().cart() == null);
     if (!isSameLanguage
         || isOtherType
         || current == null
         || metrics == null
         || metrics.size() != size.size()) {
-      current = faceOf(size.size(), next.cart() != null);
+      current = faceOf(size.size(), next.content().cart() != null);
       replaceFace(current);
     }
     if (!size.equals(metrics)) {
@@ -127,9 +128,7 @@ public final class NodeCard extends Region {
     showBuffer(next, size, isSameLanguage && size.equals(metrics));
     needsCss |=
         shown == null
-            || !shown.state().equals(next.state())
-            || !Objects.equals(shown.cart(), next.cart())
-            || !Objects.equals(shown.custom(), next.custom())
+            || !shown.content().equals(next.content())
             || !shown.slices().equals(next.slices());
     shown = next;
     metrics = size;
@@ -176,11 +175,11 @@ public final class NodeCard extends Region {
   }
 
   private void showBuffer(CardModel next, CardMetrics size, boolean isSameLook) {
-    var content = size.size() == CardSize.DOT ? null : next.buffer();
-    if (content == null) {
+    var content = next.content();
+    if (size.size() == CardSize.DOT || !content.has(Kind.DELIVERED)) {
       getChildren().remove(buffer);
       buffer = null;
-    } else if (buffer == null || shown == null || !isSameLook || !content.equals(shown.buffer())) {
+    } else if (buffer == null || shown == null || !isSameLook || !content.equals(shown.content())) {
       if (buffer == null) {
         buffer = new BufferBox(name);
         getChildren().addFirst(buffer);
@@ -196,7 +195,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "small", size.size() == CardSize.SMALL);
     Styles.toggle(this, "dot", size.size() == CardSize.DOT);
     pseudoClassStateChanged(UNCONFIRMED, next.hasUnconfirmed());
-    pseudoClassStateChanged(WRONG, !next.correction().isEmpty());
+    pseudoClassStateChanged(WRONG, !next.content().correction().isEmpty());
     Styles.toggle(this, "crashed", next.isDown());
     Styles.toggle(this, "failed", next.lifecycle() == NodeSnapshot.Lifecycle.FAILED);
     Styles.toggle(this, "foreign", next.isExternal());
@@ -210,10 +209,10 @@ public final class NodeCard extends Region {
     StateCell.colour(this, Replicas.colour(next.title()));
     var isDot = size.size() == CardSize.DOT;
     if (isDot) {
-      var buffered = next.buffer() == null ? "" : next.buffer().countText();
+      var buffered = next.content().bufferedText();
       badge.setText(next.armed() == null ? buffered : CartNames.operation(next.armed()));
-    } else if (next.armed() == null && !next.correction().isEmpty()) {
-      badge.setText(next.correction());
+    } else if (next.armed() == null && !next.content().correction().isEmpty()) {
+      badge.setText(next.content().correction());
     } else if (next.armed() != null || next.hasLost()) {
       badge.setText(next.armed() != null ? next.armedText() : next.lostText());
     } else {

@@ -52,7 +52,7 @@ record PaintedDisc(
         && card.highlight().kind() == CardHighlight.Kind.NONE
         && !card.isSelected()
         && !card.hasLost()
-        && card.correction().isEmpty();
+        && card.content().correction().isEmpty();
   }
 
   static PaintedDisc of(CardModel card, CardMetrics metrics, Box box) {

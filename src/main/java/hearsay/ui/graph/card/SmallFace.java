@@ -83,8 +83,11 @@ final class SmallFace implements CardFace {
     version.setText(model.version());
     version.setMinWidth(versionWidth);
     entries.show(
-        model, Math.floor(metrics.width() - 0.7 * em - versionWidth), Math.rint(1.75 * em), em);
-    Visibility.set(entries, StateRow.hasContent(model));
+        model.content(),
+        Math.floor(metrics.width() - 0.7 * em - versionWidth),
+        Math.rint(1.75 * em),
+        em);
+    Visibility.set(entries, model.content().state().isPresent());
     value.show(model.value());
     Visibility.set(
         buttons, model.lifecycle() != Lifecycle.TRACED && !model.isExternal() && !model.isDown());

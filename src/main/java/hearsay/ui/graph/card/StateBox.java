@@ -1,8 +1,9 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.description.Description.Mark;
+import hearsay.journal.description.Description.Row;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.model.CustomContent;
 import hearsay.ui.graph.model.StateExcerpt;
 import hearsay.ui.graph.style.Styles;
 import javafx.css.PseudoClass;
@@ -31,7 +32,7 @@ final class StateBox extends Pane {
   private static final int TIP_COLUMNS = 70;
   private static final int TIP_LINES = 8;
 
-  private record Look(CustomContent content, double width, double height, double em) {}
+  private record Look(Row row, int differsAt, double width, double height, double em) {}
 
   private @Nullable Look shown;
 
@@ -42,30 +43,30 @@ final class StateBox extends Pane {
   }
 
   /// Returns the text of a tooltip, which has room for more of the state.
-  static String tip(CustomContent content) {
+  static String tip(Row row) {
     var room = new StateExcerpt.Room(TIP_COLUMNS, TIP_LINES, _ -> 1);
-    var lines = StateExcerpt.of(content.line(), 0, room).lines();
+    var lines = StateExcerpt.of(row.content(), 0, room).lines();
     return String.join("\n", lines) + "\n\n" + RULE.get("state.tip");
   }
 
-  void show(CustomContent content, Box box, double em) {
+  void show(Row row, int differsAt, Box box, double em) {
     resizeRelocate(box.x(), box.y(), box.width(), box.height());
-    var look = new Look(content, box.width(), box.height(), em);
+    var look = new Look(row, differsAt, box.width(), box.height(), em);
     if (look.equals(shown)) {
       return;
     }
     shown = look;
 
-    pseudoClassStateChanged(CHANGED, look.content().isChanged());
+    pseudoClassStateChanged(CHANGED, row.cells().getFirst().is(Mark.CHANGED));
 
     getChildren().clear();
-    var left = look.content().letter().isEmpty() ? 0 : showLetter(look);
+    var left = look.row().brief().isEmpty() ? 0 : showLetter(look);
     showText(look, left + PADDING * em, box.width() - left - 2 * PADDING * em);
   }
 
   /// Returns the width that the letter takes.
   private double showLetter(Look look) {
-    var letter = look.content().letter();
+    var letter = look.row().brief();
     var width = Math.rint(LETTER_WIDTH * look.em());
     var size = Math.min(LETTER_FONT * look.em(), 0.9 * look.height());
     var x = Math.max(0, (width - size * FittedText.ems(letter, true)) / 2);
@@ -101,7 +102,7 @@ final class StateBox extends Pane {
   private static StateExcerpt excerpt(Look look, double width, double size) {
     var lines = (int) Math.max(1, look.height() / (LINE * size));
     var room = new StateExcerpt.Room(width / size, lines, StateBox::ems);
-    return StateExcerpt.of(look.content().line(), look.content().differsAt(), room);
+    return StateExcerpt.of(look.row().cells().getFirst().figure(), look.differsAt(), room);
   }
 
   private static double ems(int point) {

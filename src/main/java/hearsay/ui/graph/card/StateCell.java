@@ -1,7 +1,8 @@
 package hearsay.ui.graph.card;
 
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Replicas;
-import hearsay.ui.graph.model.CardCell;
 import hearsay.ui.graph.style.Styles;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -41,15 +42,15 @@ final class StateCell extends Region {
   }
 
   /// @param textScale the factor by which the texts shrink; 0 hides them
-  void show(CardCell cell, String shortLabel, double textScale, boolean isSegment) {
+  void show(Cell cell, String shortLabel, double textScale, boolean isSegment) {
     colour(this, cell.colour());
-    Styles.toggle(this, "zero", cell.colour() == CardCell.EMPTY);
-    Styles.toggle(this, "unconfirmed", cell.isUnconfirmed());
+    Styles.toggle(this, "zero", cell.isEmpty());
+    Styles.toggle(this, "unconfirmed", cell.is(Mark.UNCONFIRMED));
     Styles.toggle(this, "segment", isSegment);
-    pseudoClassStateChanged(CHANGED, cell.isChanged());
+    pseudoClassStateChanged(CHANGED, cell.is(Mark.CHANGED));
     show(label, shortLabel, textScale * LABEL_FONT);
     show(figure, cell.figure(), textScale * FIGURE_FONT);
-    pointer.setVisible(cell.isPointedAt());
+    pointer.setVisible(cell.is(Mark.POINTED_AT));
     requestLayout();
   }
 

@@ -2,11 +2,12 @@ package hearsay.ui.graph.card;
 
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Row;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.model.CardCell;
-import hearsay.ui.graph.model.CardModel;
-import hearsay.ui.graph.model.CardState;
+import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.CardTitles;
 import java.util.Arrays;
 import java.util.List;
@@ -15,8 +16,8 @@ import javafx.beans.property.StringProperty;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// A counter's state, drawn as a row of cells or, if those would be illegible, as a stacked bar.
-/// The state of a user's own rule is drawn by a [StateBox].
+/// A node's entries, drawn as a row of cells or, if those would be illegible, as a stacked bar. The
+/// state of a user's own rule is drawn by a [StateBox].
 final class StateRow extends Pane {
   private static final Texts TEXTS = Texts.of(StateRow.class);
   private static final Texts STATE = Texts.of(StateRow.class, "state");
@@ -34,8 +35,10 @@ final class StateRow extends Pane {
   /// The factor by which text may shrink before the row becomes a bar.
   private static final double MIN_SCALE = 0.45;
 
+  private static final Row NO_ENTRIES = new Row(Kind.ENTRIES, "", "", List.of());
+
   private final String node;
-  private @Nullable CardState shown;
+  private @Nullable Row shown;
   private @Nullable StateBox printed;
   private final StringProperty printedTip = new SimpleStringProperty("");
 
@@ -52,24 +55,20 @@ final class StateRow extends Pane {
     if (!printedTip.get().isEmpty()) {
       return printedTip.get();
     }
-    return shown == null || shown.form() != CardState.Form.PROGRESS
+    return shown == null || shown.kind() != Kind.PROGRESS
         ? TEXTS.get("entries.tip") + "\n" + STATE.get("entries.tip")
         : STATE.get("progress.tip");
   }
 
-  static boolean hasContent(CardModel model) {
-    return model.custom() != null || !model.state().cells().isEmpty();
-  }
-
-  void show(CardModel model, double width, double height, double em) {
-    var custom = model.custom();
-    printedTip.set(custom == null ? "" : StateBox.tip(custom));
-    if (custom == null) {
+  void show(CardContent content, double width, double height, double em) {
+    var state = content.state().orElse(NO_ENTRIES);
+    printedTip.set(state.kind() == Kind.PRINTED ? StateBox.tip(state) : "");
+    if (state.kind() != Kind.PRINTED) {
       if (printed != null) {
         getChildren().clear();
         printed = null;
       }
-      show(model.state(), width, height);
+      show(state, width, height);
       return;
     }
     if (printed == null) {
@@ -78,10 +77,10 @@ final class StateRow extends Pane {
       shown = null;
     }
     setPrefSize(width, height);
-    printed.show(custom, new Box(0, 0, width, height), em);
+    printed.show(state, content.differsAt(), new Box(0, 0, width, height), em);
   }
 
-  void show(CardState state, double width, double height) {
+  private void show(Row state, double width, double height) {
     if (state.equals(shown) && width == getPrefWidth() && height == getPrefHeight()) {
       return;
     }
@@ -94,14 +93,14 @@ final class StateRow extends Pane {
     var total = Arrays.stream(needed).sum();
     var gaps = cells.size() - 1;
     var hasPlus =
-        state.form() == CardState.Form.SUM
+        state.kind() == Kind.ENTRIES
             && MIN_PLUS_SCALE * total + gaps * MIN_PLUS_GAP * height <= width;
     var room = (width - total) / Math.max(1, gaps) / height;
     var gap = (hasPlus ? Math.clamp(room, MIN_PLUS_GAP, PLUS_GAP) : GAP) * height;
     var scale = Math.min(1, (width - gaps * gap) / total);
-    var isBar = state.form() != CardState.Form.SUM || scale < MIN_SCALE;
+    var isBar = state.kind() != Kind.ENTRIES || scale < MIN_SCALE;
     var spare = (width - gaps * gap - scale * total) / cells.size();
-    var updates = Math.max(1, cells.stream().mapToDouble(CardCell::updates).sum());
+    var updates = Math.max(1, cells.stream().mapToDouble(Cell::updates).sum());
     setCellCount(cells.size());
     var x = 0.0;
     for (var i = 0; i < cells.size(); i++) {
@@ -116,8 +115,8 @@ final class StateRow extends Pane {
     }
   }
 
-  private static List<String> shortLabels(CardState state) {
-    var labels = state.cells().stream().map(CardCell::label).toList();
+  private static List<String> shortLabels(Row state) {
+    var labels = state.cells().stream().map(Cell::label).toList();
     var width = CardTitles.MIN_WIDTH;
     var tooLong = labels.stream().filter(label -> label.length() > width).toList();
     var shortened = ShortNames.of(tooLong, width, name -> ShortNames.withoutMiddle(name, width));

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.journal.description.Description.Cell;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
@@ -99,10 +100,9 @@ public final class BadgePainter {
     }
   }
 
-  private void cell(
-      Surface surface, MessageContent.Cell cell, boolean hasNewState, Box box, double em) {
+  private void cell(Surface surface, Cell cell, boolean hasNewState, Box box, double em) {
     if (hasNewState) {
-      box(surface, box, CORNER * em, 0, cell.argb(palette));
+      box(surface, box, CORNER * em, 0, argb(cell, palette));
     }
     var ink = hasNewState ? palette.onNode() : palette.muted();
     var y = box.center().y() + 0.4 * em;
@@ -120,7 +120,7 @@ public final class BadgePainter {
   private void lines(
       Surface surface, MessageContent content, boolean hasNewState, Box frame, double em) {
     if (hasNewState) {
-      box(surface, frame, (CORNER + FRAME) * em, 0, content.cells().getFirst().argb(palette));
+      box(surface, frame, (CORNER + FRAME) * em, 0, argb(content.cells().getFirst(), palette));
     }
     var ink = hasNewState ? palette.onNode() : palette.muted();
     var inner = frame.grown(-CELL_PADDING * em);
@@ -147,11 +147,11 @@ public final class BadgePainter {
   }
 
   private void bar(Surface surface, MessageContent content, boolean hasNewState, Box box) {
-    var total = content.cells().stream().mapToDouble(MessageContent.Cell::updates).sum();
+    var total = content.cells().stream().mapToDouble(Cell::updates).sum();
     var x = box.x();
     for (var cell : content.cells()) {
       var width = box.width() * cell.updates() / Math.max(1, total);
-      var color = hasNewState ? cell.argb(palette) : palette.line();
+      var color = hasNewState ? argb(cell, palette) : palette.line();
       surface.fill(x, box.y(), width - 1, box.height(), color);
       x += width;
     }
@@ -176,6 +176,14 @@ public final class BadgePainter {
   public static void box(Surface surface, Box box, double radius, double thickness, int argb) {
     var at = box.center();
     surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, radius, thickness, argb);
+  }
+
+  static int argb(Cell cell, Palette palette) {
+    return switch (cell.colour()) {
+      case Cell.EMPTY, Cell.NEUTRAL -> palette.ink();
+      case Cell.REPLY -> palette.good();
+      default -> palette.node(cell.colour());
+    };
   }
 
   /// A whole font size, so that cached text is reused while the cards are resized.

@@ -1,21 +1,17 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.protocol.Message;
-import hearsay.journal.description.CustomState;
-import hearsay.journal.description.Entry;
-import hearsay.journal.description.OperationLabel;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Row;
+import hearsay.journal.description.PrintedText;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.snapshot.LostUpdates;
-import hearsay.ui.draw.Palette;
-import hearsay.ui.graph.style.NumberText;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a message's badge shows: PN-counter entries, a versioned counter's version and value, a
-/// cart, the state of a user's own rule, broadcast operations, or the purpose of a quorum message.
+/// A message's [Description], cut down to what fits on its badge.
 public record MessageContent(List<Cell> cells, Form form) {
   /// The content of a message that is drawn as a dot.
   public static final MessageContent NONE = new MessageContent(List.of(), Form.GRID);
@@ -29,27 +25,16 @@ public record MessageContent(List<Cell> cells, Form form) {
     LINES
   }
 
-  /// One entry, the versioned pair, a word, or a line about a cart.
-  ///
-  /// @param colour the index of a node colour, [#NEUTRAL] or [#REPLY]
-  /// @param updates the cell's weight in a stacked bar
-  public record Cell(String label, String figure, int colour, double updates) {
-    public static final int NEUTRAL = -1;
-    public static final int REPLY = -2;
-
-    int argb(Palette palette) {
-      return switch (colour) {
-        case NEUTRAL -> palette.ink();
-        case REPLY -> palette.good();
-        default -> palette.node(colour);
-      };
-    }
-  }
-
   private static final Texts BADGES = Texts.of(MessageContent.class, "badges");
+  private static final Texts CART = Texts.of(MessageContent.class, "cart");
+
+  // A badge must fit on a link. The inspector shows what is left out.
   private static final int MAX_LABEL_LENGTH = 7;
   private static final int MAX_PRINTED_LENGTH = 16;
-  private static final int MAX_OPERATION_LINES = 3;
+  private static final int MAX_OPERATIONS = 3;
+  private static final int MAX_SIBLINGS = 2;
+  private static final int MAX_DOTS = 2;
+  private static final int MAX_ENTRIES = 3;
 
   public MessageContent {
     cells = List.copyOf(cells);
@@ -62,116 +47,86 @@ public record MessageContent(List<Cell> cells, Form form) {
   /// Returns the badge for a message.
   ///
   /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row
-  ///   fits, a cart shows only its items, and a user's own counter only its value.
+  ///   fits, a state shows only its value.
   public static MessageContent of(Message message, Replicas replicas, int maxCells) {
-    if (message instanceof Message.Quorum quorum) {
-      return ofQuorum(quorum, replicas);
+    var description = Description.of(message, replicas);
+    var isBrief = maxCells < Replicas.MAX_ROW_ENTRIES;
+    if (!description.value().isEmpty()) {
+      return new MessageContent(
+          isBrief ? List.of(bold(description.value())) : state(description), Form.LINES);
     }
-    if (message instanceof Message.Cart cart) {
-      return CartBadge.of(cart.state().view(), replicas, maxCells < Replicas.MAX_ROW_ENTRIES);
+    if (description.has(Kind.OPERATION)) {
+      var hasVectors = !isBrief || replicas.broadcasts().orElseThrow().columns().size() <= maxCells;
+      return operations(description.rows(), message.operations().size(), hasVectors);
     }
-    if (message instanceof Message.CustomCounter custom) {
-      return ofCustom(custom.state(), maxCells < Replicas.MAX_ROW_ENTRIES);
-    }
-    if (message instanceof Message.OfOperations operations) {
-      return ofOperations(operations, replicas, maxCells);
-    }
-    var pair = LostUpdates.carried(message);
-    var cells =
-        pair == null
-            ? replicas.entries(message).stream().map(MessageContent::cell).toList()
-            : List.of(
-                new Cell(
-                    "v" + NumberText.of(pair.version()), number(pair.counter()), Cell.NEUTRAL, 1));
-    return new MessageContent(cells, cells.size() > maxCells ? Form.BAR : Form.GRID);
+    var cells = description.rows().stream().flatMap(row -> row.cells().stream()).toList();
+    var isBar = cells.size() > maxCells && cells.stream().allMatch(it -> it.replica() != null);
+    return new MessageContent(
+        cells.stream().map(MessageContent::shortened).toList(), isBar ? Form.BAR : Form.GRID);
   }
 
-  /// Shows each amount with its vector. Only a resend names its operations, because a broadcast has
-  /// its operation's name.
-  private static MessageContent ofOperations(
-      Message.OfOperations message, Replicas replicas, int maxCells) {
-    var all = replicas.broadcasts().orElse(null);
-    var operations = message.operations();
-    if (all == null || operations.isEmpty()) {
-      return NONE;
+  /// Returns the lines of a state. They start with its value, unless they name its items.
+  private static List<Cell> state(Description description) {
+    var siblings = description.rows(Kind.SIBLING).size();
+    if (siblings > MAX_SIBLINGS) {
+      return List.of(bold(description.value()), plain(CART.get("siblings", siblings)));
     }
-    var hasVectors = maxCells >= Replicas.MAX_ROW_ENTRIES || all.columns().size() <= maxCells;
-    var listed =
-        operations.size() > MAX_OPERATION_LINES ? MAX_OPERATION_LINES - 1 : operations.size();
     var lines = new ArrayList<Cell>();
-    for (var operation : operations.subList(0, listed)) {
-      var label = OperationLabel.of(operation, all, replicas);
-      var vector = hasVectors ? label.vector() : "";
-      lines.add(
-          message instanceof Message.Resend
-              ? new Cell(vector, label.title(), Cell.NEUTRAL, 1)
-              : new Cell(vector, label.amount(), label.colour(), 1));
+    description.rows().stream()
+        .filter(row -> !row.lines().isEmpty())
+        .forEach(row -> lines.addAll(lines(row)));
+    if (lines.isEmpty() || lines.getFirst().figure().isEmpty()) {
+      lines.addFirst(bold(description.value()));
     }
-    if (listed < operations.size()) {
-      lines.add(new Cell(BADGES.get("more", operations.size() - listed), "", Cell.NEUTRAL, 1));
+    return lines;
+  }
+
+  private static List<Cell> lines(Row row) {
+    return switch (row.kind()) {
+      case SIBLING -> List.of(bold(row.brief()), plain(abridged(row, MAX_ENTRIES)));
+      case DOTS -> List.of(new Cell(abridged(row, MAX_DOTS), row.brief(), Cell.NEUTRAL, 1));
+      case PRINTED -> List.of(plain(PrintedText.line(row.content(), MAX_PRINTED_LENGTH)));
+      case ENTRIES, BAR, PROGRESS, VERSION, TEXT, WARNING, SEEN, DELIVERED, BUFFERED, OPERATION ->
+          List.of(plain((row.brief() + " " + abridged(row, MAX_ENTRIES)).strip()));
+    };
+  }
+
+  private static MessageContent operations(List<Row> rows, int count, boolean hasVectors) {
+    var listed = count > MAX_OPERATIONS ? MAX_OPERATIONS - 1 : count;
+    var lines = new ArrayList<Cell>();
+    for (var row : rows.subList(0, listed)) {
+      var vector = row.cells().getFirst();
+      lines.add(new Cell(hasVectors ? vector.figure() : "", row.brief(), vector.colour(), 1));
+    }
+    if (listed < count) {
+      lines.add(plain(BADGES.get("more", count - listed)));
     }
     return new MessageContent(lines, Form.LINES);
   }
 
-  /// Returns the badge for a user's own counter. A brief badge has only the value.
-  public static MessageContent ofCustom(CustomCounterState state, boolean isBrief) {
-    var value = new Cell("", NumberText.of(state.value()), Cell.NEUTRAL, 1);
-    var isValueEnough = isBrief || state.text().equals(state.value().toString());
-    return new MessageContent(
-        isValueEnough ? List.of(value) : List.of(value, printed(state.text())), Form.LINES);
+  private static String abridged(Row row, int most) {
+    var parts = row.texts();
+    return parts.size() <= most
+        ? String.join(" ", parts)
+        : String.join(" ", parts.subList(0, most)) + " …";
   }
 
-  /// Returns the line for the state of a user's own rule.
-  static Cell printed(String text) {
-    return new Cell(CustomState.line(text, MAX_PRINTED_LENGTH), "", Cell.NEUTRAL, 1);
+  private static Cell bold(String text) {
+    return Cell.of(text, Cell.NEUTRAL);
   }
 
-  /// Names a quorum request, or shows the answer in a reply. A write also shows its entry.
-  public static MessageContent ofQuorum(Message.Quorum message, Replicas replicas) {
-    var cells =
-        switch (message) {
-          case Message.Write write when write.entries().size() == 1 ->
-              List.of(word("write"), cell(replicas.entries(write).getFirst()));
-          case Message.Write _ -> List.of(word("write"));
-          case Message.Read _ -> List.of(word("read"));
-          case Message.ReadRepair _ -> List.of(word("read_repair"));
-          case Message.WriteAck _ -> List.of(new Cell("", "✓", Cell.REPLY, 1));
-          case Message.ReadReply reply ->
-              List.of(new Cell(BADGES.get("read_reply"), value(reply), Cell.REPLY, 1));
-        };
-    return new MessageContent(cells, Form.GRID);
-  }
-
-  /// The sender's value, or an ellipsis if the reply holds only part of the sender's state.
-  private static String value(Message.ReadReply reply) {
-    return reply.entries().hash().equals(reply.hash())
-        ? NumberText.of(reply.entries().value())
-        : "…";
-  }
-
-  private static Cell word(String key) {
-    return new Cell("", BADGES.get(key), Cell.NEUTRAL, 1);
-  }
-
-  private static Cell cell(Entry entry) {
-    var decrements = entry.decrements() == 0 ? "" : "−" + number(entry.decrements());
-    return new Cell(
-        shortened(entry.label()),
-        number(entry.increments()) + decrements,
-        entry.colour(),
-        (double) entry.increments() + entry.decrements());
+  private static Cell plain(String text) {
+    return new Cell(text, "", Cell.NEUTRAL, 1);
   }
 
   /// Keeps both ends of a long name, because names often differ only in a suffix.
-  private static String shortened(String label) {
-    var points = label.codePoints().toArray();
+  private static Cell shortened(Cell cell) {
+    var points = cell.label().codePoints().toArray();
+    if (cell.replica() == null || points.length <= MAX_LABEL_LENGTH) {
+      return cell;
+    }
     var half = MAX_LABEL_LENGTH / 2;
-    return points.length <= MAX_LABEL_LENGTH
-        ? label
-        : new String(points, 0, half) + "…" + new String(points, points.length - half, half);
-  }
-
-  private static String number(long value) {
-    return NumberText.of(BigInteger.valueOf(value));
+    var label = new String(points, 0, half) + "…" + new String(points, points.length - half, half);
+    return new Cell(label, cell.figure(), cell.colour(), cell.updates());
   }
 }

@@ -2,7 +2,7 @@ package hearsay.ui.graph.flight;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.MessageKind;
-import hearsay.journal.description.CustomState;
+import hearsay.journal.description.PrintedText;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -118,7 +118,7 @@ public final class MessageEffects {
     var kind = frame.reason().hasKey("version.old") ? MessageEffect.Kind.REDUNDANT : kind(frame);
     var reason = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
     var text =
-        frame.after().rule().isCustom() ? CustomState.line(reason, MAX_FAULT_LENGTH) : reason;
+        frame.after().rule().isCustom() ? PrintedText.line(reason, MAX_FAULT_LENGTH) : reason;
     var isDiscarded = kind == MessageEffect.Kind.DISCARDED;
     addArrival(kind, frame.link(), shape, isDiscarded ? BADGES.get("discarded") : text, entry);
   }

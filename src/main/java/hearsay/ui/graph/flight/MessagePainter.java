@@ -102,7 +102,7 @@ public final class MessagePainter {
     }
     var cells = flights.content(dot).cells();
     return flights.hasNewState(dot) && cells.size() == 1
-        ? cells.getFirst().argb(palette)
+        ? BadgePainter.argb(cells.getFirst(), palette)
         : palette.ink();
   }
 

@@ -2,13 +2,13 @@ package hearsay.ui.graph.group;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.NumberText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.model.CardModels;
-import hearsay.ui.graph.style.NumberText;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -71,12 +71,12 @@ public final class GroupText {
       return "";
     }
     var front = nodes.stream().max(Comparator.comparing(NodeSnapshot::shownVersion)).orElseThrow();
-    var value = CardModels.value(front, NumberText::of);
+    var value = Description.value(front, NumberText::of);
     var holding =
         snapshot.rule().type().isCounter()
             ? nodes.stream().filter(node -> node.shownValue().equals(front.shownValue())).count()
             : nodes.stream()
-                .filter(node -> CardModels.value(node, NumberText::of).equals(value))
+                .filter(node -> Description.value(node, NumberText::of).equals(value))
                 .count();
     var texts = snapshot.rule().type().isCounter() ? TEXTS : CART;
     if (count == 1) {

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.layout;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.NodeNames;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
@@ -8,6 +7,7 @@ import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Separation;
 import hearsay.ui.graph.model.CardFit;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -84,7 +84,7 @@ public final class CardLayout {
       String topology,
       Map<String, double[]> positions,
       TextSize text) {
-    return plan(width, height, nodes, topology, positions, text, Rule.PN);
+    return plan(width, height, nodes, topology, positions, text, CardForm.COUNTER);
   }
 
   /// Lays out the nodes in an area of `width` × `height` pixels.
@@ -97,14 +97,14 @@ public final class CardLayout {
       String topology,
       Map<String, double[]> positions,
       TextSize text,
-      Rule rule) {
+      CardForm form) {
     var names = NodeNames.sorted(nodes);
     var area = new Box(0, 0, Math.max(1, width), Math.max(1, height));
     var shape = topology.toLowerCase(Locale.ROOT);
-    var sizes = sizes(names.size(), area.width() * area.height(), text, rule).toList();
+    var sizes = sizes(names.size(), area.width() * area.height(), text, form).toList();
     var isSmallMesh = names.size() <= FEW && (shape.equals("mesh") || shape.equals("random"));
     return sizes.stream()
-        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, text, rule) : 0)
+        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, text, form) : 0)
         .map(metrics -> place(area, names, shape, positions, metrics))
         .flatMap(Optional::stream)
         .findFirst()
@@ -115,32 +115,32 @@ public final class CardLayout {
   /// possible, each link has room for a message. The check ignores where the user has dragged
   /// cards, so dragging never resizes them.
   private static int sizesHidingLinks(
-      List<CardMetrics> sizes, Box area, List<String> names, TextSize text, Rule rule) {
+      List<CardMetrics> sizes, Box area, List<String> names, TextSize text, CardForm form) {
     return sizes.stream()
         .filter(metrics -> metrics.size() == CardSize.FULL)
         .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
         .filter(
             plan -> Clearance.haveLineOfSight(List.copyOf(plan.boxes().values()), LINK_CLEARANCE))
-        .max(Comparator.comparingDouble(plan -> messageRoom(plan, text, rule)))
+        .max(Comparator.comparingDouble(plan -> messageRoom(plan, text, form)))
         .map(plan -> sizes.indexOf(plan.metrics()))
         .orElse(0);
   }
 
   /// How much of a message fits on the shortest link, from 0 to 1.
-  private static double messageRoom(CardPlan plan, TextSize text, Rule rule) {
+  private static double messageRoom(CardPlan plan, TextSize text, CardForm form) {
     var em = plan.metrics().em();
     var usualEms = text.isForProjector() ? PROJECTOR_CART_MESSAGE_EMS : CART_MESSAGE_EMS;
     var cartEms = em < BARELY_LEGIBLE * text.smallest() ? MIN_CART_LINK_EMS : usualEms;
-    var needed = rule.type().isCounter() || plan.boxes().size() > 3 ? MESSAGE_ROOM : cartEms * em;
+    var needed = form != CardForm.CART || plan.boxes().size() > 3 ? MESSAGE_ROOM : cartEms * em;
     return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
   }
 
   /// The sizes to try for `count` cards in an area of `pixels` square pixels, best first.
-  static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, Rule rule) {
+  static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, CardForm form) {
     var cards =
-        switch (rule.type()) {
-          case PN, VERSIONED, CUSTOM_COUNTER ->
-              rule.isOperationBased() ? bufferCards(text) : counterCards(text, count);
+        switch (form) {
+          case COUNTER -> counterCards(text, count);
+          case BUFFER -> bufferCards(text);
           case CART -> CartSizes.of(text, count);
         };
     return Stream.concat(cards, discs(text, count))

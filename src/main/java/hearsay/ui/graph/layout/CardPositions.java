@@ -4,6 +4,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
@@ -72,7 +73,7 @@ public final class CardPositions {
       metrics =
           zoom == 1
               ? whole.metrics()
-              : SemanticZoom.metrics(whole, zoom, graphBounds, text, snapshot.rule());
+              : SemanticZoom.metrics(whole, zoom, graphBounds, text, CardForm.of(snapshot));
     }
     return SemanticZoom.transform(isMotionReduced() ? whole : animated, metrics, zoom, graphBounds);
   }

@@ -5,6 +5,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -125,7 +126,7 @@ public final class ClusterLayout {
 
   private CardPlan placed(Collection<String> names, Map<String, double[]> dragged) {
     return CardLayout.plan(
-        width, height, names, snapshot.topology(), dragged, text, snapshot.rule());
+        width, height, names, snapshot.topology(), dragged, text, CardForm.of(snapshot));
   }
 
   private CardPlan withCollapsedCard(CardPlan own, CollapsedNodes collapsed) {

@@ -1,10 +1,10 @@
 package hearsay.ui.graph.layout;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
@@ -18,9 +18,9 @@ public final class SemanticZoom {
 
   /// The largest card size that fits at a zoom factor.
   static CardMetrics metrics(
-      CardPlan whole, double zoom, Box graphBounds, TextSize text, Rule rule) {
+      CardPlan whole, double zoom, Box graphBounds, TextSize text, CardForm form) {
     var centers = whole.boxes().values().stream().map(Box::center).toList();
-    return CardLayout.sizes(centers.size(), graphBounds.width() * graphBounds.height(), text, rule)
+    return CardLayout.sizes(centers.size(), graphBounds.width() * graphBounds.height(), text, form)
         .filter(size -> CardMetrics.LARGEST.compare(size, whole.metrics()) < 0)
         .filter(size -> Clearance.areApart(boxes(centers, zoom, size), CardLayout.gap(size) / 2))
         .findFirst()

@@ -5,6 +5,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
@@ -16,7 +17,6 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.flight.BadgePainter;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.MessageContent;
-import hearsay.ui.graph.flight.MessageContent.Cell;
 import hearsay.ui.graph.flight.MessagePainter;
 import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.graph.geometry.Box;
@@ -231,9 +231,10 @@ public enum GraphSymbol {
 
   private MessageContent content() {
     if (this == REQUEST || this == REPLY) {
-      return MessageContent.ofQuorum(
+      return MessageContent.of(
           this == REPLY ? new Message.WriteAck(0) : new Message.Read(0, PnCounter.empty()),
-          Replicas.of(ClusterSnapshot.EMPTY));
+          Replicas.of(ClusterSnapshot.EMPTY),
+          1);
     }
     if (this == OPERATION) {
       return new MessageContent(List.of(new Cell("", "+1", 0, 1)), MessageContent.Form.LINES);

@@ -4,13 +4,10 @@ import static hearsay.engine.crdt.Item.MILK;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Basis;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.DeliveryOrder;
-import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.VersionedCounter;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
@@ -76,7 +73,8 @@ public final class Legend extends Pane {
       Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden, boolean hasServer) {
     var type = isSetupHidden || cluster.isTraced() ? null : cluster.rule().type();
     var hasBadges = !isSetupHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
-    var hasOperations = type != null && cluster.rule().isOperationBased();
+    var sample = Description.sample(cluster);
+    var hasOperations = type != null && sample.has(Kind.DELIVERED);
     var items =
         Stream.of(Symbol.values())
             .filter(symbol -> symbol == Symbol.DISCOVERY ? hasServer : seen.contains(symbol))
@@ -86,7 +84,7 @@ public final class Legend extends Pane {
                         Stream.ofNullable(
                             hasOperations ? operationItem(symbol) : item(symbol, type, hasBadges)),
                         symbol == Symbol.VERSION && type != null
-                            ? basisItems(cluster)
+                            ? rowItems(sample)
                             : Stream.empty()))
             .toList();
     if (!items.equals(shown) || !language.equals(Language.current())) {
@@ -145,26 +143,16 @@ public final class Legend extends Pane {
     };
   }
 
-  /// Explains the marks on the cards of carts and of a user's own rule. A timestamp is spelt out,
-  /// and needs no item.
-  private static Stream<Item> basisItems(ClusterSnapshot cluster) {
-    var letter = new Item("letter", "pair", "α");
+  /// Explains the notation of the rows on the cards. A timestamp is spelt out, and needs no item.
+  private static Stream<Item> rowItems(Description sample) {
+    if (sample.has(Kind.PRINTED)) {
+      return Stream.of(new Item("letter", "pair", "α"));
+    }
     var vector = new Item("vector", "entry", "n1:2");
-    return cluster.nodes().values().stream()
-        .limit(1)
-        .flatMap(
-            node ->
-                switch (node.state()) {
-                  case PnCounter _, VersionedCounter _ -> Stream.<Item>empty();
-                  case CustomCounterState _ -> Stream.of(letter);
-                  case CartState cart ->
-                      switch (cart.view().basis()) {
-                        case Basis.None _, Basis.Timestamp _ -> Stream.<Item>empty();
-                        case Basis.Printed _ -> Stream.of(letter);
-                        case Basis.Siblings _ -> Stream.of(vector);
-                        case Basis.Dots _ -> Stream.of(new Item("dot", "n1·1"), vector);
-                      };
-                });
+    if (sample.has(Kind.SEEN)) {
+      return Stream.of(new Item("dot", "n1·1"), vector);
+    }
+    return sample.has(Kind.SIBLING) ? Stream.of(vector) : Stream.empty();
   }
 
   private static Label label(Item item) {

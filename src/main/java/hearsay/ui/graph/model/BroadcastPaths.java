@@ -66,11 +66,9 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
     return new BroadcastPaths(origin, Collections.unmodifiableSet(eager), parents(origin, eager));
   }
 
+  /// Only the entries of a state travel along a tree.
   private static boolean hasTrees(ClusterSnapshot snapshot) {
-    return switch (snapshot.rule().type()) {
-      case PN -> !snapshot.rule().isOperationBased();
-      case VERSIONED, CART, CUSTOM_COUNTER -> false;
-    };
+    return snapshot.rule().isStateBasedCounter() && snapshot.rule().type().hasHistory();
   }
 
   private static Map<String, String> parents(String origin, Set<Link> eager) {

@@ -1,9 +1,9 @@
 package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.description.NumberText;
 import hearsay.journal.event.ClientRequest;
 import hearsay.ui.graph.model.CardModel.LineKind;
-import hearsay.ui.graph.style.NumberText;
 import hearsay.ui.model.narration.Badge;
 
 /// The status line at the bottom of a card.

@@ -47,7 +47,7 @@ public record CardMarks(
   /// Adds the operations that are leaving their buffers. They do not slide if `isStill`.
   public CardMarks withReleases(
       Journal journal, ClusterSnapshot snapshot, long wallNanos, boolean isStill) {
-    if (!snapshot.rule().isOperationBased()) {
+    if (snapshot.nodes().size() > Replicas.MAX_BAR_NODES) {
       return this;
     }
     var now = BufferRelease.of(recent(journal, snapshot), wallNanos, isStill);

@@ -19,10 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
 /// @param value the number, or the items of a cart
 /// @param version for example "v5"; empty for a cart, or if the state is unknown
-/// @param state the entries; without cells if they are unknown or the counter has none
-/// @param cart the cart; null on the card of a counter
-/// @param custom the state of a user's own rule; null for a built-in rule or a node that is down
-/// @param buffer the vector and the buffer; null unless an operation-based counter is running
 /// @param slices the updates that this node has and another running node lacks
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
@@ -38,10 +34,7 @@ public record CardModel(
     CardTitles titles,
     String value,
     String version,
-    CardState state,
-    @Nullable CartContent cart,
-    @Nullable CustomContent custom,
-    @Nullable BufferContent buffer,
+    CardContent content,
     List<Slice> slices,
     Tally unconfirmed,
     String line,
@@ -98,10 +91,7 @@ public record CardModel(
         titles,
         value,
         version,
-        hasConclusions || state.form() != CardState.Form.PROGRESS ? state : CardState.NONE,
-        hasConclusions || cart == null ? cart : cart.withoutAnomalies(),
-        hasConclusions || custom == null ? custom : custom.withoutCorrection(),
-        hasConclusions || buffer == null ? buffer : buffer.withoutAwaited(),
+        hasConclusions ? content : content.withoutConclusions(),
         hasConclusions ? slices : List.of(),
         unconfirmed,
         newLine.text(),
@@ -167,14 +157,9 @@ public record CardModel(
     if (!hasLost()) {
       return "";
     }
-    return cart == null
+    return content.cart() == null
         ? TEXTS.get("lost", NodeNames.signed(lost))
         : CART.get("lost", lost.increments());
-  }
-
-  /// The badge text for a value that is wrong for the updates seen; empty if it is right.
-  public String correction() {
-    return custom == null ? "" : custom.correction();
   }
 
   public boolean hasUnconfirmed() {
@@ -188,6 +173,7 @@ public record CardModel(
 
   /// The value as a disc shows it.
   public String shortValue() {
+    var cart = content.cart();
     return cart == null ? value : cart.initials();
   }
 
@@ -200,13 +186,8 @@ public record CardModel(
                 version.isEmpty()
                     ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
                     : TEXTS.get("spoken", value, version.substring(1)),
-                cart == null ? "" : CART.get("spoken", value),
-                cart == null ? "" : cart.anomalies(),
-                custom == null ? "" : custom.description(),
-                cart == null ? "" : String.join("; ", cart.details()),
-                cart == null ? "" : cart.clock(),
-                state.form() == CardState.Form.SUM ? state.entriesText() : "",
-                buffer == null ? "" : buffer.description(),
+                content.cart() == null ? "" : CART.get("spoken", value),
+                content.spoken(),
                 accessibleState(),
                 group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),
                 armedText(),

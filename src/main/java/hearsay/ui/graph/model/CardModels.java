@@ -3,23 +3,22 @@ package hearsay.ui.graph.model;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.NumberText;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.description.Unconfirmed;
-import hearsay.journal.event.CartNames;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.graph.style.AddressText;
-import hearsay.ui.graph.style.NumberText;
 import hearsay.ui.model.narration.Badge;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +42,6 @@ public final class CardModels {
   private static final int EVENT_HOPS = 3;
 
   private static final long MIN_EVENT_NANOS = 4_000_000_000L;
-
-  private static final String UNKNOWN = "?";
 
   private CardModels() {}
 
@@ -107,7 +103,7 @@ public final class CardModels {
           collapsed.model(uiState.selected().equals(CollapsedNodes.NAME), uiState.isReadOnly()));
     }
     var replicas = Replicas.of(snapshot);
-    var custom = custom(snapshot, uiState.marks());
+    var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
     var titles =
         new CardTitles(apart.stream().map(node -> snapshot.displayName(node.name())).toList());
     for (var node : apart) {
@@ -118,21 +114,18 @@ public final class CardModels {
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
-      var cart = cart(snapshot, node, replicas, uiState.marks());
+      var content = contents.of(node, slices);
       models.put(
           node.name(),
           new CardModel(
               node.name(),
               snapshot.displayName(node.name()),
               titles,
-              value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
-              isStateKnown && cart == null
+              Description.value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
+              isStateKnown && content.cart() == null
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
-              CardState.of(node, replicas, unconfirmed, slices, uiState.marks()),
-              cart,
-              custom.get(node.name()),
-              BufferContent.of(node, replicas, uiState.marks()),
+              content,
               slices,
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
@@ -159,26 +152,6 @@ public final class CardModels {
       groups.forEach(group -> group.members().forEach(node -> sides.put(node, group.index())));
     }
     return sides;
-  }
-
-  private static Map<String, CustomContent> custom(ClusterSnapshot snapshot, CardMarks marks) {
-    return snapshot.rule().isCustom() ? CustomContent.of(snapshot, marks) : Map.of();
-  }
-
-  /// Returns what a node shows: a counter's value in the given format, or the items of a cart.
-  public static String value(NodeSnapshot node, Function<BigInteger, String> format) {
-    return switch (node.state()) {
-      case CounterState _ -> node.hasKnownValue() ? format.apply(node.shownValue()) : UNKNOWN;
-      case CartState cart -> CartNames.items(cart.items());
-    };
-  }
-
-  private static @Nullable CartContent cart(
-      ClusterSnapshot snapshot, NodeSnapshot node, Replicas replicas, CardMarks marks) {
-    return switch (node.state()) {
-      case CounterState _ -> null;
-      case CartState cart -> CartContents.of(node, cart, snapshot, replicas, marks);
-    };
   }
 
   /// Names the pair that a message has just overwritten, or explains a node's new, unused entry.
@@ -282,16 +255,11 @@ public final class CardModels {
       return false;
     }
     var own = snapshot.running().getFirst();
-    boolean isSumRight =
-        switch (own.state()) {
-          case PnCounter _, VersionedCounter _ ->
-              // A duplicate and a loss of operations can cancel out.
-              !snapshot.rule().isOperationBased()
-                  && own.shownValue().equals(snapshot.operations().value())
-                  && snapshot.nodes().values().stream()
-                      .allMatch(node -> node.lost().equals(Tally.ZERO));
-          case CartState _, CustomCounterState _ -> false;
-        };
+    // Other rules need the verdict: a duplicate and a loss can cancel out in their sum.
+    var isSumRight =
+        snapshot.rule().isStateBasedCounter()
+            && own.shownValue().equals(snapshot.operations().value())
+            && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
     // The local sum does not include updates made by external nodes.
     return (isSumRight || Verdict.of(snapshot).isConverged())
         && snapshot.nodes().values().stream()

@@ -3,32 +3,17 @@ package hearsay.ui.graph.model;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.event.CartNames;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A cart as its card draws it: the items, and what the rule decides by.
+/// The items and the clock on the card of a cart.
 ///
 /// @param slots one for every [Item], so that each item keeps its place on all cards
-/// @param hasDots whether the slots need room for dots
-/// @param rows the lines below the items on a full card, at most [#MAX_ROWS]
-/// @param summary the lines below the items on a small card, at most [#MAX_SUMMARY_ROWS]
-/// @param hasSiblings whether a small card needs room for two lines
 /// @param time the running clock and its error; empty unless timestamps decide
 /// @param clock how wrong the node's clock is; empty if it is correct
-/// @param details what the rule decides by, unabridged, for tooltips and screen readers
-public record CartContent(
-    List<Slot> slots,
-    boolean hasDots,
-    List<Row> rows,
-    List<Row> summary,
-    boolean hasSiblings,
-    String time,
-    String clock,
-    List<String> details) {
-  static final int MAX_ROWS = 3;
-  static final int MAX_SUMMARY_ROWS = 2;
-
+public record CartContent(List<Slot> slots, String time, String clock) {
   private static final Texts CART = Texts.of(CartContent.class, "cart");
 
   /// How an item differs from the expected cart of the updates that the node has seen.
@@ -50,42 +35,13 @@ public record CartContent(
   ///
   /// @param isChanged whether the item or its dots have just changed
   public record Slot(
-      Item item, boolean isInCart, List<Dot> dots, boolean isChanged, Anomaly anomaly) {}
-
-  /// One add that keeps an item in the cart.
-  ///
-  /// @param colour the index of the colour of the node that added the item
-  public record Dot(String text, int colour) {}
-
-  /// A line of text, which may be followed by a version vector.
-  ///
-  /// @param brief the text to use if there is no room for `text`
-  /// @param isWarning whether the line reports a discarded update
-  public record Row(String text, String brief, List<CardCell> vector, boolean isWarning) {
-    static Row of(String text) {
-      return new Row(text, text, List.of(), false);
-    }
-
-    static Row warning(String text) {
-      return new Row(text, text, List.of(), true);
-    }
-  }
-
-  /// Returns the summary for a card that has room for one line only.
-  public Row oneLine() {
-    return switch (summary.size()) {
-      case 0 -> Row.of("");
-      case 1 -> summary.getFirst();
-      default -> Row.of(CART.get("siblings", details.size()));
-    };
-  }
+      Item item, boolean isInCart, List<Cell> dots, boolean isChanged, Anomaly anomaly) {}
 
   CartContent withoutAnomalies() {
     var plain =
         slots.stream()
             .map(it -> new Slot(it.item, it.isInCart, it.dots, it.isChanged, Anomaly.NONE));
-    return new CartContent(
-        plain.toList(), hasDots, rows, summary, hasSiblings, time, clock, details);
+    return new CartContent(plain.toList(), time, clock);
   }
 
   /// Returns "eggs: lost", for screen readers.

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.description.Description;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -40,7 +41,7 @@ public final class GraphDescription {
                                 .get(
                                     "heard.says",
                                     now.displayName(node.name()),
-                                    CardModels.value(node, Object::toString)),
+                                    Description.value(node, Object::toString)),
                             links(now, node.name()))
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(", ", "", ".")))

@@ -3,6 +3,9 @@ package hearsay.ui.graph.model;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Row;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -18,7 +21,7 @@ import java.util.TreeMap;
 /// share is empty on the nodes with the fewest of the entry's updates, and full on those with the
 /// most.
 ///
-/// @param colour the index of a node colour, or [CardCell#NEUTRAL]
+/// @param colour the index of a node colour, or [Cell#NEUTRAL]
 /// @param from the start, as a fraction of the pie
 public record Slice(int colour, double from, double to) {
   /// If more entries differ, neighbouring entries share a slice.
@@ -60,12 +63,25 @@ public record Slice(int colour, double from, double to) {
     return pies;
   }
 
+  /// Lays the slices of a pie out in a bar.
+  static Row progress(List<Slice> slices) {
+    var cells = new ArrayList<Cell>();
+    var end = 0.0;
+    for (var slice : slices) {
+      cells.add(new Cell("", "", Cell.EMPTY, slice.from() - end));
+      cells.add(new Cell("", "", slice.colour(), slice.to() - slice.from()));
+      end = slice.to();
+    }
+    cells.add(new Cell("", "", Cell.EMPTY, 1 - end));
+    return new Row(Kind.PROGRESS, "", "", cells);
+  }
+
   private static List<Share> shares(List<ReplicaState> states) {
     int largest = states.stream().mapToInt(it -> PnOperations.of(it).size()).max().orElse(0);
     var shares = new ArrayList<Share>();
     if (largest == 0 || (long) states.size() * Math.max(largest, states.size()) > MAX_COMPARED) {
       var versions = states.stream().mapToDouble(it -> it.version().doubleValue()).toArray();
-      shares.add(new Share(CardCell.NEUTRAL, versions));
+      shares.add(new Share(Cell.NEUTRAL, versions));
     } else {
       var updates = new HashMap<ActorId, double[]>();
       for (var i = 0; i < states.size(); i++) {

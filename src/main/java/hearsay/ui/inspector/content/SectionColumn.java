@@ -37,6 +37,9 @@ public record SectionColumn(double ems, boolean isFigures, boolean isRightAligne
   /// Columns for a label and a value.
   public static final List<SectionColumn> FACTS = List.of(text(5.6), rest());
 
+  /// Like [#FACTS], but the labels wrap.
+  public static final List<SectionColumn> HALVES = List.of(rest(), rest());
+
   public static final List<SectionColumn> FULL_WIDTH = List.of(rest());
 
   /// One wrapping column in a fixed-width font.

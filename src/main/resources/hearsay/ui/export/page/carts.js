@@ -1,14 +1,4 @@
-// Draws carts on cards and messages. Their rows are objects: a card has `slots`, and a message has `lines`.
-const cartOf = row => data.rows[row]?.slots && data.rows[row];
-const linesOf = row => data.rows[row]?.lines;
-
-// Writes a text, which shrinks if it is wider than `room`. The parent must be displayed.
-function writeWithin(parent, words, style, [x, y], size, room) {
-  const text = svg('text', parent, { class: style, x, y, 'font-size': size });
-  text.append(...words);
-  text.setAttribute('font-size', size * Math.min(1, room / text.getComputedTextLength()));
-  return text;
-}
+// Draws the items of a cart on its card.
 
 // The parts of the window's pictures of milk, eggs and bread, in a square of 24 units.
 const PICTURES = [{ 'M8 1h8v3l3 5v14H5V9l3-5z': 'white', 'M8 1h8v3H8zM5 13h14v6H5z': '#3D8BE0' },
@@ -27,45 +17,16 @@ function drawSlots(parent, slots, old, [x, y, width, height], em) {
     const picture = svg('g', isIn && tile, { stroke: '#2A2E35', transform: `translate(${left + gap} ${baseline - 0.35 * size - side / 2}) scale(${side / 24})` });
     for (const [d, fill] of Object.entries(PICTURES[place])) svg('path', picture, { d, fill });
     writeWithin(tile, [name], 'item-name', [left + (room + side + (isIn ? gap : 0)) / 2, baseline], size, room - side - (isIn ? 2 : 1) * gap);
-    const spans = dots.map(([words, colour]) => Object.assign(svg('tspan', null, { fill: `var(--${colour})` }), { textContent: words + ' ' }));
+    const spans = dots.map(dot => data.cells[dot]).map(([, words, colour]) => Object.assign(svg('tspan', null, { fill: `var(--${colour})` }), { textContent: words + ' ' }));
     if (dots.length) writeWithin(tile, spans, 'dots', [left + room / 2, y + 0.87 * height], 0.75 * size, room - gap);
   });
 }
 
-// Draws the items and, below them, what the rule decides by: lines of text that may end in a version vector.
-function drawCart(parent, cart, before, [, , width, height], em, isFull) {
+// Draws the items and, below them, what the rule decides by.
+function drawCart(parent, state, [, , width, height], em, isFull) {
   const pad = (isFull ? 0.55 : 0.25) * em, inner = width - 2 * pad, top = pad + 1.75 * em, tiles = (isFull ? 2.7 : 2.15) * em;
-  drawSlots(parent, cart.slots, before.slots, [pad, top, inner, tiles], em);
-  const notes = cart.printed ? [] : isFull ? cart.notes : [cart.summary], first = top + tiles + 0.2 * em;
-  if (cart.printed) drawPrinted(parent, cart.printed, [pad, first, inner, height - pad / 2 - first], em);
-  const step = Math.min(1.7 * em, (height - pad / 2 - first) / Math.max(1, notes.length));
-  notes.forEach(([words, isWarning, vector], place) => {
-    const y = first + place * step, room = Math.min(0.62 * inner, cellsOf(vector).length * 2.7 * em);
-    writeWithin(parent, [words], isWarning ? 'note warning' : 'note', [pad, y + step / 2 + 0.3 * em], 0.95 * em, inner - room - 0.2 * em);
-    if (room) drawVector(parent, vector, [width - pad - room, y + 0.05 * step, room, 0.9 * step], em);
-  });
+  const cart = contentOf(state.row), first = top + tiles + 0.2 * em;
+  drawSlots(parent, cart.slots, contentOf(state.before).slots ?? cart.slots, [pad, top, inner, tiles], em);
+  drawRows(parent, state, (isFull ? cart.notes : cart.summary).map(rowOf), [pad, first, inner, height - pad / 2 - first], em);
   if (cart.clock) writeWithin(parent, [cart.clock], 'clock warning', [width / 2, pad + 1.1 * em], 0.95 * em, inner - 6 * em);
-}
-
-// A version vector has a cell for each replica, with its name and number on one line.
-function drawVector(parent, row, [x, y, width, height], em) {
-  const cells = cellsOf(row), step = width / cells.length;
-  cells.forEach(([label, number, colour, weight], place) => {
-    const group = svg('g', parent, { class: weight ? 'entry' : 'entry empty', style: `--origin: var(--${colour})` });
-    svg('rect', group, { x: x + place * step + 1, y, width: step - 2, height, rx: 4 });
-    writeWithin(group, [`${label}:${number}`], '', [x + (place + 0.5) * step, y + height / 2 + 0.3 * em], 0.9 * em, step - 4);
-  });
-}
-
-// The width and height of a message with these lines, each of which has a bold and a plain part.
-const linesSize = (lines, size) =>
-  [size * (0.6 + CHARACTER * Math.max(...lines.map(line => line.join(' ').trim().length))), 1.25 * size * lines.length];
-
-function drawLines(parent, lines, height) {
-  const step = height / lines.length;
-  lines.forEach(([bold, plain], place) => {
-    const text = svg('text', parent, { class: 'line', y: (place + 0.78) * step - height / 2, 'font-size': step / 1.25 });
-    svg('tspan', text, { 'font-weight': 700 }).append(bold);
-    text.append(bold && plain ? ' ' + plain : plain);
-  });
 }

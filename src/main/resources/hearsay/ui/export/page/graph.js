@@ -20,11 +20,11 @@ if (links.length > 150) {
   lines.style.setProperty('--strength', Math.max(0.06, 120 / links.length));
 }
 const nodes = data.nodes.map(node => {
-  if (!node.box) return { ...node, card: svg('g', null) };
+  if (!node.box) return { ...node, buffered: waitsOf(node.states), card: svg('g', null) };
   const [x, y, width, bottom] = node.box, height = bottom - data.bufferHeight, isFull = data.card === 'full', isDot = data.card === 'dot';
   const card = svg('g', cards, { transform: `translate(${x} ${y})` });
   svg('rect', card, { class: 'card', width, height: bottom, rx: isDot ? width / 2 : 0.8 * em });
-  const hasRow = !isDot && data.rows.length > 0 && height > 3 * em, pad = (isFull ? 0.55 : 0.25) * em;
+  const hasRow = !isDot && data.contents.some(content => content.rows.length) && height > 3 * em, pad = (isFull ? 0.55 : 0.25) * em;
   const rowHeight = hasRow ? (isFull ? 0.29 : 0.44) * height : 0, rowBox = hasRow && [pad, height - pad - rowHeight, width - 2 * pad, rowHeight];
   const size = isFull ? 0.38 * height : isDot ? Math.max(8, 0.4 * width) : 1.8 * em;
   const text = (name, left, top, size) => svg('text', card, { class: name, x: left, y: top, 'font-size': size });
@@ -38,7 +38,7 @@ const nodes = data.nodes.map(node => {
   const life = text('life loss', width / 2, bottom + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
   const request = text('life loss', width / 2, bottom + 1.1 * em, em);
   const room = isDot ? 0.85 * width : isInline ? 0.4 * width : width - (isFull ? 5 : 1.4) * em, entries = card.insertBefore(svg('g'), life);
-  return { ...node, card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, request, isDot, room, size, whole: svg('title', card) };
+  return { ...node, buffered: waitsOf(node.states), card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, request, isDot, room, size, whole: svg('title', card) };
 });
 
 const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
@@ -55,29 +55,27 @@ const HIGHLIGHT = 1200;
 
 function showNode(node, time) {
   const [, , status = '', tone = 'ink'] = node.requests.findLast(([at]) => at <= time) ?? [];
-  const state = { ...stateOf(node, time), status, buffer: bufferOf(node, time), before: stateOf(node, time - HIGHLIGHT).row };
+  const state = { ...stateOf(node, time), status, before: stateOf(node, time - HIGHLIGHT).row };
   node.card.style.display = state.life === 'gone' || !node.box ? 'none' : '';
   if (node.shown === JSON.stringify(state) || !node.box) return state;
   node.shown = JSON.stringify(state);
   node.card.classList.toggle('down', isDown(state));
-  const printed = printedOf(state.row);
-  node.loss.textContent = printed?.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
+  const content = contentOf(state.row), hasBuffer = rowsOf(state.row, 'DELIVERED').length > 0;
+  node.loss.textContent = content.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
   node.request.textContent = isDown(state) ? '' : status;
   node.request.style.fill = `var(--${tone})`;
-  node.whole.textContent = [state.title, cartOf(state.row)?.details, printed?.tip].filter(Boolean).join(': ');
+  node.whole.textContent = [state.title, content.details].filter(Boolean).join(': ');
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
-  const cart = cartOf(state.row);
-  node.value.textContent = !cart ? state.value : node.isDot ? cart.initials : '';
+  node.value.textContent = !content.slots ? state.value : node.isDot ? content.initials : '';
   node.value.setAttribute('font-size', node.size);
   node.value.setAttribute('font-size', node.size * Math.min(1, node.valueRoom / node.value.getComputedTextLength()));
-  node.version.textContent = data.hasVectors ? '' : state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
+  node.version.textContent = hasBuffer ? '' : state.version && 'v' + (state.version.length > 6 ? brief(Number(state.version.replace(/\D/g, ''))) : state.version);
   node.life.textContent = state.life === 'running' || data.card !== 'full' ? '' : say[state.life];
   node.chip.setAttribute('width', node.label.getComputedTextLength() + 0.8 * em);
   node.entries.replaceChildren();
-  if (data.hasVectors && !isDown(state)) drawBuffer(node.entries, state, node.box, em);
-  if (cart && !node.isDot) drawCart(node.entries, cart, cartOf(state.before) ?? cart, node.box, em, data.card === 'full');
-  else if (node.rowBox && printed) drawPrinted(node.entries, printed, node.rowBox, em);
-  else if (node.rowBox) drawEntries(node.entries, state.row, node.rowBox, state.before);
+  if (hasBuffer) drawBuffer(node.entries, state.row, node.box, em);
+  if (content.slots && !node.isDot) drawCart(node.entries, state, node.box, em, data.card === 'full');
+  else if (node.rowBox) drawRows(node.entries, state, rowsOf(state.row, 'VERSION'), node.rowBox, em);
   return state;
 }
 
@@ -213,10 +211,9 @@ function showWords(time, states) {
     const others = isCut => links.filter(link => link.isThere && link.isCut === isCut && (link.from === number || link.to === number))
       .map(link => states[link.from === number ? link.to : link.from].title).join(', ');
     const linked = others(false), severed = others(true);
-    const cart = cartOf(states[number].row), printed = printedOf(states[number].row);
-    return [filled(say.node, states[number].title, states[number].value), cart?.details, cart?.clock, states[number].status,
-      data.hasVectors && states[number].version, bufferText(states[number].buffer),
-      printed?.correction, printed?.tip, linked && filled(say.linked, linked), severed && filled(say.severed, severed)].filter(Boolean).join(', ');
+    const { details, clock, correction } = contentOf(states[number].row);
+    return [filled(say.node, states[number].title, states[number].value), details, clock, states[number].status,
+      correction, linked && filled(say.linked, linked), severed && filled(say.severed, severed)].filter(Boolean).join(', ');
   });
   graph.setAttribute('aria-label', say.graph + ': ' + described.filter(Boolean).join('; '));
 }

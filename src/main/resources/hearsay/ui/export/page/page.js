@@ -32,7 +32,7 @@ function play(isOn) {
   if (isOn) { before = performance.now(); requestAnimationFrame(tick); } else show(time);
 }
 
-const steps = [...new Set(nodes.flatMap(node => [...node.states.filter((_, at) => at % STATES === 0), ...node.buffered.map(wait => wait.since)]))].sort((one, other) => one - other);
+const steps = [...new Set(nodes.flatMap(node => node.states.filter((_, at) => at % STATES === 0)))].sort((one, other) => one - other);
 const jump = moment => { play(false); show(moment); };
 const keys = {
   ' ': () => play(!isPlaying),
@@ -53,7 +53,7 @@ byId('moment').max = data.end;
   .forEach(([id, key]) => byId(id).setAttribute(id === 'play' ? 'title' : 'aria-label', say[key]));
 // The two directions are cut separately, so a link is briefly cut one way.
 const hasWay = test => links.some(link => link.states.some((way, at) => at % 3 === 1 && test(way) && !(link.states[at + 2] < link.states[at - 1] + 500)));
-const MESSAGE = data.rows.length && data.card !== 'dot' ? 'M-9-6H3L9 0L3 6H-9Z' : 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0';
+const MESSAGE = data.contents.some(content => content.rows.length) && data.card !== 'dot' ? 'M-9-6H3L9 0L3 6H-9Z' : 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0';
 [['frame', 'taught', MESSAGE], ['frame old', 'nothing', MESSAGE], ['frame old', 'digest', 'M0-6L6 0L0 6L-6 0Z'], ['frame lost', 'lost', 'M-7-7L7 7M7-7L-7 7'],
   data.frames.some((kind, at) => at % FRAME === 5 && kind === REPLY) && ['frame reply', 'reply', MESSAGE],
   ...nodes.some(node => node.buffered.length) ? [['wait', 'buffered', 'M-6 0a6 6 0 1 0 12 0a6 6 0 1 0-12 0'], ['frame', 'released', 'M0-8L8 0L0 8L-8 0Z']] : [],

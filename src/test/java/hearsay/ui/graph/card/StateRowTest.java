@@ -86,7 +86,7 @@ class StateRowTest {
         WaitForAsyncUtils.asyncFx(
             () -> {
               var row = new StateRow("n1");
-              row.show(Objects.requireNonNull(cards.get("n1")).state(), 200, 40);
+              row.show(Objects.requireNonNull(cards.get("n1")).content(), 200, 40, 16);
               return List.copyOf(row.getChildren());
             }));
   }

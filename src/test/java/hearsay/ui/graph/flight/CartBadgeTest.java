@@ -6,13 +6,14 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.description.CartText;
+import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
 import hearsay.ui.graph.CartWorld;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CartBadgeTest {
-  private static final Texts CART = Texts.of(CartBadge.class, "cart");
+  private static final Texts ROWS = Texts.of(Description.class, "rows");
 
   @Test
   void messageShowsItsItemsAndWhatTheRuleDecidesBy() {
@@ -22,7 +23,7 @@ class CartBadgeTest {
         .containsExactly("milk, eggs", Texts.of(CartText.class, "cart").get("stamp", "0:02", "n2"));
     assertThat(lines(Rule.SIBLINGS, most)).containsExactly("milk, eggs", "n1:1 n2:1");
     assertThat(lines(Rule.OR_SET, most))
-        .containsExactly("milk n1·1", "eggs n2·1", CART.get("seen.message", "n1:1 n2:1"));
+        .containsExactly("milk n1·1", "eggs n2·1", ROWS.get("seen.brief") + " n1:1 n2:1");
   }
 
   @Test

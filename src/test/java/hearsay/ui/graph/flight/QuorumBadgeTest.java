@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.Story;
+import hearsay.journal.description.Description;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.QuorumStory;
 import hearsay.ui.draw.Palette;
@@ -21,8 +22,7 @@ class QuorumBadgeTest {
     story.send("n3", "n1");
     story.send("n3", "n1", new Message.Write(1, PnOperations.of(story.node("n3").state())));
 
-    assertThat(figures())
-        .containsExactly(Texts.of(MessageContent.class, "badges").get("write"), "1");
+    assertThat(figures()).containsExactly(Texts.of(Description.class, "rows").get("write"), "1");
   }
 
   @Test
@@ -40,7 +40,7 @@ class QuorumBadgeTest {
     return new GraphPainter(Palette.of(false), plan, false)
         .badges(flights, 0).keySet().stream()
             .flatMap(dot -> flights.content(dot).cells().stream())
-            .map(MessageContent.Cell::figure)
+            .map(Description.Cell::figure)
             .toList();
   }
 }

@@ -2,11 +2,11 @@ package hearsay.ui.graph.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -66,6 +66,6 @@ class MagnifierTest {
   private static CardPlan seen(CardPlan whole, double zoom) {
     var ground = new Box(0, 0, zoom * AREA.width(), zoom * AREA.height());
     return SemanticZoom.transform(
-        whole, SemanticZoom.metrics(whole, zoom, ground, TEXT, Rule.PN), zoom, ground);
+        whole, SemanticZoom.metrics(whole, zoom, ground, TEXT, CardForm.COUNTER), zoom, ground);
   }
 }

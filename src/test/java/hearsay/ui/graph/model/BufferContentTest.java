@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
-import hearsay.journal.description.OperationLabel;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Row;
 import hearsay.journal.event.JournalEvent;
 import hearsay.story.Stories;
 import java.util.List;
@@ -17,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BufferContentTest {
-  private static final Texts STATE = Texts.of(BufferContent.class, "state");
+  private static final Texts STATE = Texts.of(CardContent.class, "state");
+  private static final Texts ROWS = Texts.of(Description.class, "rows");
+
   private static final String TWO_AUTHORS = "n1+1>m1 m1>n2 n2-1>m2 m2>n3";
   private static final long LATER_MILLIS = 60_000;
 
@@ -25,20 +29,20 @@ class BufferContentTest {
   void causalOrderShowsTheBufferedOperationAndWhatItNeeds() throws Exception {
     var card = n3(play(Rule.OPERATIONS_CAUSAL, TWO_AUTHORS), LATER_MILLIS);
 
-    var buffer = requireNonNull(card.buffer());
-    assertThat(buffer.vector()).isEqualTo("(0, 0, 0)");
-    assertThat(buffer.operations())
-        .extracting(OperationLabel::text)
+    var buffer = card.content();
+    assertThat(buffer.rows(Kind.DELIVERED).getFirst().content()).isEqualTo("(0, 0, 0)");
+    assertThat(buffer.rows(Kind.BUFFERED))
+        .extracting(Row::sentence)
         .containsExactly("m2 −1 (1, 1, 0)");
-    assertThat(card.accessibleText()).contains("m2 −1", STATE.get("buffer.until", "m1"));
+    assertThat(card.accessibleText()).contains("m2 −1", ROWS.get("buffer.until", "m1"));
     assertThat(card.withoutConclusions().accessibleText()).contains("m2").doesNotContain("m1");
   }
 
   @ParameterizedTest
   @CsvSource({"OPERATIONS_FIFO, buffer.empty", "OPERATIONS_ARRIVAL, buffer.none"})
   void weakerOrdersCountTheOperationInTheVector(Rule rule, String note) throws Exception {
-    assertThat(n3(play(rule, TWO_AUTHORS), 0).buffer())
-        .isEqualTo(new BufferContent("(0, 1, 0)", List.of(), 0, 0, 0, STATE.get(note)));
+    assertThat(n3(play(rule, TWO_AUTHORS), 0).content().sentences())
+        .endsWith(ROWS.get("vector") + " (0, 1, 0)", ROWS.get(note));
   }
 
   @Test
@@ -50,8 +54,8 @@ class BufferContentTest {
 
     assertThat(
             LongStream.range(0, 40)
-                .mapToObj(tenths -> requireNonNull(n3(journal, 100 * tenths).buffer()))
-                .map(it -> it.released() + " of " + names(it))
+                .mapToObj(tenths -> n3(journal, 100 * tenths).content())
+                .map(it -> it.rows(Kind.OPERATION).size() + " of " + names(it))
                 .distinct())
         .containsExactly("2 of [m2, m3, m5]", "1 of [m3, m5]", "0 of [m5]");
   }
@@ -59,14 +63,14 @@ class BufferContentTest {
   @Test
   void longBufferListsItsOldestOperationsAndCountsAll() throws Exception {
     var story = new StringBuilder("n1+1>m1");
-    for (var i = 2; i <= 8; i++) {
+    for (var i = 2; i <= 23; i++) {
       story.append(" n1+1>m%d m%d>n3".formatted(i, i));
     }
 
-    var buffer = requireNonNull(n3(play(Rule.OPERATIONS_FIFO, story.toString()), 0).buffer());
+    var buffer = n3(play(Rule.OPERATIONS_FIFO, story.toString()), 0).content();
 
-    assertThat(names(buffer)).containsExactly("m2", "m3", "m4", "m5");
-    assertThat(buffer.countText()).isEqualTo(STATE.get("buffer.count", 7));
+    assertThat(names(buffer)).hasSize(20).startsWith("m2", "m3", "m4", "m5");
+    assertThat(buffer.bufferedText()).isEqualTo(STATE.get("buffer.count", 22));
   }
 
   @Test
@@ -75,20 +79,22 @@ class BufferContentTest {
     for (var entry : play(Rule.OPERATIONS_CAUSAL, TWO_AUTHORS).read(0, Integer.MAX_VALUE)) {
       journal.append(entry.event());
     }
-    assertThat(n3(journal, 0).buffer()).isNotNull();
+    assertThat(n3(journal, 0).content().has(Kind.DELIVERED)).isTrue();
 
     journal.append(new JournalEvent.NodeCrashed("n3"));
 
-    assertThat(n3(journal, 0).buffer()).isNull();
-    assertThat(n3(play(Rule.PN, TWO_AUTHORS), 0).buffer()).isNull();
+    assertThat(n3(journal, 0).content().has(Kind.DELIVERED)).isFalse();
+    assertThat(n3(play(Rule.PN, TWO_AUTHORS), 0).content().has(Kind.DELIVERED)).isFalse();
   }
 
   private static Journal play(Rule rule, String story) throws Exception {
     return Stories.record(rule, story).journal();
   }
 
-  private static List<String> names(BufferContent buffer) {
-    return buffer.operations().stream().map(OperationLabel::name).toList();
+  private static List<String> names(CardContent buffer) {
+    return buffer.rows(Kind.OPERATION, Kind.BUFFERED).stream()
+        .map(row -> row.label().replaceFirst(" .*", ""))
+        .toList();
   }
 
   /// Returns n3's card at a time after the last arrival.

@@ -7,8 +7,8 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.description.NumberText;
 import hearsay.ui.graph.GraphWorld;
-import hearsay.ui.graph.style.NumberText;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
@@ -27,8 +27,8 @@ class CardModelsTest {
 
     var shown = shown(world, NONE);
 
-    assertThat(shown.get("n1").state()).isEqualTo(shown.get("n3").state());
-    assertThat(shown.get("n1").state()).isNotEqualTo(shown.get("n2").state());
+    assertThat(shown.get("n1").content()).isEqualTo(shown.get("n3").content());
+    assertThat(shown.get("n1").content()).isNotEqualTo(shown.get("n2").content());
   }
 
   @Test
@@ -113,7 +113,7 @@ class CardModelsTest {
     assertThat(card.isExternal()).isTrue();
     assertThat(card.value()).isEqualTo("?");
     assertThat(card.version()).isEmpty();
-    assertThat(card.state().cells()).isEmpty();
+    assertThat(card.content().state()).isEmpty();
     assertThat(card.line()).isEqualTo(GRAPH.text("silent"));
     assertThat(card.accessibleText())
         .isEqualTo("127.0.0.1:9001: " + GRAPH.text("spoken.foreign") + ", " + GRAPH.text("silent"));
@@ -139,8 +139,8 @@ class CardModelsTest {
     var shown = shown(world, NONE);
     assertThat(shown.get("127.0.0.1:9001").value()).isEqualTo("1");
     assertThat(shown.get("127.0.0.1:9001").version()).isEqualTo("v1");
-    assertThat(shown.get("127.0.0.1:9001").state()).isEqualTo(shown.get("n1").state());
-    assertThat(shown.get("n2").state()).isNotEqualTo(shown.get("n1").state());
+    assertThat(shown.get("127.0.0.1:9001").content()).isEqualTo(shown.get("n1").content());
+    assertThat(shown.get("n2").content()).isNotEqualTo(shown.get("n1").content());
   }
 
   @ParameterizedTest

@@ -7,6 +7,8 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Mark;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
@@ -39,8 +41,8 @@ class CardStatesTest {
 
     assertThat(card(story, "n1").hasUnconfirmed()).isFalse();
     assertThat(card(story, "n3").unconfirmed()).isEqualTo(new Tally(2, 1));
-    assertThat(card(story, "n3").state().cells())
-        .map(CardCell::isUnconfirmed)
+    assertThat(card(story, "n3").content().state().orElseThrow().cells())
+        .map(cell -> cell.is(Mark.UNCONFIRMED))
         .containsExactly(false, true, false, false, false);
     assertThat(card(story, "n3").accessibleText()).contains(STATE.get("unconfirmed", "+2 −1"));
 
@@ -86,7 +88,7 @@ class CardStatesTest {
 
     assertThat(cards).map(CardModel::value).containsExactly("1", "1", "0", "0");
     assertThat(cards).map(CardModel::slices).doesNotHaveDuplicates();
-    assertThat(cards).map(CardModel::state).doesNotHaveDuplicates();
+    assertThat(cards).map(CardModel::content).doesNotHaveDuplicates();
     assertThat(cards).allMatch(card -> card.withoutConclusions().slices().isEmpty());
   }
 
@@ -124,12 +126,12 @@ class CardStatesTest {
   void versionedCardNamesTheOverwrittenPairInsteadOfRepeatingItsOwn() {
     var versioned = Story.of(Rule.VERSIONED, names(2)).click("n1", 1);
     versioned.click("n2", 1).click("n2", -1);
-    assertThat(card(versioned, "n2").slices()).containsExactly(new Slice(CardCell.NEUTRAL, 0, 1));
+    assertThat(card(versioned, "n2").slices()).containsExactly(new Slice(Cell.NEUTRAL, 0, 1));
 
     var card = card(versioned.tell("n2", "n1"), "n1");
 
     assertThat(card.version()).isEqualTo("v2");
-    assertThat(card.state().cells()).isEmpty();
+    assertThat(card.content().state()).isEmpty();
     assertThat(card.line()).isEqualTo(STATE.get("replaced", 1, 1));
   }
 

@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.description.CartText;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Row;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.graph.CartWorld;
-import hearsay.ui.graph.model.CartContent.Row;
 import hearsay.ui.graph.model.CartContent.Slot;
 import java.util.List;
 import java.util.Map;
@@ -20,26 +23,27 @@ import org.junit.jupiter.api.Test;
 
 class CartContentsTest {
   private static final Texts CART = Texts.of(CartContent.class, "cart");
+  private static final Texts ROWS = Texts.of(Description.class, "rows");
   private static final String CONFLICT = "n1+milk n1>n2 n1-milk n2+eggs n1>n2 n2>n1";
 
   @Test
   void timestampNamesTheWinnerAndTheDiscardedCart() {
     var world = new CartWorld(Rule.LWW, 3).play(CONFLICT);
 
-    var written = CART.get("written", Texts.of(CartText.class, "cart").get("stamp", "0:03", "n2"));
+    var written = ROWS.get("written", Texts.of(CartText.class, "cart").get("stamp", "0:03", "n2"));
 
     assertThat(cart(world, "n1").slots()).map(Slot::isInCart).containsExactly(true, true, false);
-    assertThat(cart(world, "n1").rows())
-        .map(Row::text)
-        .containsExactly(written, CART.get("discarded", "−milk", "0:02"));
-    assertThat(cart(world, "n2").rows()).map(Row::text).containsExactly(written);
+    assertThat(content(world, "n1").notes(3))
+        .map(Row::label)
+        .containsExactly(written, ROWS.get("discarded", "−milk", "0:02"));
+    assertThat(content(world, "n2").notes(3)).map(Row::label).containsExactly(written);
   }
 
   @Test
   void writeThatSawAllOthersDiscardsNothing() {
     var world = new CartWorld(Rule.LWW, 3).play(CONFLICT + " n1+bread");
 
-    assertThat(cart(world, "n1").rows()).noneMatch(Row::isWarning);
+    assertThat(content(world, "n1").notes(3)).noneMatch(row -> row.kind() == Kind.WARNING);
   }
 
   @Test
@@ -47,27 +51,28 @@ class CartContentsTest {
     var world =
         new CartWorld(Rule.LWW, 3).setClock("n2", -10_000).play("n1+milk n1>n2 n2+eggs n2>n1");
 
-    var slow = cart(world, "n2");
+    var slow = content(world, "n2");
 
-    assertThat(slow.clock()).contains(CartText.clockName(-10_000));
-    assertThat(slow.rows().getLast().text()).isEqualTo(CART.get("ignored", "+eggs", "−0:08"));
-    assertThat(slow.oneLine().text()).contains("−0:08", "0:01");
-    assertThat(cart(world, "n1").rows()).noneMatch(Row::isWarning);
+    assertThat(cart(world, "n2").clock()).contains(CartText.clockName(-10_000));
+    assertThat(slow.notes(3).getLast().label()).isEqualTo(ROWS.get("ignored", "+eggs", "−0:08"));
+    assertThat(slow.notes(1).getFirst().label()).contains("−0:08", "0:01");
+    assertThat(content(world, "n1").notes(3)).noneMatch(row -> row.kind() == Kind.WARNING);
   }
 
   @Test
   void millisecondsAppearOnlyIfTheyDecide() {
     var world = new CartWorld(Rule.LWW, 2).setClock("n2", -999).play("n1+milk n2+eggs n2>n1");
 
-    assertThat(cart(world, "n1").oneLine().text())
-        .isEqualTo(CART.get("discarded.brief", "0:01.000", "0:01.001"));
+    assertThat(content(world, "n1").notes(1).getFirst().label())
+        .isEqualTo(ROWS.get("discarded.brief", "0:01.000", "0:01.001"));
   }
 
   @Test
   void tieNamesTheIdsInTheirOrderAsText() {
     var world = new CartWorld(Rule.LWW, 12).setClock("n10", -1_000).play("n4+milk n10+eggs n4>n10");
 
-    assertThat(cart(world, "n10").oneLine().text()).isEqualTo(CART.get("tie", "n10", "n4"));
+    assertThat(content(world, "n10").notes(1).getFirst().label())
+        .isEqualTo(ROWS.get("tie", "n10", "n4"));
   }
 
   @Test
@@ -76,7 +81,7 @@ class CartContentsTest {
 
     assertThat(List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET))
         .map(rule -> new CartWorld(rule, 2).setClock("n1", 10_000))
-        .map(world -> requireNonNull(card(world, marks, "n1").cart()).time())
+        .map(world -> requireNonNull(card(world, marks, "n1").content().cart()).time())
         .containsExactly("0:52 · " + CartText.clockName(10_000), "", "");
   }
 
@@ -86,7 +91,7 @@ class CartContentsTest {
     var back = card(new CartWorld(Rule.SIBLINGS, 2).play(CONFLICT), CardMarks.NONE, "n1");
 
     assertThat(cart(lost, "n1").slots()).map(Slot::anomaly).containsExactly(LOST, NONE, NONE);
-    assertThat(requireNonNull(back.cart()).slots())
+    assertThat(requireNonNull(back.content().cart()).slots())
         .map(Slot::anomaly)
         .containsExactly(CAME_BACK, NONE, NONE);
     assertThat(back.accessibleText()).contains(CAME_BACK.text());
@@ -98,17 +103,17 @@ class CartContentsTest {
   void smallCardShowsBothSiblingsWithTheirWriters() {
     var world = new CartWorld(Rule.SIBLINGS, 12).play("n1+milk n1>n9 n1>n3 n9-milk n3+eggs n9>n3");
 
-    assertThat(cart(world, "n3").summary())
+    assertThat(content(world, "n3").notes(2))
         .map(row -> row.brief() + " " + figures(row))
         .containsExactlyInAnyOrder("empty [1, 0, 1]", "milk, eggs [1, 1, 0]");
-    assertThat(cart(world, "n3").summary().getFirst().vector())
-        .map(CardCell::label)
+    assertThat(content(world, "n3").notes(2).getFirst().cells())
+        .map(Cell::label)
         .containsExactly("n1", "n3", "n9");
   }
 
   @Test
   void eachSiblingHasItsVector() {
-    var rows = cart(new CartWorld(Rule.SIBLINGS, 3).play(CONFLICT), "n1").rows();
+    var rows = content(new CartWorld(Rule.SIBLINGS, 3).play(CONFLICT), "n1").notes(3);
 
     assertThat(rows)
         .map(row -> row.brief() + " " + figures(row))
@@ -120,19 +125,20 @@ class CartContentsTest {
     var world =
         new CartWorld(Rule.SIBLINGS, 4).play("n1+milk n2+eggs n3+eggs n4+bread n2>n1 n3>n1 n4>n1");
 
-    assertThat(cart(world, "n1").rows()).hasSize(3).endsWith(Row.of(CART.get("siblings.more", 2)));
+    assertThat(content(world, "n1").notes(3))
+        .hasSize(3)
+        .endsWith(Row.text(CART.get("siblings.more", 2)));
     assertThat(card(world, CardMarks.NONE, "n1").accessibleText())
         .contains("n1:1", "n2:1", "n3:1", "n4:1");
   }
 
   @Test
   void dotsStandWithTheirItem() {
-    var cart = cart(new CartWorld(Rule.OR_SET, 3).play(CONFLICT + " n3+eggs n3>n1"), "n1");
-
-    assertThat(cart.slots())
-        .map(slot -> slot.dots().stream().map(CartContent.Dot::text).toList())
+    var cart = content(new CartWorld(Rule.OR_SET, 3).play(CONFLICT + " n3+eggs n3>n1"), "n1");
+    assertThat(requireNonNull(cart.cart()).slots())
+        .map(slot -> slot.dots().stream().map(Cell::text).toList())
         .containsExactly(List.of(), List.of("n2·1", "n3·1"), List.of());
-    assertThat(figures(cart.oneLine())).containsExactly("2", "1", "1");
+    assertThat(figures(cart.notes(1).getFirst())).containsExactly("2", "1", "1");
   }
 
   @Test
@@ -140,7 +146,7 @@ class CartContentsTest {
     var world = new CartWorld(Rule.OR_SET, 3).play("n1+milk n1+eggs");
     var marks = new CardMarks(Map.of("n1", world.state("n1")), Set.of(), false);
 
-    assertThat(requireNonNull(card(world.play("n1+milk"), marks, "n1").cart()).slots())
+    assertThat(requireNonNull(card(world.play("n1+milk"), marks, "n1").content().cart()).slots())
         .map(Slot::isChanged)
         .containsExactly(true, false, false);
   }
@@ -149,9 +155,10 @@ class CartContentsTest {
   void hiddenSetupRevealsOnlyTheItems() {
     assertThat(Rule.CARTS)
         .map(rule -> new CartWorld(rule, 3).play("n1+milk"))
-        .map(world -> card(world, CardMarks.STATE_HIDDEN, "n1").cart())
+        .map(world -> card(world, CardMarks.STATE_HIDDEN, "n1").content())
         .containsOnly(
-            card(new CartWorld(Rule.LWW, 3).play("n1+milk"), CardMarks.STATE_HIDDEN, "n1").cart());
+            card(new CartWorld(Rule.LWW, 3).play("n1+milk"), CardMarks.STATE_HIDDEN, "n1")
+                .content());
   }
 
   @Test
@@ -182,11 +189,15 @@ class CartContentsTest {
   }
 
   private static List<String> figures(Row row) {
-    return row.vector().stream().map(CardCell::figure).toList();
+    return row.cells().stream().map(Cell::figure).toList();
+  }
+
+  private static CardContent content(CartWorld world, String node) {
+    return card(world, CardMarks.NONE, node).content();
   }
 
   private static CartContent cart(CartWorld world, String node) {
-    return requireNonNull(card(world, CardMarks.NONE, node).cart());
+    return requireNonNull(card(world, CardMarks.NONE, node).content().cart());
   }
 
   private static CardModel card(CartWorld world, CardMarks marks, String node) {

@@ -8,15 +8,13 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.rule.CartRules;
 import hearsay.journal.Journal;
+import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.verdict.Verdict;
-import hearsay.ui.graph.model.CardMarks;
-import hearsay.ui.graph.model.CartContent;
-import hearsay.ui.graph.model.CartContents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,16 +67,16 @@ class CartViewsPropertyTest {
     var replicas = Replicas.of(now);
     for (var node : now.running()) {
       var cart = (CartState) node.state();
-      var rows = CartContents.of(node, cart, now, replicas, CardMarks.NONE).rows();
-      for (var warning : rows.stream().filter(CartContent.Row::isWarning).toList()) {
+      var rows = Description.of(node, replicas).rows(Description.Kind.WARNING);
+      for (var warning : rows) {
         seen.add("discarded");
         long winner = ((Basis.Timestamp) cart.view().basis()).timeMillis();
         assertThat(written.getOrDefault(node.name(), List.of()))
-            .as("seed %d: %s says %s", seed, node.name(), warning.text())
+            .as("seed %d: %s says %s", seed, node.name(), warning.label())
             .anyMatch(
                 time ->
                     time == winner
-                        || (time < winner && warning.text().contains(replicas.time(time))));
+                        || (time < winner && warning.label().contains(replicas.time(time))));
       }
     }
   }

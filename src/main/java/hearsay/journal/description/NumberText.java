@@ -1,11 +1,12 @@
-package hearsay.ui.graph.style;
+package hearsay.journal.description;
 
 import hearsay.base.text.Language;
 import hearsay.journal.event.NodeNames;
 import java.math.BigInteger;
 import java.text.DecimalFormatSymbols;
 
-/// Number formatting for cards. Numbers with more than seven digits use scientific notation.
+/// Number formatting where space is tight. Numbers with more than seven digits use scientific
+/// notation.
 public final class NumberText {
   private static final int MAX_DIGITS = 7;
 

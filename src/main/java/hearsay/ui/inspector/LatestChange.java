@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A change of a node's state. `from` is the node whose message caused the change, or null if the
 /// change was local.
-record StateChange(ReplicaState before, ReplicaState after, @Nullable String from) {
-  private static final Texts TEXTS = Texts.of(StateChange.class);
+record LatestChange(ReplicaState before, ReplicaState after, @Nullable String from) {
+  private static final Texts TEXTS = Texts.of(LatestChange.class);
 
   String cause(ClusterSnapshot names) {
     return from == null
@@ -20,13 +20,13 @@ record StateChange(ReplicaState before, ReplicaState after, @Nullable String fro
   }
 
   /// Returns the change that the journal entry made to the node's state, if any.
-  static Optional<StateChange> of(String node, JournalEntry entry) {
+  static Optional<LatestChange> of(String node, JournalEntry entry) {
     return switch (entry.event()) {
       case JournalEvent.OperationsApplied applied when applied.node().equals(node) ->
-          Optional.of(new StateChange(applied.before(), applied.after(), null));
+          Optional.of(new LatestChange(applied.before(), applied.after(), null));
       case JournalEvent.FrameDelivered frame
           when frame.link().to().equals(node) && !frame.after().equals(frame.before()) ->
-          Optional.of(new StateChange(frame.before(), frame.after(), frame.link().from()));
+          Optional.of(new LatestChange(frame.before(), frame.after(), frame.link().from()));
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,

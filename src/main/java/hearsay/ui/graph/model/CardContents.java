@@ -1,0 +1,200 @@
+package hearsay.ui.graph.model;
+
+import static java.util.Objects.requireNonNull;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.description.CartText;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Description.Cell;
+import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Mark;
+import hearsay.journal.description.Description.Row;
+import hearsay.journal.description.EntryStyle;
+import hearsay.journal.description.ExpectedValue;
+import hearsay.journal.description.NumberText;
+import hearsay.journal.description.OperationLabel;
+import hearsay.journal.description.Replicas;
+import hearsay.journal.description.Unconfirmed;
+import hearsay.journal.event.CartNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.graph.model.CartContent.Anomaly;
+import hearsay.ui.graph.model.CartContent.Slot;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the [CardContent] of the nodes of one snapshot, by adding marks to their descriptions.
+public final class CardContents {
+  private static final Texts CART = Texts.of(CardContents.class, "cart");
+  private static final Texts RULE = Texts.of(CardContents.class, "rule");
+  private static final Texts STATE = Texts.of(CardContents.class, "state");
+
+  private final ClusterSnapshot snapshot;
+  private final Replicas replicas;
+  private final CardMarks marks;
+  private final Unconfirmed unconfirmed;
+  private final PrintedStates printed;
+
+  public CardContents(
+      ClusterSnapshot snapshot, Replicas replicas, CardMarks marks, Unconfirmed unconfirmed) {
+    this.snapshot = snapshot;
+    this.replicas = replicas;
+    this.marks = marks;
+    this.unconfirmed = unconfirmed;
+    printed = PrintedStates.of(snapshot, replicas);
+  }
+
+  public CardContent of(NodeSnapshot node, List<Slice> slices) {
+    // An external node may report a value without sending the entries that add up to it.
+    if (marks.isStateHidden()
+        || !node.hasKnownValue()
+        || (node.isExternal() && !node.shownHash().equals(node.state().hash()))) {
+      return new CardContent(List.of(), cart(node, List.of(), List.of()), "", 0, 0, 0);
+    }
+    // Describing each node of a large cluster would be slow, and its cards have no room for rows.
+    if (snapshot.nodes().size() > Replicas.MAX_BAR_NODES || node.isTraced()) {
+      var hasProgress = node.isRunning() && node.state().rule().type().hasHistory();
+      return hasProgress ? CardContent.of(List.of(Slice.progress(slices))) : CardContent.NONE;
+    }
+    var described = Description.of(node, replicas).rows();
+    var earlier = earlier(node);
+    var before = earlier.equals(node.state()) ? described : Description.aligned(earlier, replicas);
+    var release = marks.releases().getOrDefault(node.name(), BufferRelease.NONE);
+    var rows = new ArrayList<Row>();
+    for (var row : described) {
+      rows.addAll(shown(row, node, before, release, slices));
+    }
+    var buffered = snapshot.broadcasts().filter(_ -> node.isRunning());
+    return new CardContent(
+        List.copyOf(rows),
+        cart(node, described, before),
+        correction(node),
+        printed.differsAt(),
+        buffered.map(all -> all.buffer(node).buffered().size()).orElse(0),
+        release.slide());
+  }
+
+  /// Returns the node's state before the changes that are highlighted.
+  private ReplicaState earlier(NodeSnapshot node) {
+    return marks.earlierStates().getOrDefault(node.name(), node.state());
+  }
+
+  /// Returns what the card shows in place of a row.
+  private List<Row> shown(
+      Row row, NodeSnapshot node, List<Row> before, BufferRelease release, List<Slice> slices) {
+    return switch (row.kind()) {
+      case BAR ->
+          List.of(
+              replicas.style() == EntryStyle.DOT
+                  ? Slice.progress(slices)
+                  : marked(row, node, before));
+      case ENTRIES, SIBLING, SEEN -> List.of(marked(row, node, before));
+      case PRINTED ->
+          node.isRunning() ? List.of(printed.row(row, node.state(), earlier(node))) : List.of();
+      case DELIVERED -> node.isRunning() ? withReleased(row, release) : List.of();
+      case TEXT ->
+          List.of(release.operations().isEmpty() ? row : Row.text(STATE.get("buffer.released")));
+      case PROGRESS, VERSION, WARNING, DOTS, BUFFERED, OPERATION -> List.of(row);
+    };
+  }
+
+  private List<Row> withReleased(Row vector, BufferRelease release) {
+    var all = snapshot.broadcasts().orElseThrow();
+    var released =
+        release.operations().stream()
+            .map(it -> OperationLabel.of(it, all, replicas).row(Kind.OPERATION));
+    return Stream.concat(Stream.of(vector), released).toList();
+  }
+
+  private Row marked(Row row, NodeSnapshot node, List<Row> before) {
+    var old = before.stream().flatMap(it -> it.cells().stream()).collect(Collectors.toSet());
+    var cells = new ArrayList<Cell>();
+    for (var cell : row.cells()) {
+      var replica = requireNonNull(cell.replica());
+      var its = EnumSet.noneOf(Mark.class);
+      if (!old.contains(cell) && !(cell.isEmpty() && row.isVector())) {
+        its.add(Mark.CHANGED);
+      }
+      if (!unconfirmed.in(node.state(), replica).equals(Tally.ZERO)) {
+        its.add(Mark.UNCONFIRMED);
+      }
+      if (marks.pointedAt().contains(replica.name())) {
+        its.add(Mark.POINTED_AT);
+      }
+      cells.add(its.isEmpty() ? cell : cell.with(its));
+    }
+    return row.with(cells);
+  }
+
+  private String correction(NodeSnapshot node) {
+    if (!snapshot.rule().isCustom() || !node.isRunning()) {
+      return "";
+    }
+    var expected = ExpectedValue.of(snapshot, node.state(), NumberText::of);
+    var key = snapshot.rule().type().isCounter() ? "wrong.counter" : "wrong.cart";
+    return expected.isMet() ? "" : RULE.get(key, expected.text());
+  }
+
+  private @Nullable CartContent cart(NodeSnapshot node, List<Row> rows, List<Row> before) {
+    return switch (node.state()) {
+      case CounterState _ -> null;
+      case CartState cart -> {
+        var offsetMillis = marks.isStateHidden() ? 0 : node.clockOffsetMillis();
+        var clock = offsetMillis == 0 ? "" : CART.get("clock", CartText.clockName(offsetMillis));
+        yield new CartContent(slots(node, cart, rows, before), time(offsetMillis), clock);
+      }
+    };
+  }
+
+  private List<Slot> slots(NodeSnapshot node, CartState cart, List<Row> rows, List<Row> before) {
+    var expected = ExpectedCart.compare(snapshot, cart);
+    var earlierItems =
+        switch (earlier(node)) {
+          case CartState old -> old.items();
+          case CounterState _ -> cart.items();
+        };
+    var slots = new ArrayList<Slot>();
+    for (var item : Item.values()) {
+      var isInCart = cart.items().contains(item);
+      var dots = dots(rows, item);
+      var isChanged = isInCart != earlierItems.contains(item) || !dots.equals(dots(before, item));
+      var anomaly = marks.isStateHidden() || node.isDown() ? Anomaly.NONE : anomaly(expected, item);
+      slots.add(new Slot(item, isInCart, dots, isChanged, anomaly));
+    }
+    return List.copyOf(slots);
+  }
+
+  private static Anomaly anomaly(ExpectedCart expected, Item item) {
+    if (expected.lost().contains(item)) {
+      return Anomaly.LOST;
+    }
+    return expected.cameBack().contains(item) ? Anomaly.CAME_BACK : Anomaly.NONE;
+  }
+
+  private static List<Cell> dots(List<Row> rows, Item item) {
+    return rows.stream()
+        .filter(row -> row.kind() == Kind.DOTS && row.brief().equals(CartNames.item(item)))
+        .flatMap(row -> row.cells().stream())
+        .toList();
+  }
+
+  /// A rule file may read the clock, but need not.
+  private String time(long offsetMillis) {
+    var hasTimestamps = snapshot.rule().usesClocks() && !snapshot.rule().isCustom();
+    if (!hasTimestamps || marks.isStateHidden() || marks.clockMillis().isEmpty()) {
+      return "";
+    }
+    var time = CartNames.wholeSeconds(marks.clockMillis().getAsLong() + offsetMillis);
+    return offsetMillis == 0 ? time : time + " · " + CartText.clockName(offsetMillis);
+  }
+}
