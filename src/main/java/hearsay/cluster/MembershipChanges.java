@@ -120,7 +120,8 @@ final class MembershipChanges {
             settings.isLogged(),
             settings.bug(),
             settings.gossip(),
-            settings.ruleName()));
+            settings.ruleName(),
+            settings.names()));
   }
 
   private void journalPace() {

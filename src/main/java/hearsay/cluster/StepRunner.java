@@ -56,12 +56,14 @@ public final class StepRunner {
       case Step step -> {
         return start(engine, step).join();
       }
-      case Command.StoryStep(var written, var step) -> {
+      case Command.StoryStep(var written, var step, var name) -> {
+        long begin = engine.journal().end();
         var refusal = start(engine, step).join();
         if (refusal.isPresent()) {
           throw CommandRefusal.because(
               "refused.step", written.toString(), StoredText.translate(refusal.get()));
         }
+        name(engine, step, begin, name);
       }
       case Command.StartExternalNode _ -> engine.asCluster().startExternalNode();
       case Command.Pause _ -> engine.asCluster().time().pause();
@@ -70,6 +72,28 @@ public final class StepRunner {
           throw new IllegalStateException("the player must handle '" + command + "'");
     }
     return Optional.empty();
+  }
+
+  /// Names the event of a step that has just been taken from `begin` on, unless `name` is empty. Of
+  /// the two events of a merge, that is the arrival.
+  public static void name(Engine engine, Step step, long begin, String name) {
+    if (!name.isEmpty()) {
+      engine.journal().read(begin, Integer.MAX_VALUE).stream()
+          .filter(entry -> isEventOf(step, entry.event()))
+          .findFirst()
+          .ifPresent(
+              it -> engine.journal().append(new JournalEvent.EventNamed(it.position(), name)));
+    }
+  }
+
+  private static boolean isEventOf(Step step, JournalEvent event) {
+    return switch (step) {
+      case Step.Operate _, Step.Update _ -> event instanceof JournalEvent.OperationsApplied;
+      case Step.Send _ -> event instanceof JournalEvent.Moved;
+      case Step _ ->
+          event instanceof JournalEvent.FrameDelivered arrival
+              && arrival.link().to().equals(step.nodes().getLast());
+    };
   }
 
   private CompletableFuture<Optional<Detail>> take(Step step) throws IOException {
@@ -112,6 +136,7 @@ public final class StepRunner {
       case Step.Join(int count, _) -> {
         return journaled(new Step.Join(count, engine.addNodes(count)), Optional.empty());
       }
+      case Step.Local(var node, _) -> requireRunning(node);
       case Step.Intercept it -> manual().intercept(it);
       case Step.Read(var node) -> {
         var _ = engine.read(node);
@@ -194,10 +219,10 @@ public final class StepRunner {
     return named == null ? manual().neighbours(node) : named;
   }
 
-  /// Refuses a step of two moves before the first, so that no half of it happens.
-  private void requireRunning(String receiver) {
-    if (!engine.asCluster().isRunning(receiver)) {
-      throw CommandRefusal.because("refused.manual.down", receiver);
+  /// A step of two moves checks this before the first, so that no half of it happens.
+  private void requireRunning(String node) {
+    if (!engine.asCluster().isRunning(node)) {
+      throw CommandRefusal.because("refused.manual.down", node);
     }
   }
 

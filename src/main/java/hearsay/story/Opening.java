@@ -18,7 +18,16 @@ import org.jspecify.annotations.Nullable;
 /// first step. Anywhere else, `topology`, `consistency` and `manual` are steps.
 final class Opening {
   static final List<String> VERBS =
-      List.of("rule", "nodes", "topology", "seed", "log", "bug", "consistency", "manual");
+      List.of(
+          "rule",
+          "nodes",
+          ProcessNames.VERB,
+          "topology",
+          "seed",
+          "log",
+          "bug",
+          "consistency",
+          "manual");
 
   private final Set<String> given = new HashSet<>();
   private @Nullable Rule rule;
@@ -29,6 +38,7 @@ final class Opening {
   private InjectedBug bug = InjectedBug.NONE;
   private Consistency consistency = Consistency.EVENTUAL;
   private boolean isManual = true;
+  private ProcessNames names = ProcessNames.LETTERS;
 
   boolean accepts(String verb) {
     return VERBS.contains(verb) && !given.contains(verb);
@@ -36,6 +46,15 @@ final class Opening {
 
   boolean isEmpty() {
     return given.isEmpty();
+  }
+
+  ProcessNames names() {
+    return names;
+  }
+
+  void read(ProcessNames given) {
+    this.given.add(ProcessNames.VERB);
+    names = given;
   }
 
   void read(String verb, CommandParser parser, TokenStream tokens) {
@@ -67,8 +86,9 @@ final class Opening {
     if (!bug.appliesTo(Rule.PN, isLogged)) {
       throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on");
     }
-    int size = nodes == null ? highestNode : nodes;
-    return new Story.Setup(rule, size, topology, seed, isLogged, bug, consistency, isManual);
+    int size = nodes == null ? Math.max(highestNode, names.names().size()) : nodes;
+    return new Story.Setup(
+        rule, size, topology, seed, isLogged, bug, consistency, isManual, names.names());
   }
 
   /// Returns the commands for what differs from the defaults.
@@ -82,8 +102,11 @@ final class Opening {
                   .map(it -> "operations " + it.keyword())
                   .orElse(rule.keyword()));
     }
-    if (setup.nodes() != highestNode) {
+    if (setup.nodes() != Math.max(highestNode, setup.names().size())) {
       commands.add("nodes " + setup.nodes());
+    }
+    if (!setup.names().isEmpty()) {
+      commands.add(ProcessNames.VERB + " " + String.join(" ", setup.names()));
     }
     if (setup.topology() != Topology.MESH) {
       commands.add(new Step.Rewire(setup.topology()).toString());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// The parser of steps such as `n1+milk>m1 n1-milk m1>n2`. It accepts them as people type or paste
 /// them: in any case, with commas, quotes, typographic dashes, other arrows, spaces within a step,
-/// verbs for signs, and the letters A to L for nodes.
+/// verbs for signs, and the letters A to L for nodes. Only the name of an event keeps its case.
 final class ShortNotation {
   private static final String NODE = "(n\\d+|[a-l])";
   private static final String MESSAGE = "m(\\d+)";
@@ -36,7 +36,7 @@ final class ShortNotation {
           new Respelling(" removes? ", "-"),
           new Respelling(" ?([-+>@:←↔]) ?", "$1"),
           new Respelling("(?<![^ ])" + NODE + "[ :]restarts?(?![^ ])", "$1:restart"),
-          new Respelling("(?<![^ ])(\\w+)←(\\w+)(?![^ ])", "$2>$1"),
+          new Respelling("(?<![^ ])(\\w+)←(\\w+)(?![^ =])", "$2>$1"),
           new Respelling("(?<![^ ])" + NODE + "↔" + NODE + "(?![^ ])", "$1>$2 $2>$1"));
 
   private static final Pattern APPLY =
@@ -45,6 +45,15 @@ final class ShortNotation {
   private static final Pattern DELIVER = Pattern.compile(MESSAGE + ">" + NODE);
   private static final Pattern MERGE = Pattern.compile(NODE + ">" + NODE);
   private static final Pattern RESTART = Pattern.compile(NODE + ":restart");
+
+  /// An equals sign that is no part of an arrow.
+  static final String EQUALS = "(?<![<=-])=";
+
+  /// The name of an event, and apostrophes that may be meant as primes.
+  private static final Pattern NAME =
+      Pattern.compile("\\h*+" + EQUALS + "\\h*(\\p{L}[\\p{L}\\p{N}_′]*)(['’]*)");
+
+  private static final Pattern OPENING_QUOTE = Pattern.compile("(?<![^\\h\\[;])['‘‚]");
 
   private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
   private static final Pattern DASH = Pattern.compile("[\\p{Pd}−]");
@@ -60,13 +69,27 @@ final class ShortNotation {
     this.position = position;
   }
 
-  /// Returns text in lower case, with plain characters in place of typographic ones.
-  static String plain(String text) {
-    var lower = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-    return DASH.matcher(INVISIBLE.matcher(lower).replaceAll("")).replaceAll("-");
+  /// Returns a line with plain characters in place of typographic ones. An apostrophe after an
+  /// event's name becomes a prime, unless it may close a quotation.
+  static String plain(String line) {
+    var text = Normalizer.normalize(line, Normalizer.Form.NFKC);
+    text = DASH.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll("-");
+    var prime = OPENING_QUOTE.matcher(text).find() ? "" : "′";
+    return NAME.matcher(text).replaceAll(it -> "=$1" + prime.repeat(it.group(2).length()));
   }
 
-  /// Splits [#plain] text into one word for each step.
+  /// Returns [#plain] text in lower case, except for the names of events.
+  static String lowerCase(String text) {
+    return Stream.of(NAME.splitWithDelimiters(text, -1))
+        .map(
+            part ->
+                NAME.matcher(part).matches()
+                    ? part
+                    : part.replace('İ', 'i').toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining());
+  }
+
+  /// Splits [#lowerCase] text into one word for each step.
   static List<String> words(String text) {
     var clean = text + " ";
     for (var respelling : RESPELLINGS) {
@@ -80,11 +103,31 @@ final class ShortNotation {
   }
 
   /// Parses one of the [#words]. A message has no receivers yet.
-  static Step parse(String word, int position) throws StoryException {
-    return new ShortNotation(word, position).step();
+  static Story.Source parse(String word, int position, int line) throws StoryException {
+    return new ShortNotation(word, position).namedStep(line);
   }
 
-  private Step step() throws StoryException {
+  private Story.Source namedStep(int line) throws StoryException {
+    int equals = word.indexOf('=');
+    if (equals < 0) {
+      return new Story.Source(step(word), line, "");
+    }
+    var text = word.substring(0, equals);
+    var name = word.substring(equals + 1);
+    if (!NAME.matcher("=" + name).matches() || name.length() > Story.MAX_NAME_CHARS) {
+      throw error("step.name", Story.MAX_NAME_CHARS);
+    }
+    if (text.matches(NODE)) {
+      return new Story.Source(new Step.Local(node(text), name), line, "");
+    }
+    var step = step(text);
+    if (step instanceof Step.Reset) {
+      throw error("step.name.restart");
+    }
+    return new Story.Source(step, line, name);
+  }
+
+  private Step step(String word) throws StoryException {
     var parts = APPLY.matcher(word);
     if (parts.matches()) {
       return update(parts);

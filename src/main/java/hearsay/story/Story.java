@@ -5,6 +5,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
   /// The limit of a time in both directions. It is exact as a `double`, as some rules will read it.
   public static final long MAX_TIME_MILLIS = 999_999_999_999_999L;
 
+  /// The longest name of a process or an event.
+  static final int MAX_NAME_CHARS = 12;
+
   /// The longest text, not counting comments.
   static final int MAX_CHARS = 10_000;
 
@@ -35,6 +39,7 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
   ///
   /// @param rule a built-in rule, or null for the rule in use
   /// @param seed the seed of a random topology, or null for any
+  /// @param names what the story and its figures call n1, n2 and so on
   public record Setup(
       @Nullable Rule rule,
       int nodes,
@@ -43,7 +48,12 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
       boolean isLogged,
       InjectedBug bug,
       Consistency consistency,
-      boolean isManual) {
+      boolean isManual,
+      List<String> names) {
+    public Setup {
+      names = List.copyOf(names);
+    }
+
     /// Returns `base` with this setup, but with the rule of `base`, which must have passed
     /// [Story#check].
     public ClusterSettings applyTo(ClusterSettings base) {
@@ -54,7 +64,8 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
           .withTopology(topology)
           .withSeed(seed == null ? base.seed() : seed)
           .withNodes(nodes)
-          .withManual(isManual);
+          .withManual(isManual)
+          .withNames(names);
     }
   }
 
@@ -63,12 +74,19 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
   /// @param command a step that is ready for [hearsay.cluster.StepRunner], or `start over`
   /// @param isConcurrent whether, in automatic mode, it follows the previous step at once instead
   ///   of after the gossip has settled
-  public record Entry(Command command, boolean isConcurrent) {}
+  /// @param name the name of the step's event, or empty
+  public record Entry(Command command, boolean isConcurrent, String name) {}
 
   /// A command without what the rest of the story implies.
   ///
   /// @param line its line, counted from 1, or 0 if the text has no line end
-  public record Source(Command written, int line) {}
+  /// @param name the name of its event, or empty
+  public record Source(Command written, int line, String name) {
+    @Override
+    public String toString() {
+      return written instanceof Step step ? step.named(name) : written.toString();
+    }
+  }
 
   /// Reads a story as people type, paste or save it.
   ///
@@ -103,7 +121,8 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
             setup.isLogged,
             setup.bug,
             setup.consistency,
-            setup.isManual);
+            setup.isManual,
+            setup.names);
     return new Story(other, entries, sources);
   }
 
@@ -127,7 +146,7 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
 
   /// Creates the error for the entry at `index`.
   StoryException error(int index, String key, Object... details) {
-    var written = sources.get(index).written().toString();
+    var written = sources.get(index).toString();
     return locate(StoryException.atStep(key, index + 1, written, details));
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ final class StoryBuilder {
   private final List<Command> resolved = new ArrayList<>();
 
   private final Map<String, Long> offsetsMillis = new HashMap<>();
+  private final Set<String> eventNames = new HashSet<>();
   private LookAhead messages = new LookAhead(false);
   private boolean isManual;
   private boolean hasQuorums;
@@ -81,12 +83,17 @@ final class StoryBuilder {
     boolean isConcurrent =
         (isMarkedConcurrent || command instanceof Step.Intercept)
             && !(isManual || isAfterWait || isEmpty() || command instanceof Command.StartOver);
+    var name = command instanceof Step.Local local ? local.name() : source.name();
+    if (!name.isEmpty() && !eventNames.add(name)) {
+      throw StoryException.atStep("step.name.taken", nextPosition(), text, name);
+    }
     switch (command) {
       case Step step -> add(step, text);
       case Command.StartOver _ -> {
         endMessages();
         resolved.add(command);
         offsetsMillis.clear();
+        eventNames.clear();
       }
       case Command _ -> throw StoryException.of("story.lesson", Printable.shortened(text));
     }
@@ -154,7 +161,8 @@ final class StoryBuilder {
     endMessages();
     var entries =
         IntStream.range(0, sources.size())
-            .mapToObj(i -> new Story.Entry(resolved.get(i), concurrent.get(i)))
+            .mapToObj(
+                i -> new Story.Entry(resolved.get(i), concurrent.get(i), sources.get(i).name()))
             .toList();
     var story = new Story(opening.setup(highestNode), entries, sources);
     checkNodes(story);

@@ -9,6 +9,7 @@ import hearsay.story.syntax.TokenStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -63,12 +64,15 @@ final class StoryParser {
   /// Implements [CommandParser#parseSteps].
   static List<Command> parseContinuation(String text) throws StoryException {
     requireLength(text.length());
-    var words = ShortNotation.words(ShortNotation.plain(text));
+    var words = ShortNotation.words(ShortNotation.lowerCase(ShortNotation.plain(text)));
     var messages = new LookAhead(/* hasUnnamed= */ true);
     var written = new ArrayList<Step>();
+    var names = new ArrayList<String>();
     for (var word : words) {
       StoryBuilder.requireRoom(written.size());
-      written.add(ShortNotation.parse(word, written.size() + 1));
+      var source = ShortNotation.parse(word, written.size() + 1, 0);
+      written.add((Step) source.written());
+      names.add(source.name());
       messages.add(written.getLast(), written.size(), word);
     }
     boolean isTimed =
@@ -78,7 +82,9 @@ final class StoryParser {
       int index = commands.size();
       commands.add(
           new Command.StoryStep(
-              written.get(index), isTimed ? StoryBuilder.timed(step, index + 1, 0) : step));
+              written.get(index),
+              isTimed ? StoryBuilder.timed(step, index + 1, 0) : step,
+              names.get(index)));
     }
     return commands;
   }
@@ -89,10 +95,12 @@ final class StoryParser {
     }
   }
 
-  private void read(String text, int line) throws StoryException {
+  private void read(String plain, int line) throws StoryException {
+    var text = ShortNotation.lowerCase(plain);
     var command = AROUND.matcher(text).replaceAll("");
     var verb = VERB.matcher(command);
-    if (!verb.lookingAt() || (ShortNotation.isUnfinished(open) && continuesStep(verb.group()))) {
+    if (!startsWithVerb(verb)
+        || (ShortNotation.isUnfinished(open) && continuesStep(verb.group()))) {
       readSteps(text, line, false);
       return;
     }
@@ -103,10 +111,27 @@ final class StoryParser {
     }
     if (command.isEmpty()) {
       throw StoryException.of("story.meanwhile").inLine(line);
-    } else if (VERB.matcher(command).lookingAt()) {
+    } else if (verb.group().equals(ProcessNames.VERB)) {
+      readNames(AROUND.matcher(plain).replaceAll(""), line);
+    } else if (startsWithVerb(VERB.matcher(command))) {
       readCommand(command, line, isConcurrent);
     } else {
       readSteps(command, line, true);
+    }
+  }
+
+  private boolean startsWithVerb(Matcher verb) {
+    return verb.lookingAt() && opening.names().node(verb.group()).isEmpty();
+  }
+
+  private void readNames(String command, int line) throws StoryException {
+    try {
+      if (!steps.isEmpty() || !opening.accepts(ProcessNames.VERB)) {
+        throw StoryException.of("story.opening", Printable.shortened(command));
+      }
+      opening.read(ProcessNames.parse(command.substring(ProcessNames.VERB.length()), VERBS));
+    } catch (StoryException wrong) {
+      throw wrong.inLine(line);
     }
   }
 
@@ -119,7 +144,13 @@ final class StoryParser {
       closeStep();
     }
     boolean isContinued = !open.isEmpty();
-    for (var word : ShortNotation.words(open + " " + text)) {
+    String numbered;
+    try {
+      numbered = opening.names().replaceIn(text);
+    } catch (StoryException unknown) {
+      throw unknown.inLine(line);
+    }
+    for (var word : ShortNotation.words(open + " " + numbered)) {
       if (!isContinued) {
         closeStep();
         openLine = line;
@@ -135,8 +166,7 @@ final class StoryParser {
       return;
     }
     try {
-      var step = ShortNotation.parse(open, steps.nextPosition());
-      steps.add(new Story.Source(step, openLine), open, isOpenConcurrent);
+      steps.add(ShortNotation.parse(open, steps.nextPosition(), openLine), open, isOpenConcurrent);
     } catch (StoryException wrong) {
       throw wrong.inLine(openLine);
     }
@@ -148,16 +178,16 @@ final class StoryParser {
     try {
       var text = ARROW.matcher(written).replaceAll("->");
       var tokens = new TokenStream(text);
-      var parser = new CommandParser(text, tokens, StoryParser::node);
+      var parser = new CommandParser(text, tokens, this::node);
       var verb = tokens.oneOf(VERBS);
-      if (steps.isEmpty() && opening.accepts(verb)) {
+      if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(ProcessNames.VERB)) {
         opening.read(verb, parser, tokens);
       } else if (verb.equals(KEEP)) {
         readKeep(parser, tokens, shown);
       } else if (CommandParser.VERBS.contains(verb)) {
         var command = parser.command(verb);
         tokens.expectEnd();
-        steps.add(new Story.Source(command, line), written, isConcurrent);
+        steps.add(new Story.Source(command, line, ""), written, isConcurrent);
       } else {
         throw StoryException.of("story.opening", shown);
       }
@@ -184,9 +214,10 @@ final class StoryParser {
     }
   }
 
-  private static String node(Token name) {
-    if (name.text().matches("[a-l]")) {
-      return "n" + (name.text().charAt(0) - 'a' + 1);
+  private String node(Token name) {
+    var named = opening.names().node(name.text());
+    if (named.isPresent()) {
+      return named.get();
     }
     var numbered = NODE.matcher(name.text());
     if (!numbered.matches() || Integer.parseInt(numbered.group(1)) > Story.MAX_NODES) {

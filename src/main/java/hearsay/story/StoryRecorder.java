@@ -100,7 +100,7 @@ public final class StoryRecorder implements AutoCloseable {
       } finally {
         var name =
             story.sources().subList(played, played + group.size()).stream()
-                .map(source -> source.written().toString())
+                .map(Story.Source::toString)
                 .collect(Collectors.joining("; "));
         if (!(group.getFirst().command() instanceof Command.StartOver)) {
           bookmarks.add(Bookmark.of(cluster.journal().end(), name));

@@ -52,16 +52,20 @@ public final class StoryRunner {
   /// Plays a group on the clusters of a comparison.
   public static void play(List<Cluster> clusters, List<Story.Entry> group, Taker taker)
       throws IOException {
-    var steps = group.stream().map(entry -> (Step) entry.command()).toList();
-    boolean isSingle = steps.size() == 1 && !(steps.getFirst() instanceof Step.Intercept);
+    boolean isSingle = group.size() == 1 && !(group.getFirst().command() instanceof Step.Intercept);
     var frozen = isSingle ? List.<Cluster>of() : clusters;
     frozen.forEach(cluster -> cluster.clock().freeze());
     try {
-      for (var step : steps) {
+      for (var entry : group) {
+        var step = (Step) entry.command();
         if (step instanceof Step.Intercept it) {
           clusters.forEach(cluster -> awaitMessage(cluster, it.link()));
         }
+        var begins = clusters.stream().map(it -> it.journal().end()).toList();
         play(clusters.getFirst(), step, taker);
+        for (int i = 0; i < clusters.size(); i++) {
+          StepRunner.name(clusters.get(i), step, begins.get(i), entry.name());
+        }
       }
     } finally {
       frozen.forEach(cluster -> cluster.clock().unfreeze());

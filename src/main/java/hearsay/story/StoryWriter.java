@@ -110,7 +110,8 @@ public final class StoryWriter {
         start.environment().isLogged(),
         start.environment().bug(),
         start.consistency(),
-        start.isManual());
+        start.isManual(),
+        start.environment().processNames());
   }
 
   private Text write(Story.Setup setup, ClusterSnapshot end) {
@@ -154,18 +155,19 @@ public final class StoryWriter {
       dependsOnTiming |= Timing.matters(step, before, journal.snapshotAt(part.get(i).end()));
       boolean isConcurrent = !Settling.isSettled(before) && !(step instanceof Step.Intercept);
       var later = steps.subList(i + 1, steps.size());
+      var name = part.get(i).name();
       switch (step) {
         case Step.Merge(var from, var to, long number) when hasUnnamed -> {
-          add(new Step.Send(from, "m" + number, null), false);
-          add(new Step.Deliver("m" + number, to), false);
+          add(new Step.Send(from, "m" + number, null), "", false);
+          add(new Step.Deliver("m" + number, to), name, false);
         }
         case Step.DeliverCopy(var message, var to)
             when steps.contains(new Step.Duplicate(message, to))
                 || !LookAhead.usedBy(later, message).contains(to) -> {
-          add(new Step.Duplicate(message, to), isConcurrent);
-          add(step, isConcurrent);
+          add(new Step.Duplicate(message, to), "", isConcurrent);
+          add(step, name, isConcurrent);
         }
-        case Step _ -> add(shortest(step, before), isConcurrent);
+        case Step _ -> add(shortest(step, before), name, isConcurrent);
       }
       keepIfWaiting(step, later, before);
     }
@@ -178,7 +180,7 @@ public final class StoryWriter {
     kept.clear();
   }
 
-  private void add(Step step, boolean isConcurrent) {
+  private void add(Step step, String name, boolean isConcurrent) {
     position++;
     if (!(step instanceof Step.Join)) {
       highestNode = Math.max(highestNode, StoryBuilder.highestNode(step.nodes()));
@@ -186,13 +188,13 @@ public final class StoryWriter {
     boolean isShort =
         switch (step) {
           case Step.Update _, Step.Send _, Step.Deliver _, Step.DeliverCopy _ -> true;
-          case Step.Merge _, Step.Reset _ -> true;
+          case Step.Merge _, Step.Reset _, Step.Local _ -> true;
           case Step _ -> false;
         };
     lines.add(
         isConcurrent
-            ? new Line(StoryParser.CONCURRENT + " " + step, false)
-            : new Line(step.toString(), isShort));
+            ? new Line(StoryParser.CONCURRENT + " " + step.named(name), false)
+            : new Line(step.named(name), isShort));
   }
 
   private Step shortest(Step step, ClusterSnapshot before) {

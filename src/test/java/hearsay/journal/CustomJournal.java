@@ -55,7 +55,7 @@ public final class CustomJournal {
           rule.type().isCounter() ? counter(none, BigInteger.ZERO) : cart(none, initialItems));
     }
     story.entries().clear();
-    happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 1, false, null, null, NAME));
+    happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 1, false, null, null, NAME, null));
     startNodes();
   }
 
@@ -158,7 +158,7 @@ public final class CustomJournal {
   /// Continues in a new cluster whose nodes keep their states and replica IDs.
   public CustomJournal fork() {
     var from = snapshot();
-    happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 2, false, null, null, NAME));
+    happens(new JournalEvent.ClusterStarted(rule, "mesh", 0, 2, false, null, null, NAME, null));
     happens(new JournalEvent.Forked(from.position(), from.atNanos(), from.operations(), null));
     startNodes();
     return this;

@@ -68,7 +68,8 @@ class StoryTest {
                 true,
                 InjectedBug.EARLY_ACK,
                 Consistency.MAJORITY,
-                false));
+                false,
+                List.of()));
     assertThat(story.entries())
         .extracting(Story.Entry::command)
         .containsExactly(

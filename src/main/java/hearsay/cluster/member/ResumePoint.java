@@ -118,7 +118,8 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
         bug.appliesTo(rule, environment.isLogged()) ? bug : InjectedBug.NONE,
         moment.consistency(),
         code,
-        moment.isManual());
+        moment.isManual(),
+        moment.environment().processNames());
   }
 
   private static void check(NodeSnapshot node, Rule rule, @Nullable CustomRule code) {

@@ -10,6 +10,7 @@ import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param consistency the initial levels; always eventual unless [#supportsQuorums]
 /// @param custom the code of a [custom][Rule#isCustom] rule, and null for a built-in one
 /// @param isManual whether the cluster starts with manual delivery
+/// @param names what figures call n1, n2 and so on; may be empty
 public record ClusterSettings(
     int nodes,
     Rule rule,
@@ -38,7 +40,8 @@ public record ClusterSettings(
     InjectedBug bug,
     Consistency consistency,
     @Nullable CustomRule custom,
-    boolean isManual) {
+    boolean isManual,
+    List<String> names) {
   /// The default host, which other machines cannot reach.
   public static final String LOOPBACK = "127.0.0.1";
 
@@ -89,7 +92,8 @@ public record ClusterSettings(
         bug,
         Consistency.EVENTUAL,
         null,
-        false);
+        false,
+        List.of());
   }
 
   public ClusterSettings withNodes(int count) {
@@ -102,6 +106,10 @@ public record ClusterSettings(
 
   public ClusterSettings withManual(boolean manual) {
     return copy(it -> it.isManual = manual);
+  }
+
+  public ClusterSettings withNames(List<String> other) {
+    return copy(it -> it.names = other);
   }
 
   public ClusterSettings withConsistency(Consistency other) {
@@ -184,7 +192,8 @@ public record ClusterSettings(
         it.bug,
         it.consistency,
         it.custom,
-        it.isManual);
+        it.isManual,
+        it.names);
   }
 
   /// The settings of a copy, which are validated together once all changes are made.
@@ -202,6 +211,7 @@ public record ClusterSettings(
     Consistency consistency = consistency();
     @Nullable CustomRule custom = custom();
     boolean isManual = isManual();
+    List<String> names = names();
   }
 
   /// Returns the name of the custom rule, or null for a built-in one.
@@ -272,6 +282,7 @@ public record ClusterSettings(
       Feature.INJECTED_BUGS.require(rule);
     }
     require(bug.appliesTo(rule, isLogged), "the injected bug must suit the storage");
+    names = List.copyOf(names);
     consistency = supportsQuorums(rule, bug) ? consistency : Consistency.EVENTUAL;
   }
 

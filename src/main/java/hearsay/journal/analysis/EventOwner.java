@@ -1,6 +1,7 @@
 package hearsay.journal.analysis;
 
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import java.util.Optional;
 
 /// The mapping from an event to the node at which it occurs (a "process" in Lamport's terms).
@@ -12,6 +13,7 @@ public final class EventOwner {
     return switch (event) {
       case JournalEvent.NodeEvent change -> Optional.of(change.node());
       case JournalEvent.OperationEvent operation -> Optional.of(operation.node());
+      case JournalEvent.Stepped(Step.Local local, _) -> Optional.of(local.node());
       case JournalEvent.FrameSent sent -> Optional.of(sent.link().from());
       case JournalEvent.FrameUnsent unsent -> Optional.of(unsent.link().from());
       case JournalEvent.FrameDelivered delivered -> Optional.of(delivered.link().to());

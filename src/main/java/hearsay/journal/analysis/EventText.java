@@ -76,6 +76,7 @@ public final class EventText {
       case JournalEvent.DeliveryChanged(var isManual) ->
           TEXTS.get(isManual ? "delivery.manual" : "delivery.automatic");
       case JournalEvent.Stepped(var step, _) -> TEXTS.get("step", StepText.of(step));
+      case JournalEvent.EventNamed(_, var name) -> TEXTS.get("event.named", name);
       case JournalEvent.Moved(var move) -> StepText.of(move);
       case JournalEvent.OperationEvent operation -> operation(operation);
       case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());

@@ -53,7 +53,7 @@ final class InferredSteps {
             case Step.Together it -> new Step.Together(it.operations(), clockMillis);
             case Step other -> other;
           };
-      return new TakenStep(timed, begin, end, note);
+      return new TakenStep(timed, begin, end, note, "");
     }
 
     boolean isRefused() {

@@ -31,14 +31,14 @@ public final class StepLog {
   /// reads only the entries since the last call.
   public List<TakenStep> steps() {
     long end = journal.end();
-    int known = steps.size();
+    var known = steps.isEmpty() ? null : steps.getLast();
     JournalPages.forward(journal, position, end).forEach(this::read);
     if (journal.isRecorded()) {
       inferBefore(end);
     }
     position = end;
     long begin = journal.begin();
-    if (steps.size() > known || (!steps.isEmpty() && steps.getFirst().begin() < begin)) {
+    if (!steps.isEmpty() && (!steps.getLast().equals(known) || steps.getFirst().begin() < begin)) {
       steps.removeIf(it -> it.begin() < begin);
       // An update on a slow node can end after a later step.
       steps.sort(Comparator.comparingLong(TakenStep::begin));
@@ -51,6 +51,9 @@ public final class StepLog {
     if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
       mayInfer = false;
       steps.add(new TakenStep(step, begin, entry.position() + 1));
+    } else if (entry.event() instanceof JournalEvent.EventNamed(_, var name) && !steps.isEmpty()) {
+      var last = steps.removeLast();
+      steps.add(new TakenStep(last.step(), last.begin(), entry.position() + 1, "", name));
     } else if (entry.event() instanceof JournalEvent.Continued) {
       inferBefore(entry.position());
     }

@@ -28,6 +28,7 @@ public final class StepText {
               it.node() + it.operation() + (it.message() == null ? "" : " > " + it.message());
           case Step.Send _, Step.Deliver _, Step.DeliverCopy _, Step.Merge _ ->
               step.toString().replace(">", " > ");
+          case Step.Local(var node, var name) -> node + " = " + name;
           case Step _ -> of(step);
         });
   }
@@ -53,6 +54,7 @@ public final class StepText {
           case Step.Merge it -> TEXTS.get("move.merge", it.from(), it.to());
           case Step.Intercept(var action, var link, _) ->
               TEXTS.get("move.moving." + action.name().toLowerCase(Locale.ROOT), link.toString());
+          case Step.Local(var node, var name) -> TEXTS.get("move.local", node, name);
           case Step.Read(var node) -> TEXTS.get("move.read", node);
           case Step.Round(var node) ->
               node == null ? TEXTS.get("move.round.all") : TEXTS.get("move.round", node);

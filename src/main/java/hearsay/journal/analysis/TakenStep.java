@@ -8,9 +8,10 @@ import hearsay.journal.event.Step;
 /// @param end the position after its immediate effects. Gossip may follow.
 /// @param note for a local event of an imported trace, its description. `step` is then an update
 ///   that only names the node. Otherwise empty.
-public record TakenStep(Step step, long begin, long end, String note) {
+/// @param name the name that a story gave to the step's event, or empty
+public record TakenStep(Step step, long begin, long end, String note, String name) {
   public TakenStep(Step step, long begin, long end) {
-    this(step, begin, end, "");
+    this(step, begin, end, "", "");
   }
 
   /// Returns one line.

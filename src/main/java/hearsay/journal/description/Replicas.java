@@ -127,7 +127,7 @@ public final class Replicas {
 
   public String label(ActorId actor) {
     int index = incarnations.getOrDefault(actor, 0);
-    return NodeNames.printable(actor.name())
+    return NodeNames.printable(snapshot.environment().processName(actor.name()))
         + switch (index) {
           case 0 -> "";
           case 1 -> "′";

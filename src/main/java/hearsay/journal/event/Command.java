@@ -48,10 +48,15 @@ public sealed interface Command
   /// A step of a line such as `n1+1>m1 m1>n2`.
   ///
   /// @param step `written`, with the receivers, copies and time that the rest of the line implies
-  record StoryStep(Step written, Step step) implements Command {
+  /// @param name the name of the step's event, or empty
+  record StoryStep(Step written, Step step, String name) implements Command {
+    public StoryStep(Step written, Step step) {
+      this(written, step, "");
+    }
+
     @Override
     public String toString() {
-      return written.toString();
+      return written.named(name);
     }
   }
 

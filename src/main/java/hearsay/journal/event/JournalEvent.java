@@ -68,6 +68,7 @@ public sealed interface JournalEvent {
   ///
   /// @param isLogged whether the nodes have write-ahead logs
   /// @param ruleName the name of a custom rule, and null for a built-in one
+  /// @param names what figures call n1, n2 and so on
   record ClusterStarted(
       Rule rule,
       String topology,
@@ -76,11 +77,13 @@ public sealed interface JournalEvent {
       boolean isLogged,
       @Nullable InjectedBug bug,
       @Nullable GossipSettings customGossip,
-      @Nullable String ruleName)
+      @Nullable String ruleName,
+      @Nullable List<String> names)
       implements ClusterEvent {
     public ClusterStarted {
       bug = bug == InjectedBug.NONE ? null : bug;
       customGossip = GossipSettings.DEFAULT.equals(customGossip) ? null : customGossip;
+      names = names == null || names.isEmpty() ? null : List.copyOf(names);
     }
 
     public ClusterStarted(Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
@@ -95,7 +98,7 @@ public sealed interface JournalEvent {
         boolean isLogged,
         @Nullable InjectedBug bug,
         @Nullable GossipSettings customGossip) {
-      this(rule, topology, hopNanos, seed, isLogged, bug, customGossip, null);
+      this(rule, topology, hopNanos, seed, isLogged, bug, customGossip, null, null);
     }
   }
 
@@ -149,6 +152,11 @@ public sealed interface JournalEvent {
   ///
   /// @param begin the journal position of the moment before the step
   record Stepped(Step step, long begin) implements ClusterEvent {}
+
+  /// A story gives a name to the event of the step that has just been taken.
+  ///
+  /// @param position the journal position of that update, send or arrival
+  record EventNamed(long position, String name) implements ClusterEvent {}
 
   /// Manual mode executes a move, which is a step or a part of one. Its effects follow.
   record Moved(Step.Move move) implements ClusterEvent {}

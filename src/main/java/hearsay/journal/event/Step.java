@@ -22,6 +22,11 @@ public sealed interface Step extends Command {
     return StepNotation.nodes(this);
   }
 
+  /// Returns the notation of this step with a name for its event, which may be empty.
+  default String named(String name) {
+    return name.isEmpty() ? toString() : this + "=" + name;
+  }
+
   /// A step with at most one message. Manual mode executes every update and every step on messages
   /// as such moves, and journals each in [JournalEvent.Moved].
   sealed interface Move extends Step {}
@@ -124,6 +129,14 @@ public sealed interface Step extends Command {
     @Override
     public String toString() {
       return message + ">" + to;
+    }
+  }
+
+  /// `n1=a`, a local event. It changes no state, and clocks count it.
+  record Local(String node, String name) implements Step {
+    @Override
+    public String toString() {
+      return node + "=" + name;
     }
   }
 

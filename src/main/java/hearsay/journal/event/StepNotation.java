@@ -120,6 +120,7 @@ final class StepNotation {
       case Step.Together it -> NodeNames.sorted(it.operations().keySet());
       case Step.Update it -> List.of(it.node());
       case Step.Send it -> List.of(it.node());
+      case Step.Local it -> List.of(it.node());
       case Step.OnMessage it -> List.of(it.to());
       case Step.DeliverCopy it -> List.of(it.to());
       case Step.Merge it -> List.of(it.from(), it.to());

@@ -37,7 +37,10 @@ record SessionHeader(
   static final String KIND = "session";
 
   /// The recording format version, to be increased whenever older releases cannot read new files.
-  static final int VERSION = 11;
+  static final int VERSION = 12;
+
+  /// The version of a recording with steps, and no names or local events.
+  static final int STEPS_VERSION = 11;
 
   /// The version of a recording with an operation-based rule and no steps.
   static final int OPERATIONS_VERSION = 10;

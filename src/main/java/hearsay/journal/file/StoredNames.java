@@ -90,7 +90,7 @@ public final class StoredNames {
     subtype(
         JournalEvent.ClusterStarted.class,
         "ClusterStarted",
-        "rule topology hopNanos seed isLogged mistake tuned ruleName");
+        "rule topology hopNanos seed isLogged mistake tuned ruleName names");
     subtype(JournalEvent.Forked.class, "Forked", "fromPosition fromNanos operations requests");
     subtype(JournalEvent.Continued.class, "Continued", "addresses gossip");
     subtype(JournalEvent.AmnesiaChanged.class, "AmnesiaChanged", "isOn");
@@ -247,6 +247,8 @@ public final class StoredNames {
   // Steps
   static {
     subtype(JournalEvent.Stepped.class, "Stepped", "step begin");
+    subtype(JournalEvent.EventNamed.class, "EventNamed", "position name");
+    subtype(Step.Local.class, "Local", "node name");
     subtype(Step.Operate.class, "Operate", "node operation clockMillis");
     subtype(Step.Together.class, "Together", "operations clockMillis");
     subtype(Step.DeliverCopy.class, "DeliverCopy", "message to");
@@ -311,7 +313,8 @@ public final class StoredNames {
         "frame link message position sentAtNanos dueNanos isForeign lineage heardOf name");
     members(
         Environment.class,
-        "isLogged isAmnesiac discovery begunWith tuned departed ruleName ruleFaults manualSince");
+        "isLogged isAmnesiac discovery begunWith tuned departed ruleName ruleFaults manualSince"
+            + " names");
     members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed");
     members(DiscoverySnapshot.Contact.class, "errand isOk detail atNanos isRegistered");
     members(Environment.Departed.class, "address name position");

@@ -15,6 +15,7 @@ import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,9 @@ final class StoredRules {
   /// Returns the oldest format version that can hold the journal, so that older releases can read
   /// it if possible.
   static int version(Journal journal) {
+    if (journal.base().environment().names() != null) {
+      return SessionHeader.VERSION;
+    }
     int version = version(journal.base().rule());
     if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
       version = Math.max(version, SessionHeader.MANUAL_VERSION);
@@ -54,8 +58,13 @@ final class StoredRules {
   /// An external node can send a message of any rule, which the receiver then ignores.
   private static int version(JournalEvent event) {
     return switch (event) {
-      case JournalEvent.ClusterStarted started -> version(started.rule());
-      case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.VERSION;
+      case JournalEvent.ClusterStarted started when started.names() == null ->
+          version(started.rule());
+      case JournalEvent.ClusterStarted _,
+          JournalEvent.EventNamed _,
+          JournalEvent.Stepped(Step.Local _, _) ->
+          SessionHeader.VERSION;
+      case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.STEPS_VERSION;
       case JournalEvent.FrameSent sent -> version(sent.message());
       case JournalEvent.OperationsApplied applied
           when applied.note() != null && applied.note().clock() != null ->
@@ -98,6 +107,7 @@ final class StoredRules {
       throw new MalformedValueException("the recorded updates do not suit the rule");
     }
     checkName(base.rule(), base.environment().ruleName());
+    StoredSteps.checkNames(base.environment().names());
     require(base.rule().isCustom() || base.environment().ruleFaults() == null, base.rule());
     base.nodes().values().stream()
         .map(NodeSnapshot::state)

@@ -7,8 +7,10 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Checks the steps and moves of a recording, which the window lists and can take again.
 final class StoredSteps {
@@ -29,6 +31,11 @@ final class StoredSteps {
           !(move instanceof Step.Update update) || update.timeMillis() != null,
           "an update in manual mode must have a time");
       check(move, rule);
+    } else if (entry.event() instanceof JournalEvent.EventNamed(long position, var name)) {
+      require(position >= 0 && position < entry.position(), "an event must precede its name");
+      checkNames(List.of(name));
+    } else if (entry.event() instanceof JournalEvent.ClusterStarted started) {
+      checkNames(started.names());
     }
   }
 
@@ -50,6 +57,7 @@ final class StoredSteps {
         names.addAll(it.receivers());
         names.add(it.message());
       }
+      case Step.Local it -> names.add(it.name());
       case Step.OnMessage it -> names.add(it.message());
       case Step.DeliverCopy it -> names.add(it.message());
       case Step.Merge it ->
@@ -66,10 +74,14 @@ final class StoredSteps {
               "a clock may be wrong by at most a day");
       case Step _ -> {}
     }
-    for (var name : names) {
+    checkNames(names);
+  }
+
+  static void checkNames(@Nullable List<String> names) {
+    for (var name : Objects.requireNonNullElse(names, List.<String>of())) {
       require(
           !name.isEmpty() && name.length() <= MAX_NAME_CHARS && Printable.isPlain(name),
-          "a step names a node or message that cannot exist");
+          "a node, message or event has a name that cannot exist");
     }
   }
 

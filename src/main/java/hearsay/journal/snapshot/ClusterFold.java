@@ -152,7 +152,7 @@ final class ClusterFold {
       case JournalEvent.ConsistencyChanged _, JournalEvent.RequestEvent _ -> trackRequests();
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
       case JournalEvent.DeliveryChanged event -> deliveryChanged(event.isManual());
-      case JournalEvent.Stepped _, JournalEvent.Moved _ -> {}
+      case JournalEvent.Stepped _, JournalEvent.Moved _, JournalEvent.EventNamed _ -> {}
       case JournalEvent.DiscoveryStarted event -> environment.discoveryStarted(event);
       case JournalEvent.DiscoveryStopped _ -> environment.discoveryStopped();
       case JournalEvent.DiscoveryContacted event ->

@@ -19,6 +19,7 @@ import org.pcollections.PVector;
 /// @param ruleFaults null until a custom rule first fails
 /// @param manualSince the journal position at which manual delivery began, or null while delivery
 ///   is automatic
+/// @param names what figures call n1, n2 and so on, or null
 public record Environment(
     boolean isLogged,
     boolean isAmnesiac,
@@ -28,7 +29,8 @@ public record Environment(
     @Nullable PVector<Departed> departed,
     @Nullable String ruleName,
     @Nullable RuleFaults ruleFaults,
-    @Nullable Long manualSince) {
+    @Nullable Long manualSince,
+    @Nullable List<String> names) {
   public static final Environment NONE = new Environment(false, false, null, null);
 
   public Environment(
@@ -36,7 +38,7 @@ public record Environment(
       boolean isAmnesiac,
       @Nullable DiscoverySnapshot discovery,
       @Nullable InjectedBug initialBug) {
-    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null, null);
+    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null, null, null);
   }
 
   static Environment of(JournalEvent.ClusterStarted start) {
@@ -49,7 +51,8 @@ public record Environment(
         null,
         start.ruleName(),
         null,
-        null);
+        null,
+        start.names());
   }
 
   /// An external node that left at the given journal position. Another node may reuse the address.
@@ -59,6 +62,20 @@ public record Environment(
     return departed == null
         ? List.of()
         : departed.stream().filter(node -> node.address().equals(address)).toList();
+  }
+
+  public List<String> processNames() {
+    return Objects.requireNonNullElse(names, List.of());
+  }
+
+  /// Returns the name that a story has given to a node, or else `node`.
+  public String processName(String node) {
+    for (int i = 0; names != null && i < names.size(); i++) {
+      if (node.equals("n" + (i + 1))) {
+        return names.get(i);
+      }
+    }
+    return node;
   }
 
   /// Returns the active injected bug. Only the amnesia bug can be toggled while the cluster runs.

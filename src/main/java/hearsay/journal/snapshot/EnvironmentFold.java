@@ -42,7 +42,8 @@ final class EnvironmentFold {
             environment.departed(),
             environment.ruleName(),
             environment.ruleFaults(),
-            environment.manualSince());
+            environment.manualSince(),
+            environment.names());
   }
 
   void discoveryStarted(JournalEvent.DiscoveryStarted event) {
@@ -159,7 +160,8 @@ final class EnvironmentFold {
             departed,
             environment.ruleName(),
             environment.ruleFaults(),
-            environment.manualSince());
+            environment.manualSince(),
+            environment.names());
   }
 
   private RuleFaults faults() {
@@ -185,6 +187,7 @@ final class EnvironmentFold {
             environment.departed(),
             environment.ruleName(),
             faults,
-            manualSince);
+            manualSince,
+            environment.names());
   }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param first the position of the event's first journal entry
 /// @param last the position of its last entry
 /// @param mark the marker at this point, if any
+/// @param name the name that a story gave to the event, or empty
 public record DiagramEvent(
     Key key,
     long position,
@@ -21,7 +22,8 @@ public record DiagramEvent(
     long last,
     @Nullable NodeMark mark,
     List<Arrow> sent,
-    List<Arrow> received) {
+    List<Arrow> received,
+    String name) {
   /// The identity of an event: its coordinate on the event-order axis, and its node.
   public record Key(double order, String node) implements Comparable<Key> {
     private static final Comparator<Key> ORDER =
@@ -95,7 +97,7 @@ public record DiagramEvent(
         });
     return points.entrySet().stream()
         .filter(point -> point.getKey().order() >= from && point.getKey().order() <= to)
-        .map(point -> point.getValue().build(point.getKey()))
+        .map(point -> point.getValue().build(point.getKey(), index))
         .toList();
   }
 
@@ -111,13 +113,14 @@ public record DiagramEvent(
       last = Math.max(last, position);
     }
 
-    DiagramEvent build(Key key) {
+    DiagramEvent build(Key key, DiagramIndex index) {
       // The move behind a manual send belongs to no node, so its first message stands for it.
       long position =
           mark != null && (mark.kind() != NodeMark.Kind.SEND || sent.isEmpty())
               ? mark.position()
               : sent.isEmpty() ? first : sent.getFirst().sentPosition();
-      return new DiagramEvent(key, position, first, last, mark, sent, received);
+      var name = mark != null && mark.isFollowUp() ? "" : index.name(first);
+      return new DiagramEvent(key, position, first, last, mark, sent, received, name);
     }
   }
 }

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongToDoubleFunction;
@@ -53,6 +56,10 @@ public final class DiagramIndex {
   private final LongFunction<ClusterSnapshot> snapshotAt;
   private final IdlePeriods updateIdlePeriods = new IdlePeriods();
   private final IdlePeriods allIdlePeriods = new IdlePeriods();
+
+  /// The names of events, by the position of their first entry.
+  private final NavigableMap<Long, String> names = new TreeMap<>();
+
   private final long baseNanos;
   private long hopNanos;
   private long end;
@@ -169,6 +176,10 @@ public final class DiagramIndex {
         step == null ? state(event.last()).text() : NodeNames.number(step.value()));
   }
 
+  String name(long position) {
+    return names.getOrDefault(position, "");
+  }
+
   NodeStates.State state(long position) {
     var block = blockAt(position);
     return block == null ? NodeStates.State.UNKNOWN : block.state(position);
@@ -250,6 +261,10 @@ public final class DiagramIndex {
         hopNanos = event.hopNanos();
         hasOperations = event.rule().isOperationBased();
       }
+      case JournalEvent.EventNamed(long position, var name) -> {
+        names.put(position, name);
+        clocks.values().forEach(counted -> counted.changedAt(position));
+      }
       case JournalEvent.PaceChanged event -> hopNanos = event.hopNanos();
       case JournalEvent.DeliveryChanged event -> isManual = event.isManual();
       case JournalEvent.FrameSent event -> sent(entry, event, start);
@@ -296,6 +311,9 @@ public final class DiagramIndex {
 
   private void add(NodeMark mark) {
     blocks.getLast().add(mark);
+    if (mark.kind() == NodeMark.Kind.LOCAL) {
+      names.put(mark.position(), Objects.requireNonNull(mark.note()).text());
+    }
     waits.accept(mark);
     if (hasOperations && mark.kind() == NodeMark.Kind.STARTED) {
       waits.inherit(snapshotAt.apply(mark.position() + 1));
@@ -375,7 +393,7 @@ public final class DiagramIndex {
       return;
     }
     classifiedAt = snapshot.position();
-    titles = node -> lifetimes.title(node, snapshot);
+    titles = node -> snapshot.environment().processName(lifetimes.title(node, snapshot));
     for (var flight : snapshot.flights().values()) {
       var arrow = open.inFlight(flight.frame());
       if (arrow != null) {
@@ -427,6 +445,7 @@ public final class DiagramIndex {
       blocks.subList(0, old).clear();
       clocks.values().forEach(counted -> counted.forgetBefore(begin()));
       earlierArrows.clear();
+      names.headMap(begin()).clear();
       lifetimes.forgetBefore(begin());
       bands.forgetBefore(begin());
       waits.forgetBefore(begin());

@@ -11,6 +11,7 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step.Local;
 import hearsay.journal.event.Step.Send;
 import hearsay.journal.event.TraceNote;
 import java.math.BigInteger;
@@ -45,6 +46,8 @@ public record NodeMark(
     OPERATION,
     /// A node sent its state during manual delivery, possibly to nobody.
     SEND,
+    /// A local event of a story. The note is its name.
+    LOCAL,
     REFUSED,
     IN_DOUBT,
     READ_STARTED,
@@ -136,6 +139,8 @@ public record NodeMark(
                   null));
       case JournalEvent.Moved(Send send) ->
           ofUpdates(entry, send.node(), Kind.SEND, Tally.ZERO, null, TraceNote.of(send.message()));
+      case JournalEvent.Stepped(Local(var node, var name), _) ->
+          ofUpdates(entry, node, Kind.LOCAL, Tally.ZERO, null, TraceNote.of(name));
       case JournalEvent.RequestEvent event when isMark(event) ->
           Optional.of(ofRequest(entry, event.request()));
       case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED);
@@ -181,6 +186,7 @@ public record NodeMark(
             && request.isRead()
             && request.required() > 1)
         || event instanceof JournalEvent.Moved(Send _)
+        || event instanceof JournalEvent.Stepped(Local _, _)
         || event instanceof JournalEvent.RequestEnded
         || event instanceof JournalEvent.ClockChanged
         || event instanceof JournalEvent.NodeCrashed
@@ -220,7 +226,7 @@ public record NodeMark(
 
   /// Whether logical clocks count the marker even if no arrow starts or ends at it.
   public boolean isEvent() {
-    return kind == Kind.OPERATION || kind == Kind.SEND || step != null;
+    return kind == Kind.OPERATION || kind == Kind.SEND || kind == Kind.LOCAL || step != null;
   }
 
   public boolean isDown() {
@@ -230,6 +236,7 @@ public record NodeMark(
   public String text() {
     return switch (kind) {
       case OPERATION, SEND -> note == null ? updates() : noteText(note);
+      case LOCAL -> "";
       case REFUSED -> TEXTS.get("mark.refused", updates());
       case IN_DOUBT -> TEXTS.get("mark.in_doubt", updates());
       case READ_STARTED -> TEXTS.get("mark.read");

@@ -128,6 +128,7 @@ public record Page(
         case Step.Crash _, Step.Restart _, Step.Reset _ -> Optional.of(CRASH);
         case Step.Join _, Step.Leave _ -> Optional.of(NODES);
         case Step.Lose _,
+            Step.Local _,
             Step.SetFaults _,
             Step.Round _,
             Step.SetClock _,

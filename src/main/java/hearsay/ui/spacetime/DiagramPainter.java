@@ -255,7 +255,7 @@ public final class DiagramPainter {
     }
     switch (shape.mark().kind()) {
       case OPERATION -> surface.disc(shape.x(), shape.y(), radius, color);
-      case SEND, DELIVERED -> surface.disc(shape.x(), shape.y(), 0.72 * radius, color);
+      case SEND, LOCAL, DELIVERED -> surface.disc(shape.x(), shape.y(), 0.72 * radius, color);
       case BUFFERED -> {
         surface.disc(shape.x(), shape.y(), strokes.bufferRadius(), colors.diagramBackground());
         surface.ring(shape.x(), shape.y(), strokes.bufferRadius(), 0.45 * radius, color);

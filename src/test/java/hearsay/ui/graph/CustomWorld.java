@@ -41,7 +41,15 @@ public final class CustomWorld {
     this.merge = merge;
     journal.append(
         new JournalEvent.ClusterStarted(
-            Rule.CUSTOM_COUNTER, "mesh", GraphWorld.HOP_NANOS, 1, false, null, null, "mine.py"));
+            Rule.CUSTOM_COUNTER,
+            "mesh",
+            GraphWorld.HOP_NANOS,
+            1,
+            false,
+            null,
+            null,
+            "mine.py",
+            null));
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
     for (var name : names) {
       var address = new PeerAddress("127.0.0.1", 20_000 + states.size());

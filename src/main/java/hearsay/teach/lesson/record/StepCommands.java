@@ -34,7 +34,7 @@ record StepCommands(ClusterSnapshot before) {
       }
       case Step.Send it ->
           sending(new Step.Send(it.node(), it.message(), null), it.message(), it.receivers());
-      case Step.Deliver _, Step.Merge _ -> List.of(new Command.StoryStep(step, step));
+      case Step.Deliver _, Step.Merge _, Step.Local _ -> List.of(new Command.StoryStep(step, step));
       case Step.DeliverCopy(var message, var to) ->
           List.of(new Step.Duplicate(message, to), of(new Step.Deliver(message, to)).getFirst());
       case Step.Reset(var node) -> List.of(new Step.Crash(node), new Step.Restart(node));

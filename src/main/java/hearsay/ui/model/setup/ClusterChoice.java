@@ -364,6 +364,7 @@ public final class ClusterChoice {
   private ClusterSettings settings(CustomRule code, int nodes, Topology topology) {
     var settings = running.settings();
     return new ClusterSettings(nodes, Rule.PN, topology, pace.hopNanos(), settings.seed())
+        .withNames(settings.names())
         .withListenConfig(settings.listenConfig())
         .withGossip(settings.gossip())
         .withRule(code);
@@ -378,6 +379,7 @@ public final class ClusterChoice {
     }
     return new ClusterSettings(
             count, wanted.rule(), shape.topologyProperty().get(), pace.hopNanos(), settings.seed())
+        .withNames(settings.names())
         .withLog(wanted.isLogged() && wanted.rule().supportsLog())
         .withDiscovery(discoveryFor(wanted.rule()))
         .withListenConfig(settings.listenConfig())

@@ -152,7 +152,7 @@ public final class Continuation implements History {
       var unrepeated =
           left.run().steps().stream()
               .skip(next.steps().size())
-              .map(it -> new Story.Entry(it.step(), false));
+              .map(it -> new Story.Entry(it.step(), false, it.name()));
       next.setScript(Stream.concat(unrepeated, left.run().script().stream()).toList());
     }
     // A second click on "Start over" is no step of its own.

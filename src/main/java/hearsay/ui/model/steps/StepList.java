@@ -35,7 +35,8 @@ public record StepList(
   public static String label(Command command) {
     return switch (command) {
       case Step step -> StepText.label(step);
-      case Command.StoryStep it -> label(it.step());
+      case Command.StoryStep it ->
+          label(it.step()) + (it.name().isEmpty() ? "" : " = " + it.name());
       case Command.StartOver(var rule) when rule != null -> ClusterChoice.name(rule);
       case Command.StartOver _ -> TEXTS.get("start.over");
       case Command _ -> command.toString();

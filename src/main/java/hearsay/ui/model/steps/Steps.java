@@ -8,7 +8,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Settling;
-import hearsay.story.Story;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.command.PaceControl;
@@ -229,15 +228,21 @@ public final class Steps {
     if (!inputs.equals(listed)) {
       listed = inputs;
       var steps =
-          Stream.<Command>concat(
-              run.steps().stream().map(TakenStep::step),
-              run.script().stream().map(Story.Entry::command));
+          Stream.concat(
+              run.steps().stream().map(it -> named(it.step(), it.name())),
+              run.script().stream().map(it -> named(it.command(), it.name())));
       list.set(
           isSecret
               ? new StepList(List.of(), Map.of(), 0, isManual, false, false)
               : new StepList(
                   steps.toList(), notes(run.steps()), taken, isManual, hasEarlier, hasLater));
     }
+  }
+
+  private static Command named(Command command, String name) {
+    return command instanceof Step step && !name.isEmpty()
+        ? new Command.StoryStep(step, step, name)
+        : command;
   }
 
   private static Map<Integer, String> notes(List<TakenStep> steps) {

@@ -261,7 +261,7 @@ final class LabelLayout {
     }
     var role =
         switch (kind) {
-          case OPERATION, SEND, CLOCK_CHANGED -> Role.ACCENT;
+          case OPERATION, SEND, LOCAL, CLOCK_CHANGED -> Role.ACCENT;
           case READ_STARTED, CONFIRMED, BUFFERED, DELIVERED, RELEASED -> Role.PLAIN;
           case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
           case STARTED, REMOVED -> Role.MUTED;

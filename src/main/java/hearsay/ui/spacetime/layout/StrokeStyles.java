@@ -143,7 +143,8 @@ public final class StrokeStyles {
   public int color(MarkShape shape) {
     var plain =
         switch (shape.mark().kind()) {
-          case OPERATION, SEND, READ_STARTED, CLOCK_CHANGED -> nodeColor(shape.mark().node());
+          case OPERATION, SEND, LOCAL, READ_STARTED, CLOCK_CHANGED ->
+              nodeColor(shape.mark().node());
           case BUFFERED, DELIVERED, RELEASED ->
               nodeColor(shape.mark().requireStep().operation().author().name());
           case CONFIRMED -> colors.good();

@@ -41,7 +41,8 @@ final class CustomRun {
     this.rule = rule;
     story = Story.of(rule.rule());
     story.happens(
-        new JournalEvent.ClusterStarted(rule.rule(), "mesh", 0, 1, false, null, null, rule.name()));
+        new JournalEvent.ClusterStarted(
+            rule.rule(), "mesh", 0, 1, false, null, null, rule.name(), null));
     NODES.forEach(this::restart);
     story.happens(
         new JournalEvent.TopologyChanged("mesh", Story.mesh(NODES.toArray(String[]::new))));
