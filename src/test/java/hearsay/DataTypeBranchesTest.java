@@ -33,6 +33,18 @@ class DataTypeBranchesTest {
               "\\(" + STATE + "\\)\\s*[\\w(]",
               STATE + "\\.class(?:::|\\.)(?:isInstance|cast)"));
 
+  /// The ways to ask whether a rule is operation-based.
+  private static final Pattern ASKS_FOR_OPERATIONS =
+      Pattern.compile(
+          String.join(
+              "|",
+              "\\bisOperationBased\\b",
+              "deliveryOrder\\(\\)\\s*\\.is(?:Present|Empty)",
+              "Rule\\.OPERATIONS(?:\\.|::)contains",
+              "[=!]=\\s*Rule(?:Family)?\\.OPERATION"));
+
+  private static final int MAX_UI_FILES_THAT_ASK = 3;
+
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*//.*");
 
   /// The states themselves, and code that other data types cannot reach because an exhaustive
@@ -43,16 +55,18 @@ class DataTypeBranchesTest {
           "journal/verdict/VersionedConvergenceCheck.java", "verify/simulation/Network.java");
 
   private static final List<String> branches = new ArrayList<>();
+  private static final List<String> askingForOperations = new ArrayList<>();
 
   @BeforeAll
   static void findBranches() throws IOException {
     try (var files = Files.walk(ROOT)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
         var name = ROOT.relativize(file).toString().replace('\\', '/');
-        BRANCH
-            .matcher(COMMENT.matcher(Files.readString(file)).replaceAll(""))
-            .results()
-            .forEach(found -> branches.add(name + ": " + found.group()));
+        var code = COMMENT.matcher(Files.readString(file)).replaceAll("");
+        BRANCH.matcher(code).results().forEach(found -> branches.add(name + ": " + found.group()));
+        if (ASKS_FOR_OPERATIONS.matcher(code).find()) {
+          askingForOperations.add(name);
+        }
       }
     }
   }
@@ -62,6 +76,28 @@ class DataTypeBranchesTest {
     assertThat(branches)
         .filteredOn(branch -> SINGLE_TYPE.stream().noneMatch(branch::startsWith))
         .isEmpty();
+  }
+
+  /// A view should draw a description, or ask the rule for the property that matters to it.
+  @Test
+  void fewViewsAskWhetherARuleIsOperationBased() {
+    assertThat(askingForOperations)
+        .filteredOn(name -> name.startsWith("ui/"))
+        .hasSizeLessThanOrEqualTo(MAX_UI_FILES_THAT_ASK);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rule.isOperationBased()",
+        "Rule::isOperationBased",
+        "rule.deliveryOrder()\n .isPresent()",
+        "Rule.OPERATIONS.contains(rule)",
+        "rule == Rule.OPERATIONS_ARRIVAL",
+        "rule.family() != RuleFamily.OPERATION_COUNTER"
+      })
+  void questionAboutOperationsIsRecognised(String code) {
+    assertThat(code).containsPattern(ASKS_FOR_OPERATIONS);
   }
 
   @Test

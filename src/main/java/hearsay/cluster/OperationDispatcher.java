@@ -4,7 +4,7 @@ import hearsay.base.text.Detail;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
-import hearsay.cluster.settings.CommandRefusal;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.runtime.Outcome;
@@ -103,11 +103,9 @@ final class OperationDispatcher {
     return new Outcome.Refused(Outcome.Cause.COUNTER, reason);
   }
 
-  /// Returns the node, after checking that it exists and that the operation suits the data type.
+  /// Returns the node, after checking that it exists and that the rule allows the operation.
   Member target(String node, Operation operation) {
-    if (!rule.type().accepts(operation)) {
-      throw CommandRefusal.because("refused.operation", operation, rule.keyword());
-    }
+    ClusterSettings.checkUpdate(rule, operation);
     return members.get(node);
   }
 

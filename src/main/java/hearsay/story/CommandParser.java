@@ -375,13 +375,17 @@ public final class CommandParser {
   }
 
   Rule rule() {
-    if (line.takeIf("or")) { // a hyphen is a token of its own
-      line.expect("-");
-      line.expect("set");
-      return Rule.OR_SET;
+    var first = line.take();
+    var name = new StringBuilder(first.text());
+    while (line.takeIf("-")) { // a hyphen is a token of its own
+      name.append('-').append(line.take().text());
     }
-    var rule = Rule.parse(line.oneOf(Command.StartOver.RULE_NAMES)).orElseThrow();
-    if (!rule.isOperationBased() || line.peek().kind() != Token.Kind.WORD) {
+    if (!Rule.NAMES.contains(name.toString())) {
+      throw TokenStream.unknown(
+          new Token(first.kind(), name.toString(), first.column()), Rule.NAMES);
+    }
+    var rule = Rule.parse(name.toString()).orElseThrow();
+    if (rule.deliveryOrder().isEmpty() || line.peek().kind() != Token.Kind.WORD) {
       return rule;
     }
     var orders = Stream.of(DeliveryOrder.values()).map(DeliveryOrder::keyword).toList();

@@ -76,11 +76,7 @@ final class Opening {
     var commands = new ArrayList<String>();
     var rule = setup.rule();
     if (rule != null) {
-      commands.add(
-          "rule "
-              + rule.deliveryOrder()
-                  .map(it -> "operations " + it.keyword())
-                  .orElse(rule.keyword()));
+      commands.add("rule " + rule.notation());
     }
     if (setup.nodes() != highestNode) {
       commands.add("nodes " + setup.nodes());

@@ -1,6 +1,7 @@
 package hearsay.story;
 
 import hearsay.base.text.Detail;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
@@ -29,8 +30,7 @@ final class RuleFit {
           throw story.error(i, rule.type().isCounter() ? "step.counter" : "step.cart");
         }
       }
-      if (rule.isOperationBased()
-          && (command instanceof Step.Send || command instanceof Step.Merge)) {
+      if (!rule.sendsStates() && (command instanceof Step.Send || command instanceof Step.Merge)) {
         throw story.error(i, "step.state", insteadOfState((Step) command, written.subList(0, i)));
       }
       var reason = refusal(command, rule);
@@ -71,7 +71,10 @@ final class RuleFit {
       case Step.Amnesia(boolean isOn) when isOn && !rule.isStateBasedCounter() ->
           Optional.of(Feature.INJECTED_BUGS.reason().text());
       case Step.SetClock _ when !rule.type().hasClocks() -> Optional.of(reason("refused.clocks"));
-      case Command _ -> Optional.empty();
+      case Command _ ->
+          command.updates().stream()
+              .flatMap(update -> ClusterSettings.updateRefusal(rule, update.operation()).stream())
+              .findFirst();
     };
   }
 

@@ -1,7 +1,6 @@
 package hearsay.story;
 
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
@@ -36,7 +35,7 @@ final class Timing {
         || after.environment().bug().affectsReplication()
         || after.links().values().stream().anyMatch(Timing::isUnreliable)
         || (releasesMessages && (rule.dependsOnArrival() || !before.requests().waiting().isEmpty()))
-        || (rule == Rule.OPERATIONS_ARRIVAL && step.updates().isEmpty())
+        || (!rule.hasAntiEntropy() && step.updates().isEmpty())
         || (rule.dependsOnArrival() && hasTie(after));
   }
 

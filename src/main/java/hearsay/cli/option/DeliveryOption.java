@@ -18,13 +18,11 @@ public final class DeliveryOption {
 
   /// Returns the named rule with the chosen order. A long keyword must not name another order.
   public Rule applyTo(CommandSpec spec, Rule named) {
-    if (order == null) {
-      return named;
-    }
-    if (named != Rule.OPERATIONS_CAUSAL && named != order.rule()) {
-      throw Usage.error(spec, "delivery.rule", named.keyword());
-    }
-    return order.rule();
+    return order == null
+        ? named
+        : named
+            .withOrder(order)
+            .orElseThrow(() -> Usage.error(spec, "delivery.rule", named.keyword()));
   }
 
   /// Refuses the option for a user's rule.

@@ -6,9 +6,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.ui.model.rule.RuleFiles;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -22,12 +21,10 @@ public final class EnumConverters {
   public static final class CounterOnly implements ITypeConverter<Rule> {
     @Override
     public Rule convert(String text) {
-      var rule =
-          Rule.parse(text)
-              .orElseThrow(() -> unknown(text, Rule.COUNTERS.stream().map(Rule::keyword)));
-      if (!Rule.COUNTERS.contains(rule)) {
-        var key = rule.isOperationBased() ? "operations.command" : "cart.command";
-        throw new TypeConversionException(CommandTexts.get(key, rule.keyword()));
+      var rule = Rule.parse(text).orElseGet(() -> find(text, Rule.COUNTERS, Rule::keyword));
+      if (!rule.isStateBasedCounter()) {
+        throw new TypeConversionException(
+            CommandTexts.get("rule.command", rule.keyword(), Rule.keywords(Rule.COUNTERS)));
       }
       return rule;
     }
@@ -41,40 +38,30 @@ public final class EnumConverters {
         .registerConverter(InjectedBug.class, EnumConverters::toBug);
   }
 
-  /// Returns the rules to list. `operations` stands for all orders, which `--delivery` chooses.
-  public static List<String> ruleKeywords() {
-    return Rule.BUILT_IN.stream()
-        .map(rule -> (rule.isOperationBased() ? Rule.OPERATIONS_CAUSAL : rule).keyword())
-        .distinct()
-        .toList();
-  }
-
   private static DeliveryOrder toOrder(String text) {
-    return Stream.of(DeliveryOrder.values())
-        .filter(order -> order.keyword().equalsIgnoreCase(text))
-        .findFirst()
-        .orElseThrow(
-            () -> unknown(text, Stream.of(DeliveryOrder.values()).map(DeliveryOrder::keyword)));
+    return find(text, List.of(DeliveryOrder.values()), DeliveryOrder::keyword);
   }
 
   private static Rule toRule(String text) {
     if (RuleFiles.isRuleFile(text)) {
       throw new TypeConversionException(CommandTexts.get("rule.file", text));
     }
-    return Rule.parse(text).orElseThrow(() -> unknown(text, ruleKeywords().stream()));
+    return Rule.parse(text).orElseGet(() -> find(text, Rule.LISTED, Rule::keyword));
   }
 
   private static InjectedBug toBug(String text) {
-    return Stream.of(InjectedBug.values())
-        .filter(bug -> bug.keyword().equalsIgnoreCase(text))
-        .findFirst()
-        .or(() -> Optional.of(InjectedBug.EARLY_ACK).filter(_ -> text.equalsIgnoreCase("haste")))
-        .orElseThrow(
-            () -> unknown(text, Stream.of(InjectedBug.values()).map(InjectedBug::keyword)));
+    return text.equalsIgnoreCase("haste")
+        ? InjectedBug.EARLY_ACK
+        : find(text, List.of(InjectedBug.values()), InjectedBug::keyword);
   }
 
-  private static TypeConversionException unknown(String text, Stream<String> choices) {
-    return new TypeConversionException(
-        CommandTexts.get("choice.unknown", text, choices.collect(Collectors.joining(", "))));
+  /// Returns the choice with this keyword, or throws an error that lists the keywords.
+  private static <T> T find(String text, List<T> choices, Function<T, String> keyword) {
+    var keywords = choices.stream().map(keyword).collect(Collectors.joining(", "));
+    return choices.stream()
+        .filter(choice -> keyword.apply(choice).equalsIgnoreCase(text))
+        .findFirst()
+        .orElseThrow(
+            () -> new TypeConversionException(CommandTexts.get("choice.unknown", text, keywords)));
   }
 }

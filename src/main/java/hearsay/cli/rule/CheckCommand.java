@@ -53,7 +53,7 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     if (delivery != null
         || Stream.concat(words.stream(), Stream.ofNullable(like))
-            .anyMatch(word -> Rule.parse(word).filter(Rule::isOperationBased).isPresent())) {
+            .anyMatch(word -> Rule.parse(word).filter(rule -> !rule.sendsStates()).isPresent())) {
       throw RuleTexts.usage(spec, "rule.operations");
     }
     try {

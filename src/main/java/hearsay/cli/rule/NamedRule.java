@@ -2,7 +2,6 @@ package hearsay.cli.rule;
 
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
-import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.CommandTexts;
@@ -86,7 +85,7 @@ sealed interface NamedRule {
     if (word.matches(".*[./\\\\].*")) {
       return RuleTexts.usage(spec, "rule.file", word);
     }
-    var keywords = EnumConverters.ruleKeywords();
+    var keywords = Rule.LISTED.stream().map(Rule::keyword).toList();
     var message = RuleTexts.get("rule.unknown", word, String.join(", ", keywords));
     return new ParameterException(
         spec.commandLine(),

@@ -1,5 +1,6 @@
 package hearsay.cli.support;
 
+import hearsay.engine.crdt.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Help;
@@ -23,7 +24,8 @@ public final class HelpOverview {
     lines.add("");
     lines.add(CommandTexts.get("overview.options"));
     lines.add(row("--nodes N", CommandTexts.get("overview.nodes")));
-    lines.add(row("--rule RULE", CommandTexts.get("overview.rule")));
+    var others = Rule.keywords(Rule.LISTED.stream().filter(rule -> !rule.isDefault()).toList());
+    lines.add(row("--rule RULE", CommandTexts.get("overview.rule", others)));
     lines.add(row("--lesson NAME", CommandTexts.get("overview.lesson")));
     lines.add(row("--projector", CommandTexts.get("overview.projector")));
     lines.add(row("--lang LANGUAGE", root.findOption(LanguageArgument.NAME).description()[0]));

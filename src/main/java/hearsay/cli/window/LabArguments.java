@@ -292,11 +292,7 @@ public final class LabArguments {
 
   /// Whether `--rule` is absent or names the PN-counter.
   private boolean isPnCounter() {
-    return rule == null
-        || switch (rule.type()) {
-          case PN -> !rule.isOperationBased();
-          case VERSIONED, CART, CUSTOM_COUNTER -> false;
-        };
+    return rule == null || rule.isDefault();
   }
 
   /// Refuses what the rule of `--rule`, the lesson or the preset does not support.
@@ -308,7 +304,7 @@ public final class LabArguments {
       if (chosen != null && chosen.type().isCounter() != needed.type().isCounter()) {
         throw Usage.error(spec, "cart.lesson", chosen.keyword(), needed.keyword());
       }
-      if (chosen != null && chosen.isOperationBased() != needed.isOperationBased()) {
+      if (chosen != null && chosen.family() != needed.family()) {
         throw Usage.error(spec, "operations.lesson", needed.keyword());
       }
       chosen = chosen == null ? needed : chosen;
@@ -320,13 +316,11 @@ public final class LabArguments {
     }
     for (var option : counterOptions().entrySet()) {
       if (option.getValue()) {
-        var key = chosen.isOperationBased() ? "operations.option" : "cart.option";
-        throw Usage.error(spec, key, option.getKey(), chosen.keyword());
+        throw Usage.error(spec, "rule.option", option.getKey(), chosen.keyword());
       }
     }
     if (nodes != null && nodes > chosen.maxNodes()) {
-      var key = chosen.isOperationBased() ? "operations.nodes" : "cart.nodes";
-      throw Usage.error(spec, key, chosen.maxNodes(), nodes);
+      throw Usage.error(spec, "rule.nodes", chosen.keyword(), chosen.maxNodes(), nodes);
     }
   }
 

@@ -4,6 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Feature;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.rule.CustomRule;
@@ -222,9 +223,9 @@ public record ClusterSettings(
   public static Optional<String> nodesRefusal(Rule rule, int nodes) {
     int max = rule.maxNodes();
     var key =
-        switch (rule.type()) {
-          case PN, VERSIONED ->
-              rule.isOperationBased() ? "refused.operation_nodes" : "refused.nodes";
+        switch (rule.family()) {
+          case STATE_COUNTER -> "refused.nodes";
+          case OPERATION_COUNTER -> "refused.operation_nodes";
           case CART -> "refused.cart_nodes";
           case CUSTOM_COUNTER -> "refused.custom_nodes";
         };
@@ -238,6 +239,22 @@ public record ClusterSettings(
     var refusal = nodesRefusal(rule, nodes);
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());
+    }
+  }
+
+  /// Returns why a rule does not allow an update, in the current language.
+  public static Optional<String> updateRefusal(Rule rule, Operation update) {
+    if (rule.allows(update)) {
+      return Optional.empty();
+    }
+    var key = rule.type().accepts(update) ? "refused.remove" : "refused.operation";
+    return Optional.of(Texts.of(ClusterSettings.class).get(key, update, rule.keyword()));
+  }
+
+  /// Throws the [#updateRefusal], if there is one, as an [IllegalArgumentException].
+  public static void checkUpdate(Rule rule, Operation update) {
+    if (!rule.allows(update)) {
+      throw new IllegalArgumentException(updateRefusal(rule, update).orElseThrow());
     }
   }
 

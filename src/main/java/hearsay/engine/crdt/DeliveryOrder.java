@@ -18,10 +18,9 @@ public enum DeliveryOrder {
 
   /// Returns the operation-based counter that delivers in this order.
   public Rule rule() {
-    return switch (this) {
-      case ARRIVAL -> Rule.OPERATIONS_ARRIVAL;
-      case FIFO -> Rule.OPERATIONS_FIFO;
-      case CAUSAL -> Rule.OPERATIONS_CAUSAL;
-    };
+    return Rule.OPERATIONS.stream()
+        .filter(it -> it.deliveryOrder().orElseThrow() == this)
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -7,24 +7,19 @@ import java.util.Optional;
 /// [#reason].
 public enum Feature {
   QUORUMS,
+  /// The write-ahead log.
   LOG,
   INJECTED_BUGS,
   /// Engines other than the built-in one, such as Pekko.
   OTHER_ENGINES,
   STANDALONE_NODES,
   DISCOVERY,
+  /// Nodes of other processes.
   EXTERNAL_NODES,
   SIMULATOR;
 
   public boolean isSupportedBy(Rule rule) {
-    return switch (this) {
-      case QUORUMS -> rule.supportsQuorums();
-      case LOG -> rule.supportsLog();
-      case INJECTED_BUGS -> rule.supportsInjectedBugs();
-      case OTHER_ENGINES -> rule == Rule.PN;
-      case STANDALONE_NODES, DISCOVERY, EXTERNAL_NODES -> rule.supportsExternalNodes();
-      case SIMULATOR -> rule.isStateBasedCounter();
-    };
+    return rule.supports(this);
   }
 
   /// Returns a clause that says what this feature needs.

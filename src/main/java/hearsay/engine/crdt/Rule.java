@@ -1,136 +1,203 @@
 package hearsay.engine.crdt;
 
+import static hearsay.engine.crdt.RuleSpec.Trait.CUSTOM;
+import static hearsay.engine.crdt.RuleSpec.Trait.DEPENDS_ON_ARRIVAL;
+import static hearsay.engine.crdt.RuleSpec.Trait.NO_ANTI_ENTROPY;
+import static hearsay.engine.crdt.RuleSpec.Trait.NO_REMOVE;
+import static hearsay.engine.crdt.RuleSpec.Trait.NO_STATE_MESSAGES;
+import static hearsay.engine.crdt.RuleSpec.Trait.TIMESTAMPS;
+import static hearsay.engine.crdt.RuleSpec.cart;
+import static hearsay.engine.crdt.RuleSpec.counter;
+import static hearsay.engine.crdt.RuleSpec.operations;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a cluster replicates and how it merges. A node ignores messages meant for another rule.
+///
+/// This is the one list of rules: parsers, menus, help and the file formats all read it. Released
+/// names, wire codes and recording versions must never change.
 public enum Rule {
   /// The positive-negative counter, which keeps one entry per replica. Merging takes the maximum of
   /// each total, so no operation is lost.
-  PN("pn", DataType.PN),
+  PN(counter("pn", DataType.PN).recordedAs("PN", 6).supporting(Feature.values())),
   /// Versioned counter: the highest version wins, so concurrent operations can be lost.
-  VERSIONED("versioned", DataType.VERSIONED),
+  VERSIONED(
+      counter("versioned", DataType.VERSIONED)
+          .storedAs("part0")
+          .recordedAs("PART0", 6)
+          .supporting(Feature.LOG, Feature.SIMULATOR)
+          .supporting(Feature.STANDALONE_NODES, Feature.DISCOVERY, Feature.EXTERNAL_NODES)
+          .with(DEPENDS_ON_ARRIVAL)),
   /// A cart in which the last writer wins.
-  LWW("lww", DataType.CART),
+  LWW(cart("lww", 0).recordedAs("LWW", 7).with(TIMESTAMPS)),
   /// A cart that keeps concurrent versions as siblings and shows their union.
-  SIBLINGS("siblings", DataType.CART),
+  SIBLINGS(cart("siblings", 1).recordedAs("SIBLINGS", 7)),
   /// A cart that is an observed-remove set, in which an add wins over a concurrent remove.
-  OR_SET("or-set", DataType.CART),
+  OR_SET(cart("or-set", 2).recordedAs("OR_SET", 7)),
   /// A counter whose functions the user wrote.
-  CUSTOM_COUNTER("custom-counter", DataType.CUSTOM_COUNTER),
+  CUSTOM_COUNTER(
+      new RuleSpec("custom-counter", RuleFamily.CUSTOM_COUNTER, DataType.CUSTOM_COUNTER)
+          .recordedAs("CUSTOM_COUNTER", 8)
+          .with(CUSTOM, TIMESTAMPS, DEPENDS_ON_ARRIVAL)),
   /// A cart whose functions the user wrote.
-  CUSTOM_CART("custom-cart", DataType.CART),
+  CUSTOM_CART(
+      cart("custom-cart", 3)
+          .recordedAs("CUSTOM_CART", 8)
+          .with(CUSTOM, TIMESTAMPS, DEPENDS_ON_ARRIVAL)),
   /// The operation-based counter, with one constant for each [DeliveryOrder]. Its state is a
   /// [PnCounter] of the operations that the node has applied, but nodes never merge states.
-  OPERATIONS_ARRIVAL("operations-arrival", DataType.PN),
-  OPERATIONS_FIFO("operations-fifo", DataType.PN),
-  OPERATIONS_CAUSAL("operations", DataType.PN);
+  OPERATIONS_ARRIVAL(
+      operations("operations-arrival", DeliveryOrder.ARRIVAL)
+          .recordedAs("OPERATIONS_ARRIVAL", 10)
+          .with(NO_ANTI_ENTROPY)),
+  OPERATIONS_FIFO(
+      operations("operations-fifo", DeliveryOrder.FIFO).recordedAs("OPERATIONS_FIFO", 10)),
+  OPERATIONS_CAUSAL(
+      operations("operations", DeliveryOrder.CAUSAL).recordedAs("OPERATIONS_CAUSAL", 10));
 
   /// The rules that an option, a lesson, a preset or a setting can name.
   public static final List<Rule> BUILT_IN =
-      List.of(
-          PN,
-          VERSIONED,
-          LWW,
-          SIBLINGS,
-          OR_SET,
-          OPERATIONS_ARRIVAL,
-          OPERATIONS_FIFO,
-          OPERATIONS_CAUSAL);
+      Stream.of(values()).filter(rule -> !rule.isCustom()).toList();
 
-  /// The built-in counters that replicate their state.
-  public static final List<Rule> COUNTERS = List.of(PN, VERSIONED);
+  /// The built-in rules that menus and help list; see [#listedAs].
+  public static final List<Rule> LISTED = BUILT_IN.stream().map(Rule::listedAs).distinct().toList();
 
-  public static final List<Rule> CARTS = List.of(LWW, SIBLINGS, OR_SET);
+  /// The words for a rule in stories and lessons: the keywords of [#LISTED], and their aliases.
+  public static final List<String> NAMES =
+      LISTED.stream().flatMap(it -> Stream.of(it.keyword(), it.storedName())).distinct().toList();
 
-  public static final List<Rule> OPERATIONS =
-      List.of(OPERATIONS_ARRIVAL, OPERATIONS_FIFO, OPERATIONS_CAUSAL);
+  public static final List<Rule> COUNTERS = builtIn(RuleFamily.STATE_COUNTER);
+  public static final List<Rule> CARTS = builtIn(RuleFamily.CART);
+  public static final List<Rule> OPERATIONS = builtIn(RuleFamily.OPERATION_COUNTER);
 
-  private static final int MAX_COUNTER_NODES = 1_000;
-  private static final int MAX_OTHER_NODES = 12;
-  private static final int DEFAULT_COUNTER_NODES = 5;
-  private static final int DEFAULT_OTHER_NODES = 3;
+  @SuppressWarnings("ImmutableEnumChecker") // nothing changes it after the constant's declaration
+  private final RuleSpec spec;
 
-  private final String keyword;
-  private final DataType type;
-
-  Rule(String keyword, DataType type) {
-    this.keyword = keyword;
-    this.type = type;
+  Rule(RuleSpec spec) {
+    this.spec = spec;
   }
 
-  /// Parses a [#keyword], a [#storedName] or a constant's name, ignoring case. Only the rules in
-  /// [#BUILT_IN] can be named.
+  private static List<Rule> builtIn(RuleFamily family) {
+    return BUILT_IN.stream().filter(rule -> rule.family() == family).toList();
+  }
+
+  /// Parses the [#keyword], [#storedName] or [#recordedName] of a built-in rule, ignoring case.
   public static Optional<Rule> parse(String text) {
     return BUILT_IN.stream()
         .filter(
             rule ->
-                rule.keyword.equalsIgnoreCase(text)
+                rule.keyword().equalsIgnoreCase(text)
                     || rule.storedName().equalsIgnoreCase(text)
-                    || rule.name().equalsIgnoreCase(text.replace('-', '_')))
+                    || rule.recordedName().equalsIgnoreCase(text.replace('-', '_')))
         .findFirst();
+  }
+
+  /// Lists the keywords of rules for a message, as in `lww, siblings`.
+  public static String keywords(List<Rule> rules) {
+    return String.join(", ", rules.stream().map(Rule::keyword).toList());
   }
 
   /// Returns the name that users type in options, lessons and presets.
   public String keyword() {
-    return keyword;
+    return spec.keyword;
+  }
+
+  /// Returns the rule as stories and lessons write it, such as `or-set` or `operations fifo`.
+  public String notation() {
+    return listedAs().keyword() + deliveryOrder().map(order -> " " + order.keyword()).orElse("");
   }
 
   /// Returns the name in the HTTP API, the metrics and the settings file.
   public String storedName() {
-    return switch (type) {
-      case VERSIONED -> "part0";
-      case PN, CART, CUSTOM_COUNTER -> keyword;
-    };
+    return spec.storedName;
   }
 
-  /// Whether the user wrote the rule, so that a cluster needs its code to run.
-  public boolean isCustom() {
-    return this == CUSTOM_COUNTER || this == CUSTOM_CART;
+  public String recordedName() {
+    return spec.recordedName;
+  }
+
+  /// Returns the first version of the recording format that can hold this rule.
+  public int recordingVersion() {
+    return spec.recordingVersion;
+  }
+
+  /// Returns the byte that stands for a cart's rule in a message, or -1 for any other rule.
+  public int wireCode() {
+    return spec.wireCode;
+  }
+
+  public RuleFamily family() {
+    return spec.family;
   }
 
   public DataType type() {
-    return type;
+    return spec.type;
   }
 
   /// Returns the order in which nodes apply operations, or empty if they replicate their state.
   public Optional<DeliveryOrder> deliveryOrder() {
-    return switch (this) {
-      case OPERATIONS_ARRIVAL -> Optional.of(DeliveryOrder.ARRIVAL);
-      case OPERATIONS_FIFO -> Optional.of(DeliveryOrder.FIFO);
-      case OPERATIONS_CAUSAL -> Optional.of(DeliveryOrder.CAUSAL);
-      case PN, VERSIONED, LWW, SIBLINGS, OR_SET, CUSTOM_COUNTER, CUSTOM_CART -> Optional.empty();
-    };
+    return Optional.ofNullable(spec.order);
+  }
+
+  /// Returns the rule that stands for this one in lists, where the delivery order is a separate
+  /// choice.
+  public Rule listedAs() {
+    return isOperationBased() ? OPERATIONS_CAUSAL : this;
+  }
+
+  /// Returns the rule that a user means by naming this one and an order, unless the two conflict.
+  public Optional<Rule> withOrder(DeliveryOrder order) {
+    return Optional.of(order.rule()).filter(rule -> this == rule || this == rule.listedAs());
+  }
+
+  /// Whether this rule runs if the user names none.
+  public boolean isDefault() {
+    return this == PN;
+  }
+
+  /// Whether the user wrote the rule, so that a cluster needs its code to run.
+  public boolean isCustom() {
+    return spec.traits.contains(CUSTOM);
   }
 
   public boolean isOperationBased() {
-    return OPERATIONS.contains(this);
+    return spec.order != null;
   }
 
   /// Whether this is one of the [#COUNTERS]. Only they take updates in batches and serve reads.
   public boolean isStateBasedCounter() {
-    return this == PN || this == VERSIONED;
-  }
-
-  /// Whether a cluster keeps its size and storage when it changes between the two rules.
-  public boolean isAlternativeTo(Rule other) {
-    return isStateBasedCounter()
-        ? other.isStateBasedCounter()
-        : type == other.type && !other.isStateBasedCounter();
+    return spec.family == RuleFamily.STATE_COUNTER;
   }
 
   /// Whether a state may hold the time of an update.
   public boolean usesClocks() {
-    return this == LWW || isCustom();
+    return spec.traits.contains(TIMESTAMPS);
   }
 
   /// Whether the final state may depend on the order in which messages arrive.
   public boolean dependsOnArrival() {
-    return this == VERSIONED || isCustom();
+    return spec.traits.contains(DEPENDS_ON_ARRIVAL);
   }
 
   public boolean hasAntiEntropy() {
-    return this != OPERATIONS_ARRIVAL;
+    return !spec.traits.contains(NO_ANTI_ENTROPY);
+  }
+
+  /// Whether a node can send its state, as in the steps `n1>n2` and `n1>m1`.
+  public boolean sendsStates() {
+    return !spec.traits.contains(NO_STATE_MESSAGES);
+  }
+
+  /// Whether this is a cart from which users can remove items.
+  public boolean hasRemove() {
+    return spec.type == DataType.CART && !spec.traits.contains(NO_REMOVE);
+  }
+
+  /// Whether users can make this update.
+  public boolean allows(Operation operation) {
+    return operation instanceof Operation.Remove ? hasRemove() : spec.type.accepts(operation);
   }
 
   /// Whether a node that follows this rule can have the state.
@@ -138,29 +205,31 @@ public enum Rule {
     return state.rule() == (isOperationBased() ? PN : this);
   }
 
+  public boolean supports(Feature feature) {
+    return spec.features.contains(feature);
+  }
+
   public boolean supportsQuorums() {
-    return this == PN;
+    return supports(Feature.QUORUMS);
   }
 
-  /// Whether nodes can have a write-ahead log.
   public boolean supportsLog() {
-    return isStateBasedCounter();
+    return supports(Feature.LOG);
   }
 
-  /// Whether nodes of other processes can take part.
   public boolean supportsExternalNodes() {
-    return isStateBasedCounter();
+    return supports(Feature.EXTERNAL_NODES);
   }
 
   public boolean supportsInjectedBugs() {
-    return this == PN;
+    return supports(Feature.INJECTED_BUGS);
   }
 
   public int maxNodes() {
-    return isStateBasedCounter() ? MAX_COUNTER_NODES : MAX_OTHER_NODES;
+    return spec.family.maxNodes;
   }
 
   public int defaultNodes() {
-    return type.isCounter() && !isOperationBased() ? DEFAULT_COUNTER_NODES : DEFAULT_OTHER_NODES;
+    return spec.family.defaultNodes;
   }
 }

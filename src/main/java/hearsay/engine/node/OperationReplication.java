@@ -32,6 +32,7 @@ final class OperationReplication implements Replication {
   private final PeerTable peers;
   private final AntiEntropyRound round;
   private final Outbox outbox;
+  private final boolean hasAntiEntropy;
 
   /// The operations that this node has delivered, in that order. It is empty without anti-entropy.
   private final List<StampedOperation> kept = new ArrayList<>();
@@ -51,6 +52,7 @@ final class OperationReplication implements Replication {
     this.peers = peers;
     this.round = round;
     this.outbox = outbox;
+    this.hasAntiEntropy = settings.rule().hasAntiEntropy();
     this.buffer = DeliveryBuffer.empty(settings.rule().deliveryOrder().orElseThrow());
     var earlier = settings.recovered().operations();
     if (earlier != null) {
@@ -131,7 +133,7 @@ final class OperationReplication implements Replication {
   }
 
   private void keep(StampedOperation operation) {
-    if (buffer.order().rule().hasAntiEntropy()) {
+    if (hasAntiEntropy) {
       kept.add(operation);
     }
   }

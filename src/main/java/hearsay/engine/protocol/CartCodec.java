@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Encodes and decodes the body of a [Message.Whole]; see `docs/protocol.md`. The view travels
 /// beside the payload, so that a message can be decoded and shown without calling its rule.
@@ -23,9 +24,7 @@ public final class CartCodec {
   /// The maximum size of an encoded state, which is never split into pages.
   public static final int MAX_BODY_BYTES = 64 << 10;
 
-  /// The rules and the items, each at the index that is its wire code.
-  private static final List<Rule> RULES =
-      List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET, Rule.CUSTOM_CART);
+  /// The items, each at the index that is its wire code.
 
   private static final List<Item> ITEMS = List.of(Item.MILK, Item.EGGS, Item.BREAD);
 
@@ -62,7 +61,7 @@ public final class CartCodec {
   static void write(ByteWriter out, WholeState state) {
     switch (state) {
       case CartState cart -> {
-        out.u8(RULES.indexOf(cart.rule()));
+        out.u8(cart.rule().wireCode());
         Codec.entries(out, cart.history());
         writeText(out, cart.payload());
         writeItems(out, cart.items());
@@ -141,7 +140,11 @@ public final class CartCodec {
   }
 
   static Rule readRule(ByteReader in) {
-    return readCode(in, RULES, "a cart has an unknown rule");
+    int code = in.u8();
+    return Stream.of(Rule.values())
+        .filter(rule -> rule.wireCode() == code)
+        .findFirst()
+        .orElseThrow(() -> malformed("a cart has an unknown rule"));
   }
 
   private static String readText(ByteReader in) {
@@ -176,8 +179,11 @@ public final class CartCodec {
   }
 
   private static Basis.Dot readDot(MessageReader reader) {
-    var item = readCode(reader.in(), ITEMS, "a dot has an unknown item");
-    return new Basis.Dot(item, reader.actor(), reader.total());
+    int code = reader.in().u8();
+    if (code >= ITEMS.size()) {
+      throw malformed("a dot has an unknown item");
+    }
+    return new Basis.Dot(ITEMS.get(code), reader.actor(), reader.total());
   }
 
   private static Set<Item> readItems(ByteReader in) {
@@ -202,14 +208,6 @@ public final class CartCodec {
       list.add(element.get());
     }
     return list;
-  }
-
-  private static <T> T readCode(ByteReader in, List<T> known, String problem) {
-    int code = in.u8();
-    if (code >= known.size()) {
-      throw malformed(problem);
-    }
-    return known.get(code);
   }
 
   private static int bit(Item item) {

@@ -22,7 +22,7 @@ public sealed interface Message {
 
   /// Whether a node that follows `rule` handles this message.
   default boolean isFor(Rule rule) {
-    return kind().type().equals(rule.type()) && !rule.isOperationBased();
+    return kind().type().equals(rule.type()) && rule.sendsStates();
   }
 
   /// Returns the operations that a message of the operation-based counter carries.

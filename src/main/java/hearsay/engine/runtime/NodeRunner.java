@@ -153,7 +153,7 @@ public final class NodeRunner implements AutoCloseable {
 
   /// Submits one operation, at `timeMillis` on the node's clock. Otherwise like the other overload.
   public CompletableFuture<Outcome> operate(Operation operation, long timeMillis) {
-    require(settings.rule().type().accepts(operation), "the operation must suit the data type");
+    require(settings.rule().allows(operation), "the rule must allow the operation");
     var tally = operation.tally();
     var update =
         settings.rule().isStateBasedCounter() ? null : new Event.Apply(operation, timeMillis);

@@ -66,16 +66,10 @@ public sealed interface Command
   /// Starts a fresh cluster with the current cluster's size and topology. If `rule` is null, the
   /// rule also stays the same.
   record StartOver(@Nullable Rule rule) implements Command {
-    /// The rule names that lesson files accept. `part0` is an alias of `versioned`.
-    public static final List<String> RULE_NAMES =
-        List.of("pn", "versioned", "part0", "lww", "siblings", "or-set", "operations");
 
     @Override
     public String toString() {
-      return rule == null
-          ? "start over"
-          : "start over with "
-              + rule.deliveryOrder().map(it -> "operations " + it.keyword()).orElse(rule.keyword());
+      return rule == null ? "start over" : "start over with " + rule.notation();
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The first line of a recording. `rule`, `topology` and `nodes` are only informational.
@@ -36,24 +37,19 @@ record SessionHeader(
     @Nullable Long originMillis) {
   static final String KIND = "session";
 
-  /// The recording format version, to be increased whenever older releases cannot read new files.
-  static final int VERSION = 11;
+  /// The oldest format version that is still written.
+  static final int BASE_VERSION = 6;
 
-  /// The version of a recording with an operation-based rule and no steps.
-  static final int OPERATIONS_VERSION = 10;
-
-  /// The version of a recording with manual delivery or a held message, and no operation-based
-  /// rule.
+  /// The first version with manual mode and held messages.
   static final int MANUAL_VERSION = 9;
 
-  /// The version of a recording with a custom rule, and with no manual delivery or held message.
-  static final int CUSTOM_VERSION = 8;
+  /// The first version with steps and continuations.
+  static final int STEPS_VERSION = 11;
 
-  /// The version of a recording with built-in carts and no custom rule.
-  static final int CART_VERSION = 7;
-
-  /// The version of a recording with only built-in counters.
-  static final int COUNTER_VERSION = 6;
+  /// The newest format version. Whatever older releases cannot read gets the next number, either
+  /// above or in the entry of a [Rule].
+  static final int VERSION =
+      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(STEPS_VERSION, Math::max);
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);

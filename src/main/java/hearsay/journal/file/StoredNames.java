@@ -322,10 +322,7 @@ public final class StoredNames {
 
   // Enums
   static {
-    members(
-        Rule.class,
-        "PN PART0 LWW SIBLINGS OR_SET CUSTOM_COUNTER CUSTOM_CART OPERATIONS_ARRIVAL OPERATIONS_FIFO"
-            + " OPERATIONS_CAUSAL");
+    MEMBERS.put(Rule.class, Stream.of(Rule.values()).map(Rule::recordedName).toList());
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
     members(
         MessageKind.class,

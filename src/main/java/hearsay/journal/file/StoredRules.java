@@ -34,7 +34,7 @@ final class StoredRules {
   /// Returns the oldest format version that can hold the journal, so that older releases can read
   /// it if possible.
   static int version(Journal journal) {
-    int version = version(journal.base().rule());
+    int version = journal.base().rule().recordingVersion();
     if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
       version = Math.max(version, SessionHeader.MANUAL_VERSION);
     }
@@ -54,8 +54,8 @@ final class StoredRules {
   /// An external node can send a message of any rule, which the receiver then ignores.
   private static int version(JournalEvent event) {
     return switch (event) {
-      case JournalEvent.ClusterStarted started -> version(started.rule());
-      case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.VERSION;
+      case JournalEvent.ClusterStarted started -> started.rule().recordingVersion();
+      case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.STEPS_VERSION;
       case JournalEvent.FrameSent sent -> version(sent.message());
       case JournalEvent.OperationsApplied applied
           when applied.note() != null && applied.note().clock() != null ->
@@ -69,27 +69,16 @@ final class StoredRules {
           JournalEvent.LinkEvent _,
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _ ->
-          SessionHeader.COUNTER_VERSION;
+          SessionHeader.BASE_VERSION;
     };
   }
 
   private static int version(Message message) {
-    if (message instanceof Message.OfOperations) {
-      return SessionHeader.OPERATIONS_VERSION;
-    }
-    return message instanceof Message.Whole whole
-        ? version(whole.state().rule())
-        : SessionHeader.COUNTER_VERSION;
-  }
-
-  private static int version(Rule rule) {
-    if (rule.isOperationBased()) {
-      return SessionHeader.OPERATIONS_VERSION;
-    }
-    if (rule.isCustom()) {
-      return SessionHeader.CUSTOM_VERSION;
-    }
-    return rule.type().isCounter() ? SessionHeader.COUNTER_VERSION : SessionHeader.CART_VERSION;
+    return switch (message) {
+      case Message.OfOperations _ -> Rule.OPERATIONS_CAUSAL.recordingVersion();
+      case Message.Whole whole -> whole.state().rule().recordingVersion();
+      case Message _ -> SessionHeader.BASE_VERSION;
+    };
   }
 
   /// @throws MalformedValueException if a state does not suit the cluster or exceeds a limit
@@ -114,14 +103,13 @@ final class StoredRules {
       case JournalEvent.RuleFailed _ -> require(rule.isCustom(), rule);
       case JournalEvent.NodeStarted started -> check(started.state(), rule);
       case JournalEvent.Forked forked -> require(suits(forked.operations(), rule), rule);
-      case JournalEvent.OperationClicked clicked ->
-          require(rule.type().accepts(clicked.operation()), rule);
+      case JournalEvent.OperationClicked clicked -> require(rule.allows(clicked.operation()), rule);
       case JournalEvent.OperationsApplied applied -> {
         var update = applied.update();
         require(
             update == null
                 ? rule.type().isCounter()
-                : !rule.type().isCounter() && rule.type().accepts(update.operation()),
+                : !rule.type().isCounter() && rule.allows(update.operation()),
             rule);
         require(rule.isOperationBased() == (applied.broadcast() != null), rule);
         check(applied.before(), rule);

@@ -35,8 +35,7 @@ final class StoredSteps {
   private static void check(Step step, Rule rule) {
     for (var update : step.updates()) {
       require(
-          rule.type().accepts(update.operation()),
-          "an update does not suit the rule " + rule.keyword());
+          rule.allows(update.operation()), "an update does not suit the rule " + rule.keyword());
     }
     var names = new ArrayList<>(step.nodes());
     switch (step) {

@@ -10,13 +10,15 @@ import java.util.List;
 /// What users expect of a data type: which updates they can make, and what they should then see.
 public enum Meaning {
   CART,
+  /// A cart that has no remove.
+  GROW_ONLY_CART,
   COUNTER,
   /// A counter that refuses to go below zero.
   UNSIGNED_COUNTER;
 
   public boolean isCart() {
     return switch (this) {
-      case CART -> true;
+      case CART, GROW_ONLY_CART -> true;
       case COUNTER, UNSIGNED_COUNTER -> false;
     };
   }
@@ -34,7 +36,8 @@ public enum Meaning {
 
   boolean accepts(Operation operation) {
     return switch (operation) {
-      case Operation.OnCart _ -> isCart();
+      case Operation.Add _ -> isCart();
+      case Operation.Remove _ -> this == CART;
       case Operation.OnCounter _ -> !isCart();
     };
   }

@@ -76,13 +76,15 @@ public interface Subject<S> extends MergeRule<S, Value> {
           ofCounter(new CounterRules.Versioned(), Meaning.UNSIGNED_COUNTER, StateText::of);
       case CART -> {
         var payloads = CartRules.of(rule);
-        yield ofCart(payloads, payload -> StateText.of(payloads.value(payload)));
+        var meaning = rule.hasRemove() ? Meaning.CART : Meaning.GROW_ONLY_CART;
+        yield ofCart(payloads, meaning, payload -> StateText.of(payloads.value(payload)));
       }
     };
   }
 
-  static <S> Subject<S> ofCart(MergeRule<S, CartView> rule, Function<S, String> describer) {
-    return new CachedRule<>(rule, view -> new Value.Items(view.items()), Meaning.CART, describer);
+  static <S> Subject<S> ofCart(
+      MergeRule<S, CartView> rule, Meaning meaning, Function<S, String> describer) {
+    return new CachedRule<>(rule, view -> new Value.Items(view.items()), meaning, describer);
   }
 
   static <S> Subject<S> ofCounter(

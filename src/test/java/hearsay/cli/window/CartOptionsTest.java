@@ -40,11 +40,11 @@ class CartOptionsTest {
   void counterOptionIsRefusedUnderACartRuleOrPreset(String option) throws IOException {
     var name = option.split(" ")[0];
     assertThat(refusal(("--rule lww " + option).split(" ")))
-        .contains(CommandTexts.get("cart.option", name, "lww"));
+        .contains(CommandTexts.get("rule.option", name, "lww"));
 
     var preset = "--preset=" + preset("rule: siblings");
     assertThat(refusal("lab", preset, option.replace(' ', '=')))
-        .contains(CommandTexts.get("cart.option", name, "siblings"));
+        .contains(CommandTexts.get("rule.option", name, "siblings"));
   }
 
   @ParameterizedTest
@@ -52,13 +52,13 @@ class CartOptionsTest {
       strings = {"node --listen 127.0.0.1:0", "simulate", "check-node 127.0.0.1:1", "tour --out x"})
   void counterCommandRefusesACartRule(String command) {
     assertThat(refusal((command + " --rule OR-Set").split(" ")))
-        .contains(CommandTexts.get("cart.command", "or-set"));
+        .contains(CommandTexts.get("rule.command", "or-set", "pn, versioned"));
   }
 
   @Test
   void sizeAndLessonMustSuitTheCart() {
     assertThat(refusal("--rule", "lww", "--nodes", "13"))
-        .contains(CommandTexts.get("cart.nodes", 12, 13));
+        .contains(CommandTexts.get("rule.nodes", "lww", 12, 13));
     assertThat(refusal("--rule", "lww", "--lesson", "partition-and-heal"))
         .contains(CommandTexts.get("cart.lesson", "lww", "pn"));
   }

@@ -38,11 +38,14 @@ class OperationsOptionsTest {
         "--kiosk"
       })
   void optionForStatesIsRefusedHoweverTheRuleIsChosen(String option) throws IOException {
-    var reason = CommandTexts.get("operations.option", option.replaceFirst("=.*", ""));
+    var name = option.replaceFirst("=.*", "");
 
-    assertThat(refusal("--rule=operations", option)).contains(reason);
-    assertThat(refusal("--delivery=fifo", option)).contains(reason);
-    assertThat(refusal("--preset=" + preset("delivery: arrival"), option)).contains(reason);
+    assertThat(refusal("--rule=operations", option))
+        .contains(CommandTexts.get("rule.option", name, "operations"));
+    assertThat(refusal("--delivery=fifo", option))
+        .contains(CommandTexts.get("rule.option", name, "operations-fifo"));
+    assertThat(refusal("--preset=" + preset("delivery: arrival"), option))
+        .contains(CommandTexts.get("rule.option", name, "operations-arrival"));
   }
 
   @ParameterizedTest
@@ -50,13 +53,13 @@ class OperationsOptionsTest {
       strings = {"node --listen 127.0.0.1:0", "simulate", "check-node 127.0.0.1:1", "tour --out x"})
   void commandForStatesRefusesTheRule(String command) {
     assertThat(refusal((command + " --rule operations --delivery fifo").split(" ")))
-        .contains(CommandTexts.get("operations.command", "operations"));
+        .contains(CommandTexts.get("rule.command", "operations", "pn, versioned"));
   }
 
   @Test
   void sizeRuleAndLessonMustSuitTheOrder() {
     assertThat(refusal("--delivery=fifo", "--nodes=13"))
-        .contains(CommandTexts.get("operations.nodes", 12, 13));
+        .contains(CommandTexts.get("rule.nodes", "operations-fifo", 12, 13));
     assertThat(refusal("--delivery=fifo", "--rule=pn"))
         .contains(CommandTexts.get("delivery.rule", "pn"));
     assertThat(refusal("--delivery=fifo", "--rule-file=mine.py"))

@@ -131,7 +131,7 @@ class RareMistakesTest {
   @ParameterizedTest
   @EnumSource
   void isFoundWithEverySeed(Mistake mistake) {
-    var subject = Subject.ofCart(new Cart(mistake), String::valueOf);
+    var subject = Subject.ofCart(new Cart(mistake), Meaning.CART, String::valueOf);
     for (long seed = 1; seed <= SEEDS; seed++) {
       var result = StorySearch.run(subject, Property.ALL, _ -> {}, seed);
 

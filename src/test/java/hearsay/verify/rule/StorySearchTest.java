@@ -74,7 +74,7 @@ class StorySearchTest {
                         .filter(item -> !state.contains(new Operation.Remove(item)))
                         .collect(Collectors.toSet()),
                     new Basis.None()));
-    return Subject.ofCart(rule, String::valueOf);
+    return Subject.ofCart(rule, Meaning.CART, String::valueOf);
   }
 
   private static <T> Set<T> union(Set<T> one, Set<T> other) {

@@ -69,7 +69,7 @@ final class DataTypeCheck {
     }
   }
 
-  /// Checks a scenario and, if it changes to operations, the commands of the pages that it replays.
+  /// Checks a scenario and, if it changes the rule, the commands of the pages that it replays.
   private void checkScenario(AlternativeSetup scenario, List<Page> replayed) {
     var usual = rule;
     changeRule(scenario, scenario.rule());
@@ -78,7 +78,7 @@ final class DataTypeCheck {
             scenario.isLogged(), scenario.rule() != null && lesson.setup().isLogged());
     require(!isLogged || rule.supportsLog(), scenario, "log: on");
     scenario.commands().forEach(this::checkCommand);
-    if (scenario.rule() != null && rule.isOperationBased()) {
+    if (rule != usual) {
       replayed.stream()
           .flatMap(Page::commands)
           .takeWhile(it -> !(it instanceof Command.StartOver(var next) && next != null))
@@ -108,7 +108,7 @@ final class DataTypeCheck {
     } else if (command instanceof Command.StartOver(var next)) {
       changeRule(command, next);
     }
-    if (rule.isOperationBased() && sendsState(command)) {
+    if (!rule.sendsStates() && sendsState(command)) {
       context.failAt(
           command,
           "'%s' sends a whole state: send an operation instead, as in 'n1+1>m1 m1>n2'"
@@ -125,9 +125,9 @@ final class DataTypeCheck {
 
   private boolean isSupported(Command command) {
     return switch (command) {
-      case Command.StoryStep _ when sendsState(command) -> !rule.isOperationBased();
+      case Command.StoryStep _ when sendsState(command) -> rule.sendsStates();
       case Step.Operate _, Step.Together _, Command.StoryStep _ ->
-          command.updates().stream().allMatch(update -> type().accepts(update.operation()));
+          command.updates().stream().allMatch(update -> rule.allows(update.operation()));
       case Step.SetClock _ -> type().hasClocks();
       case Command.StartExternalNode _ -> rule.supportsExternalNodes();
       case Step.Read _, Step.SetConsistency _, Step.Amnesia _ -> rule.isStateBasedCounter();
@@ -137,7 +137,7 @@ final class DataTypeCheck {
 
   private void changeRule(Object part, @Nullable Rule next) {
     if (next != null) {
-      boolean isSameSubject = subject(next.type()).equals(subject(type()));
+      boolean isSameSubject = next.type().isCounter() == type().isCounter();
       require(isSameSubject, part, next.keyword());
       rule = isSameSubject ? next : rule;
     }
@@ -153,13 +153,10 @@ final class DataTypeCheck {
   }
 
   private String subject() {
-    return rule.isOperationBased() ? "an operation-based counter" : "a " + subject(type());
-  }
-
-  private static String subject(DataType type) {
-    return switch (type) {
-      case PN, VERSIONED, CUSTOM_COUNTER -> "counter";
-      case CART -> "cart";
+    return switch (rule.family()) {
+      case STATE_COUNTER, CUSTOM_COUNTER -> "a counter";
+      case OPERATION_COUNTER -> "an operation-based counter";
+      case CART -> rule.hasRemove() ? "a cart" : "a cart without remove";
     };
   }
 }

@@ -3,7 +3,6 @@ package hearsay.teach.lesson.file;
 import hearsay.base.text.Quantities;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Lesson;
@@ -196,7 +195,7 @@ final class LessonReader {
   private static Optional<Rule> rule(YamlSection section) {
     var named = section.find("rule").map(LessonReader::namedRule);
     var delivery = section.find("delivery");
-    if (delivery.isPresent() && named.filter(rule -> !rule.isOperationBased()).isPresent()) {
+    if (delivery.isPresent() && named.filter(rule -> rule.deliveryOrder().isEmpty()).isPresent()) {
       var message = "only operations have a delivery order: use 'rule: operations', or remove it";
       section.mapping().context().fail(delivery.get().place(), message);
       return named;
@@ -205,7 +204,7 @@ final class LessonReader {
   }
 
   private static Rule namedRule(YamlValue value) {
-    return Rule.parse(value.oneOf(Command.StartOver.RULE_NAMES, name -> name)).orElseThrow();
+    return Rule.parse(value.oneOf(Rule.NAMES, name -> name)).orElseThrow();
   }
 
   private static Topology topology(YamlValue value) {

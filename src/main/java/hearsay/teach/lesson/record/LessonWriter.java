@@ -68,11 +68,8 @@ final class LessonWriter {
     var hop = BigDecimal.valueOf(last().hopNanos(), 9).setScale(3, RoundingMode.HALF_UP);
     line(
         "needs: {rule: %s, nodes: %d, topology: %s, log: %s, hop: %s s}",
-        start
-            .rule()
-            .deliveryOrder()
-            .map(order -> "operations, delivery: " + order.keyword())
-            .orElse(start.rule().keyword()),
+        start.rule().listedAs().keyword()
+            + start.rule().deliveryOrder().map(it -> ", delivery: " + it.keyword()).orElse(""),
         pages.getFirst().before().nodes().size(),
         start.topology(),
         start.isLogged() ? "on" : "off",

@@ -78,7 +78,7 @@ public final class CardMenu {
     var menu = new ContextMenu();
     switch (lifecycle) {
       case RUNNING -> {
-        if (snapshot.isManual() && !snapshot.rule().isOperationBased()) {
+        if (snapshot.isManual() && snapshot.rule().sendsStates()) {
           menu.getItems().add(messageMenu.send(node));
         }
         menu.getItems().add(lockable(Control.CRASH, crash(node, menu)));

@@ -55,7 +55,7 @@ final class ItemTile extends Pane {
       add.requestFocus();
     }
     add.setVisible(isRunning);
-    remove.setVisible(isRunning && slot.isInCart());
+    remove.setVisible(isRunning && slot.isRemovable());
     add.setDisable(isReadOnly);
     remove.setDisable(isReadOnly);
     var look = new Look(slot, box.width(), box.height(), em);
@@ -77,7 +77,7 @@ final class ItemTile extends Pane {
     add.resizeRelocate(left, top, size, size);
     if (isStacked) {
       remove.resizeRelocate(left, box.height() - inset - size, size, size);
-    } else if (slot.isInCart()) {
+    } else if (slot.isRemovable()) {
       left -= size + 1;
       remove.resizeRelocate(left, top, size, size);
     }

@@ -50,7 +50,12 @@ public record CartContent(
   ///
   /// @param isChanged whether the item or its dots have just changed
   public record Slot(
-      Item item, boolean isInCart, List<Dot> dots, boolean isChanged, Anomaly anomaly) {}
+      Item item,
+      boolean isInCart,
+      boolean isRemovable,
+      List<Dot> dots,
+      boolean isChanged,
+      Anomaly anomaly) {}
 
   /// One add that keeps an item in the cart.
   ///
@@ -83,7 +88,10 @@ public record CartContent(
   CartContent withoutAnomalies() {
     var plain =
         slots.stream()
-            .map(it -> new Slot(it.item, it.isInCart, it.dots, it.isChanged, Anomaly.NONE));
+            .map(
+                it ->
+                    new Slot(
+                        it.item, it.isInCart, it.isRemovable, it.dots, it.isChanged, Anomaly.NONE));
     return new CartContent(
         plain.toList(), hasDots, rows, summary, hasSiblings, time, clock, details);
   }

@@ -145,8 +145,7 @@ public final class CartContents {
   }
 
   private String time() {
-    // Of all rules, only last writer wins has no basis before its first write.
-    var hasTimestamps = basis instanceof Basis.Timestamp || basis instanceof Basis.None;
+    var hasTimestamps = cart.rule().usesClocks() && !cart.rule().isCustom();
     if (!hasTimestamps || marks.isStateHidden() || marks.clockMillis().isEmpty()) {
       return "";
     }
@@ -160,7 +159,8 @@ public final class CartContents {
     var dots = dots(cart, item);
     var isChanged = isInCart != earlier.items().contains(item) || !dots.equals(dots(earlier, item));
     var shownDots = basis instanceof Basis.Dots ? dots : List.<CartContent.Dot>of();
-    return new CartContent.Slot(item, isInCart, shownDots, isChanged, anomaly(item));
+    var isRemovable = isInCart && cart.rule().hasRemove();
+    return new CartContent.Slot(item, isInCart, isRemovable, shownDots, isChanged, anomaly(item));
   }
 
   private Anomaly anomaly(Item item) {

@@ -46,7 +46,7 @@ public final class Amnesia {
   public void onFrame(ClusterSnapshot snapshot, Iterable<JournalEntry> fresh) {
     on.set(snapshot.environment().isAmnesiac());
     obstacle.set(
-        gate.snapshots().stream().anyMatch(side -> side.rule().isOperationBased())
+        gate.snapshots().stream().anyMatch(side -> !side.rule().isStateBasedCounter())
             ? TEXTS.get("amnesia.part0")
             : obstacle(snapshot));
     for (var entry : fresh) {

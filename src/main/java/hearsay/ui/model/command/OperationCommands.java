@@ -2,6 +2,7 @@ package hearsay.ui.model.command;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
@@ -106,7 +107,7 @@ public final class OperationCommands {
 
   /// Queues an update, or removes it if it is already queued.
   public void arm(String node, Operation update) {
-    if (gate.isOpenFor(node)) {
+    if (gate.isOpenFor(node) && isAllowed(update)) {
       armed.toggle(node, update);
     }
   }
@@ -118,13 +119,20 @@ public final class OperationCommands {
   /// Queues an update on every running local node. If that update is already queued on all of them,
   /// clears the queue instead.
   public void armAll(Operation update) {
-    if (gate.isOpen()) {
+    if (gate.isOpen() && isAllowed(update)) {
       armed.toggleAll(gate.latest(), update);
     }
   }
 
   public void armAll(int amount) {
     armAll(Operation.of(amount));
+  }
+
+  /// Whether the rule allows an update. If not, a caption shows the reason.
+  private boolean isAllowed(Operation update) {
+    var refusal = ClusterSettings.updateRefusal(gate.latest().rule(), update);
+    refusal.ifPresent(captions::showText);
+    return refusal.isEmpty();
   }
 
   public void disarm() {

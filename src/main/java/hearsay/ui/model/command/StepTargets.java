@@ -5,6 +5,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.StepRunner;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
@@ -115,6 +116,7 @@ public final class StepTargets {
     var here = side.journal().latest();
     var there = other.journal().latest();
     for (var update : step.updates()) {
+      ClusterSettings.checkUpdate(here.rule(), update.operation());
       if (update.operation() instanceof Operation.Remove(var item)
           && shows(here, update.node(), item) != shows(there, update.node(), item)) {
         throw refusal("sides.item", update.node(), CartNames.item(item));
@@ -123,7 +125,7 @@ public final class StepTargets {
     switch (step) {
       case Step.OnMessage it -> checkWaiting(it.message(), it.to(), here, there);
       case Step.DeliverCopy it -> checkWaiting(it.message(), it.to(), here, there);
-      case Step.Send _, Step.Merge _ when here.rule().isOperationBased() ->
+      case Step.Send _, Step.Merge _ when !here.rule().sendsStates() ->
           throw refusal("sides.state");
       case Step.Send it -> it.receivers().forEach(to -> checkLink(new Link(it.node(), to), here));
       case Step.Cut(var links) -> links.forEach(link -> checkLink(link, here));

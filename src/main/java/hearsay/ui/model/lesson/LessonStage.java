@@ -88,7 +88,7 @@ final class LessonStage implements LessonCluster {
   /// Keeps the cluster's size, which the window would reset between states and operations.
   private void startOver(Rule rule) {
     var now = snapshot();
-    if (rule.isOperationBased() == now.rule().isOperationBased()) {
+    if (rule.family() == now.rule().family()) {
       choice.startOver(rule);
     } else {
       int count = Math.min(now.nodes().size(), rule.maxNodes());

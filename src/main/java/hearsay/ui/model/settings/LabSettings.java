@@ -132,7 +132,7 @@ public record LabSettings(
     /// Returns this cluster under another rule. A change of the kind of rule also resets the size
     /// and the storage.
     public Nodes withRule(Rule other) {
-      return other.isAlternativeTo(rule)
+      return other.family() == rule.family()
           ? new Nodes(count, other, topology, hopNanos, isLogged)
           : new Nodes(other.defaultNodes(), other, topology, hopNanos, false);
     }

@@ -185,11 +185,10 @@ record PresetText(Map<String, Line> entries) {
     if (find("delivery").isEmpty()) {
       return named.orElse(first);
     }
-    var rule = word("delivery", DeliveryOrder.CAUSAL).rule();
-    if (named.filter(it -> it != Rule.OPERATIONS_CAUSAL && it != rule).isPresent()) {
-      throw unsupported("delivery", TEXTS.get("preset.delivery", named.get().keyword()));
-    }
-    return rule;
+    var order = word("delivery", DeliveryOrder.CAUSAL);
+    var rule = named.orElse(order.rule());
+    return rule.withOrder(order)
+        .orElseThrow(() -> unsupported("delivery", TEXTS.get("preset.delivery", rule.keyword())));
   }
 
   private IllegalArgumentException unsupported(String name, String reason) {
@@ -250,7 +249,7 @@ record PresetText(Map<String, Line> entries) {
                 yes(panes.isBottomShown()),
                 TABS.get(panes.bottomTab()),
                 nodes.count(),
-                (nodes.rule().isOperationBased() ? Rule.OPERATIONS_CAUSAL : nodes.rule()).keyword(),
+                nodes.rule().listedAs().keyword(),
                 word(nodes.topology()),
                 nodes.hopNanos() / SECOND_NANOS,
                 yes(nodes.isLogged()));

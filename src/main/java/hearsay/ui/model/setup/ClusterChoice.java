@@ -138,7 +138,7 @@ public final class ClusterChoice {
   /// Starts over with a rule, unless that rule is already in use. Another delivery order repeats
   /// the steps of a manual run instead, so nothing is lost.
   public void askFor(Rule wanted) {
-    if (wanted == rule.get() || !wanted.isOperationBased() || !replay(wanted)) {
+    if (wanted == rule.get() || wanted.family() != rule.get().family() || !replay(wanted)) {
       change(setupOf(wanted));
     }
   }
@@ -389,8 +389,8 @@ public final class ClusterChoice {
   /// Returns the size of a new cluster. After a change of data type, a built-in counter returns to
   /// the size that it last had, and any other type starts at its default size.
   private int nodeCount(Rule wanted) {
-    var present = rule.get();
-    if (!wanted.isAlternativeTo(present)) {
+
+    if (wanted.family() != rule.get().family()) {
       return wanted.isStateBasedCounter() ? lastCounter.nodes() : wanted.defaultNodes();
     }
     var nodes = shape.nodesProperty().get();
@@ -511,10 +511,6 @@ public final class ClusterChoice {
   /// Appends the rule to an export's title, because the rule can explain lost updates. Nothing is
   /// appended for the PN-counter.
   public static String titled(String title, ClusterSnapshot cluster) {
-    var named = title + " · " + name(cluster);
-    return switch (cluster.rule().type()) {
-      case PN -> cluster.rule().isOperationBased() ? named : title;
-      case VERSIONED, CART, CUSTOM_COUNTER -> named;
-    };
+    return cluster.rule().isDefault() ? title : title + " · " + name(cluster);
   }
 }

@@ -46,7 +46,7 @@ final class LastCounter {
   }
 
   private boolean isRunning() {
-    return Rule.COUNTERS.contains(running.settings().rule());
+    return running.settings().rule().isStateBasedCounter();
   }
 
   /// Reuses the embedded server's port if it is free, so that external nodes find the new cluster.

@@ -44,14 +44,12 @@ public final class TwinLauncher implements AutoCloseable {
   }
 
   /// Whether these settings would end the comparison, because both clusters would be identical or
-  /// the user changes between a counter and a cart, states and operations, or a built-in rule and
-  /// their own.
+  /// the user changes to another family of rules, or between a built-in rule and their own.
   boolean endsWith(ClusterSettings settings) {
     var before = running.settings().rule();
     return wanted != null
-        && (settings.rule().type().isCounter() != before.type().isCounter()
+        && (settings.rule().family() != before.family()
             || settings.rule().isCustom() != before.isCustom()
-            || settings.rule().isOperationBased() != before.isOperationBased()
             || !wanted.suits(settings));
   }
 

@@ -68,11 +68,11 @@ public record TwinVariant(
   }
 
   /// Whether a main cluster with these settings can be compared with this variant. The two must
-  /// differ, and operations allow neither a large cluster nor a bug as a second difference.
+  /// differ, and a rule of another family must not have the size or a bug as a second difference.
   boolean suits(ClusterSettings settings) {
     var other = change.apply(settings);
     return (engine != null || !other.equals(settings))
-        && (!other.rule().isOperationBased()
+        && (other.rule().family() == settings.rule().family()
             || (other.nodes() == settings.nodes() && settings.bug() == InjectedBug.NONE));
   }
 
@@ -150,27 +150,25 @@ public record TwinVariant(
 
   /// The variants available for a cluster.
   public static List<TwinVariant> offers(ClusterSettings settings, int nodes) {
-    var offers = new ArrayList<TwinVariant>();
-    offers.addAll(
-        switch (settings.rule().type()) {
-          case PN -> besidePn(settings.rule(), nodes);
-          case VERSIONED -> ofCounters();
-          case CUSTOM_COUNTER -> Rule.COUNTERS.stream().map(TwinVariant::of).toList();
-          case CART -> Rule.CARTS.stream().map(TwinVariant::of).toList();
-        });
+    var rule = settings.rule();
+    var offers =
+        new ArrayList<>(
+            switch (rule.family()) {
+              case STATE_COUNTER -> ofCounters();
+              case OPERATION_COUNTER -> List.of(of(Rule.PN));
+              case CUSTOM_COUNTER -> Rule.COUNTERS.stream().map(TwinVariant::of).toList();
+              case CART -> Rule.CARTS.stream().map(TwinVariant::of).toList();
+            });
+    Rule.OPERATIONS.stream()
+        .filter(other -> other.type() == rule.type() && nodes <= other.maxNodes())
+        .forEach(other -> offers.add(of(other)));
     offers.addAll(List.of(of(Topology.MESH), of(Topology.RING), of(Topology.STAR)));
-    if (nodes > NodeSettings.FEW_PEERS && !settings.rule().isOperationBased()) {
+    if (nodes > NodeSettings.FEW_PEERS && rule.sendsStates()) {
       var usual = settings.gossip();
       var fanoutOne = new GossipSettings(1, usual.syncIntervalMillis(), usual.maxSyncPeers());
       offers.add(new TwinVariant(Aspect.FANOUT, own -> own.withGossip(fanoutOne)));
     }
     return offers.stream().filter(offer -> offer.suits(settings)).toList();
-  }
-
-  private static List<TwinVariant> besidePn(Rule main, int nodes) {
-    var offers = new ArrayList<>(main.isOperationBased() ? List.of(of(Rule.PN)) : ofCounters());
-    Rule.OPERATIONS.stream().filter(it -> nodes <= it.maxNodes()).forEach(it -> offers.add(of(it)));
-    return offers;
   }
 
   private static List<TwinVariant> ofCounters() {

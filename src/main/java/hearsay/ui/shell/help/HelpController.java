@@ -117,7 +117,7 @@ public final class HelpController {
       return; // a closed window can still receive language changes
     }
     var query = helpQuery.getText();
-    var type = rule.getValue().type();
+
     var text = Math.floor(Math.clamp(root.getWidth() / WIDTH_EM, SMALLEST_TEXT, LARGEST_TEXT));
     content.setStyle("-fx-font-size: " + text + "px");
     signs
@@ -130,15 +130,15 @@ public final class HelpController {
                 .toList());
     keys.getChildren()
         .setAll(
-            Stream.of(KeyHelp.gestures(type), KeyHelp.shortcuts(actions))
+            Stream.of(KeyHelp.gestures(rule.getValue()), KeyHelp.shortcuts(actions))
                 .map(groups -> column(groups, query))
                 .filter(column -> !column.getChildren().isEmpty())
                 .toList());
     var isEmpty = signs.getChildren().isEmpty() && keys.getChildren().isEmpty();
     var summary =
-        switch (type) {
-          case PN, VERSIONED ->
-              rule.getValue().isOperationBased() ? "help.about.operations" : "help.about";
+        switch (rule.getValue().family()) {
+          case STATE_COUNTER -> "help.about";
+          case OPERATION_COUNTER -> "help.about.operations";
           case CUSTOM_COUNTER -> "help.about.custom";
           case CART -> "help.about.cart";
         };

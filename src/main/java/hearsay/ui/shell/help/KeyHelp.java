@@ -1,7 +1,7 @@
 package hearsay.ui.shell.help;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
@@ -20,11 +20,14 @@ record KeyHelp(String title, List<Line> lines) {
   record Line(String keys, String meaning, @Nullable KeyCommand command) {}
 
   /// The mouse gestures, and the keys whose effect depends on a node or a question.
-  static List<KeyHelp> gestures(DataType type) {
+  static List<KeyHelp> gestures(Rule rule) {
     return List.of(
-        switch (type) {
+        switch (rule.type()) {
           case PN, VERSIONED, CUSTOM_COUNTER -> group("count", "click", "minus", "hold", "arrows");
-          case CART -> group("cart", "click", "minus", "hold", "concurrent", "clock", "arrows");
+          case CART ->
+              rule.hasRemove()
+                  ? group("cart", "click", "minus", "hold", "concurrent", "clock", "arrows")
+                  : group("cart", "click", "hold", "concurrent", "clock", "arrows");
         },
         group("links", "click", "knife", "menu", "drag"),
         group("lessons", "answer", "link", "commit"),

@@ -254,7 +254,7 @@ public final class BarController {
         });
     var hasOrder = cluster.order().isPresent();
     consistency.setDisable(!(hasOrder ? cluster.canChooseRule() : cluster.canChooseConsistency()));
-    Visibility.set(consistencyBox, hasOrder || cluster.isBuiltInCounter());
+    Visibility.set(consistencyBox, hasOrder || cluster.rule().isStateBasedCounter());
     rule.setDisable(!cluster.canChooseRule());
     Visibility.set(mistake, cluster.showsBug());
   }

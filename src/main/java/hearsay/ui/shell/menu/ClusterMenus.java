@@ -4,7 +4,6 @@ import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -87,25 +86,21 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()));
   }
 
-  /// The data type of the displayed cluster.
-  DataType type() {
-    return lab.setupProperty().get().rule().type();
-  }
-
-  boolean isBuiltInCounter() {
-    return Rule.COUNTERS.contains(lab.setupProperty().get().rule());
+  /// The rule of the displayed cluster.
+  Rule rule() {
+    return lab.setupProperty().get().rule();
   }
 
   /// The displayed cluster's delivery order; empty if its nodes send states.
   Optional<DeliveryOrder> order() {
-    return lab.setupProperty().get().rule().deliveryOrder();
+    return rule().deliveryOrder();
   }
 
   /// Whether an entry applies to the displayed data type. Menus omit the others.
   boolean applies(MenuEntry entry) {
     return entry.id().equals("name.order")
         ? order().isPresent()
-        : isBuiltInCounter() || !COUNTER_ONLY.contains(entry.id());
+        : rule().isStateBasedCounter() || !COUNTER_ONLY.contains(entry.id());
   }
 
   boolean canAct() {
@@ -135,7 +130,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   }
 
   boolean canChooseConsistency() {
-    return isBuiltInCounter()
+    return rule().isStateBasedCounter()
         && can(Capability.QUORUMS)
         && isUnlocked(Control.EVERYTHING)
         && !isSetupHidden();
@@ -233,10 +228,12 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
       return List.of();
     }
     var entries = new ArrayList<MenuEntry>();
-    Rule.COUNTERS.forEach(rule -> entries.add(rule(rule)));
-    entries.add(operations());
+    Rule.LISTED.stream()
+        .filter(it -> it.type().isCounter())
+        .map(this::ruleEntry)
+        .forEach(entries::add);
     entries.add(SEPARATOR);
-    Rule.CARTS.forEach(rule -> entries.add(rule(rule)));
+    Rule.CARTS.forEach(rule -> entries.add(ruleEntry(rule)));
     entries.add(SEPARATOR);
     entries.addAll(ruleFileEntries());
     entries.add(openRule());
@@ -251,10 +248,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     var inject =
         ActionGroup.dynamic(
             "rule.inject", () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor));
-    return switch (type()) {
-      case PN, VERSIONED -> order().isPresent() ? List.of() : List.of(SEPARATOR, inject);
-      case CART, CUSTOM_COUNTER -> List.of();
-    };
+    return rule().isStateBasedCounter() ? List.of(SEPARATOR, inject) : List.of();
   }
 
   private List<MenuEntry> ruleFileEntries() {
@@ -276,22 +270,16 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         .enabledIf(() -> !lab.appearance().hiddenProperty().get().contains("file"));
   }
 
-  private Action rule(Rule rule) {
+  /// One entry stands for all delivery orders, and keeps the present one.
+  private Action ruleEntry(Rule listed) {
     var choice = lab.choice();
-    var key = "rule." + rule.keyword();
-    var isChosen =
-        rule.equals(choice.ruleProperty().get()) && choice.bugProperty().get() == InjectedBug.NONE;
+    var key = "rule." + listed.keyword();
+    var present = choice.ruleProperty().get();
+    var rule = present.listedAs() == listed ? present : listed;
+    var isChosen = rule == present && choice.bugProperty().get() == InjectedBug.NONE;
     return Action.of(key, () -> choice.askFor(rule))
         .withText(() -> TEXTS.get(key, ClusterChoice.name(rule)))
         .checkedIf(() -> isChosen);
-  }
-
-  /// One entry stands for all three orders, and keeps the present one.
-  private Action operations() {
-    var present = lab.choice().ruleProperty().get();
-    var rule = present.isOperationBased() ? present : Rule.OPERATIONS_CAUSAL;
-    return Action.of("rule.operations", () -> lab.choice().askFor(rule))
-        .checkedIf(present::isOperationBased);
   }
 
   private void removeBug() {

@@ -43,7 +43,7 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
             .enabledIf(cluster.allows(Control.PLUS_MINUS)));
     entries.add(queue());
     entries.addAll(
-        switch (cluster.type()) {
+        switch (cluster.rule().type()) {
           case PN, VERSIONED, CUSTOM_COUNTER -> List.of();
           case CART -> List.of(nextItem(), clocks());
         });
@@ -52,15 +52,17 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
 
   private List<ActionGroup> updates(Mode mode) {
     var groups =
-        switch (cluster.type()) {
+        switch (cluster.rule().type()) {
           case PN, VERSIONED, CUSTOM_COUNTER ->
               Stream.of(
                   ActionGroup.dynamic("node.increment", () -> perNode(Operation.of(1), mode)),
                   ActionGroup.dynamic("node.decrement", () -> perNode(Operation.of(-1), mode)));
           case CART ->
               Stream.of(
-                  ActionGroup.dynamic("item.add", () -> perItem(Operation.Add::new, mode)),
-                  ActionGroup.dynamic("item.remove", () -> perItem(Operation.Remove::new, mode)));
+                      ActionGroup.dynamic("item.add", () -> perItem(Operation.Add::new, mode)),
+                      ActionGroup.dynamic(
+                          "item.remove", () -> perItem(Operation.Remove::new, mode)))
+                  .limit(cluster.rule().hasRemove() ? 2 : 1);
         };
     return groups.map(group -> group.enabledIf(cluster.allows(Control.PLUS_MINUS))).toList();
   }
@@ -105,10 +107,12 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
     var operations = lab.operations();
     BooleanSupplier hasQueued = () -> !operations.armed().isEmpty();
     var entries = new ArrayList<MenuEntry>(updates(new Mode(operations::arm, Shortcut::control)));
+    entries.add(queueAll(false));
+    if (cluster.rule().type().isCounter() || cluster.rule().hasRemove()) {
+      entries.add(queueAll(true));
+    }
     entries.addAll(
         List.of(
-            queueAll(false),
-            queueAll(true),
             SEPARATOR,
             Action.of("queue.apply", operations::fireArmed)
                 .withKeys(Shortcut.of(KeyCode.ENTER))

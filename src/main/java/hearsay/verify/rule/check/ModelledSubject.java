@@ -84,7 +84,7 @@ final class ModelledSubject<S, M> implements Subject<ModelledSubject.Pair<S, M>>
   @Override
   public Meaning meaning() {
     return switch (model.meaning()) {
-      case UNSIGNED_COUNTER -> Meaning.UNSIGNED_COUNTER;
+      case UNSIGNED_COUNTER, GROW_ONLY_CART -> model.meaning();
       case CART, COUNTER -> rule.meaning();
     };
   }

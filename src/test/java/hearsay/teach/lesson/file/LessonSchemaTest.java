@@ -2,14 +2,17 @@ package hearsay.teach.lesson.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.event.Command;
+import hearsay.base.text.Approvals;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,12 +62,7 @@ class LessonSchemaTest {
   void schemaHasTheWordsOfTheReader() {
     assertWords(KnownKeys.LESSON, "kind", Lesson.Kind.values());
     assertWords(KnownKeys.LESSON, "show", Lesson.Figure.values());
-    assertThat(
-            part(KnownKeys.NEEDS)
-                .at("/properties/rule/anyOf/0/enum")
-                .valueStream()
-                .map(JsonNode::asString))
-        .containsExactlyElementsOf(Command.StartOver.RULE_NAMES);
+
     assertWords(KnownKeys.WORLD, "topology", Topology.values());
     assertWords(KnownKeys.ASK, "form", Page.Form.values());
     assertThat(
@@ -74,6 +72,18 @@ class LessonSchemaTest {
                 .map(JsonNode::asString))
         .containsExactlyElementsOf(
             Arrays.stream(Page.Control.values()).map(StepReader::keyword).toList());
+  }
+
+  @Test
+  void schemaListsTheRules() throws IOException {
+    var file = DIRECTORY.resolve("lesson.schema.json");
+    var list = Pattern.compile("(?s)\"definitions\".*?\"rule\".*?\"enum\": \\[(\\s*)(.*?)\\s*]");
+    var text = Files.readString(file);
+    var found = list.matcher(text).results().findFirst().orElseThrow();
+    var names = '"' + String.join("\"," + found.group(1) + '"', Rule.NAMES) + '"';
+
+    Approvals.verify(
+        file, text.substring(0, found.start(2)) + names + text.substring(found.end(2)));
   }
 
   private static void assertWords(KnownKeys keys, String key, Enum<?>[] constants) {

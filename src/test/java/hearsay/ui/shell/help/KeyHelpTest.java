@@ -3,7 +3,7 @@ package hearsay.ui.shell.help;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Rule;
 import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
@@ -19,8 +19,8 @@ class KeyHelpTest {
             .map(texts::get);
 
     var shown =
-        Stream.of(DataType.values())
-            .flatMap(type -> KeyHelp.gestures(type).stream())
+        Stream.of(Rule.PN, Rule.OR_SET)
+            .flatMap(rule -> KeyHelp.gestures(rule).stream())
             .distinct()
             .flatMap(group -> group.lines().stream())
             .map(KeyHelp.Line::meaning);
