@@ -46,10 +46,13 @@ record SessionHeader(
   /// The first version with steps and continuations.
   static final int STEPS_VERSION = 11;
 
+  /// The first version with named events and processes, and local events.
+  static final int NAMES_VERSION = 12;
+
   /// The newest format version. Whatever older releases cannot read gets the next number, either
   /// above or in the entry of a [Rule].
   static final int VERSION =
-      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(STEPS_VERSION, Math::max);
+      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(NAMES_VERSION, Math::max);
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);

@@ -15,6 +15,7 @@ import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,9 @@ final class StoredRules {
   /// it if possible.
   static int version(Journal journal) {
     int version = journal.base().rule().recordingVersion();
+    if (journal.base().environment().names() != null) {
+      version = Math.max(version, SessionHeader.NAMES_VERSION);
+    }
     if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
       version = Math.max(version, SessionHeader.MANUAL_VERSION);
     }
@@ -54,7 +58,12 @@ final class StoredRules {
   /// An external node can send a message of any rule, which the receiver then ignores.
   private static int version(JournalEvent event) {
     return switch (event) {
-      case JournalEvent.ClusterStarted started -> started.rule().recordingVersion();
+      case JournalEvent.ClusterStarted started ->
+          Math.max(
+              started.rule().recordingVersion(),
+              started.names() == null ? 0 : SessionHeader.NAMES_VERSION);
+      case JournalEvent.EventNamed _, JournalEvent.Stepped(Step.Local _, _) ->
+          SessionHeader.NAMES_VERSION;
       case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.STEPS_VERSION;
       case JournalEvent.FrameSent sent -> version(sent.message());
       case JournalEvent.OperationsApplied applied
@@ -87,6 +96,7 @@ final class StoredRules {
       throw new MalformedValueException("the recorded updates do not suit the rule");
     }
     checkName(base.rule(), base.environment().ruleName());
+    StoredSteps.checkNames(base.environment().names());
     require(base.rule().isCustom() || base.environment().ruleFaults() == null, base.rule());
     base.nodes().values().stream()
         .map(NodeSnapshot::state)
