@@ -169,7 +169,8 @@ public final class CardContents {
       var dots = dots(rows, item);
       var isChanged = isInCart != earlierItems.contains(item) || !dots.equals(dots(before, item));
       var anomaly = marks.isStateHidden() || node.isDown() ? Anomaly.NONE : anomaly(expected, item);
-      slots.add(new Slot(item, isInCart, dots, isChanged, anomaly));
+      var isRemovable = isInCart && cart.rule().hasRemove();
+      slots.add(new Slot(item, isInCart, isRemovable, dots, isChanged, anomaly));
     }
     return List.copyOf(slots);
   }

@@ -35,12 +35,20 @@ public record CartContent(List<Slot> slots, String time, String clock) {
   ///
   /// @param isChanged whether the item or its dots have just changed
   public record Slot(
-      Item item, boolean isInCart, List<Cell> dots, boolean isChanged, Anomaly anomaly) {}
+      Item item,
+      boolean isInCart,
+      boolean isRemovable,
+      List<Cell> dots,
+      boolean isChanged,
+      Anomaly anomaly) {}
 
   CartContent withoutAnomalies() {
     var plain =
         slots.stream()
-            .map(it -> new Slot(it.item, it.isInCart, it.dots, it.isChanged, Anomaly.NONE));
+            .map(
+                it ->
+                    new Slot(
+                        it.item, it.isInCart, it.isRemovable, it.dots, it.isChanged, Anomaly.NONE));
     return new CartContent(plain.toList(), time, clock);
   }
 
