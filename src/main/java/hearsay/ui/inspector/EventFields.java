@@ -64,33 +64,28 @@ final class EventFields {
   private static final List<String> COUNTER_FIELDS = List.of("increments", "decrements");
   private static final List<String> CART_FIELDS = List.of("update", "operation");
 
+  /// The fields that only some runs use. They are left out if they are empty.
+  private static final List<String> OPTIONAL_FIELDS =
+      List.of("name", "names", "broadcast", "handled");
+
   private EventFields() {}
 
   static List<Row> of(InspectionContext context, JournalEvent event) {
     var rows = new ArrayList<Row>();
     var isNoted = note(event) != null;
+    var rule = context.snapshot().rule();
     for (var component : event.getClass().getRecordComponents()) {
-      var rule = context.snapshot().rule();
-      if (isShown(component, isNoted, rule.type().isCounter())
-          && !(event instanceof JournalEvent.FrameHeld held
-              && held.name() == null
-              && storedName(component).equals("name"))
-          && !isWithoutOperations(event, storedName(component))
-          && (rule.isCustom() || !storedName(component).equals("ruleName"))) {
-        rows.add(Row.labelled(name(component), value(context, component, event)));
+      if (!isShown(component, isNoted, rule.type().isCounter())) {
+        continue;
+      }
+      var field = storedName(component);
+      var value = value(component, event);
+      var isUnused = OPTIONAL_FIELDS.contains(field) && (value == null || value.equals(List.of()));
+      if (!isUnused && (rule.isCustom() || !field.equals("ruleName"))) {
+        rows.add(Row.labelled(name(component), text(context, field, value)));
       }
     }
     return rows;
-  }
-
-  /// Whether this is a field for broadcast operations, and the event has none.
-  private static boolean isWithoutOperations(JournalEvent event, String field) {
-    if (event instanceof JournalEvent.OperationsApplied applied) {
-      return field.equals("broadcast") && applied.broadcast() == null;
-    }
-    return event instanceof JournalEvent.FrameDelivered frame
-        && field.equals("handled")
-        && frame.handlings().isEmpty();
   }
 
   private static boolean isShown(RecordComponent component, boolean isNoted, boolean isCounter) {
@@ -132,10 +127,9 @@ final class EventFields {
     return StoredNames.field(component.getDeclaringRecord(), component.getName());
   }
 
-  private static String value(
-      InspectionContext context, RecordComponent component, JournalEvent event) {
+  private static @Nullable Object value(RecordComponent component, JournalEvent event) {
     try {
-      return text(context, storedName(component), component.getAccessor().invoke(event));
+      return component.getAccessor().invoke(event);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot read event field " + component, e);
     }

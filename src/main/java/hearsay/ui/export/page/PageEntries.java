@@ -54,7 +54,7 @@ final class PageEntries {
     card.put("correction", content.correction()).put("buffered", content.buffered());
     card.put("details", String.join("; ", content.sentences()));
     var rows = card.putArray("rows");
-    content.rows().forEach(row -> add(rows, row.kind() == Kind.PRINTED ? cut(row, content) : row));
+    content.rows().forEach(row -> add(rows, drawn(row, content)));
     var cart = content.cart();
     if (cart != null) {
       card.put("initials", cart.initials()).put("clock", cart.clock());
@@ -70,18 +70,26 @@ final class PageEntries {
     return index(card);
   }
 
-  /// Returns the letter of a printed state as the label, and each line that fits as a cell.
-  private static Row cut(Row printed, CardContent content) {
-    var lines = StateExcerpt.of(printed.content(), content.differsAt(), EXCERPT).lines();
+  /// A version becomes a cell, so that its changes are outlined. A printed state has its letter as
+  /// the label, and each line that fits as a cell.
+  private static Row drawn(Row row, CardContent content) {
+    if (row.kind() == Kind.VERSION) {
+      return new Row(Kind.ENTRIES, "", "", List.of(Cell.of(row.label(), Cell.NEUTRAL)));
+    }
+    if (row.kind() != Kind.PRINTED) {
+      return row;
+    }
+    var lines = StateExcerpt.of(row.content(), content.differsAt(), EXCERPT).lines();
     var cells = lines.stream().map(line -> Cell.of(line, Cell.NEUTRAL)).toList();
-    return new Row(printed.kind(), printed.brief(), "", cells);
+    return new Row(row.kind(), row.brief(), "", cells);
   }
 
   int row(Message message) {
     if (replicas.style() == EntryStyle.DOT || message instanceof Message.Pull) {
       return NO_ROW;
     }
-    var badge = MessageContent.of(message, replicas, Replicas.MAX_ROW_ENTRIES);
+    var maxCells = replicas.style() == EntryStyle.BAR ? 1 : Replicas.MAX_ROW_ENTRIES;
+    var badge = MessageContent.of(message, replicas, maxCells);
     if (badge.cells().isEmpty()) {
       return NO_ROW;
     }

@@ -75,7 +75,7 @@ function showNode(node, time) {
   node.entries.replaceChildren();
   if (hasBuffer) drawBuffer(node.entries, state.row, node.box, em);
   if (content.slots && !node.isDot) drawCart(node.entries, state, node.box, em, data.card === 'full');
-  else if (node.rowBox) drawRows(node.entries, state, rowsOf(state.row, 'VERSION'), node.rowBox, em);
+  else if (node.rowBox) drawRows(node.entries, state, [], node.rowBox, em);
   return state;
 }
 
