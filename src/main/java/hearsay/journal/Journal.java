@@ -388,8 +388,14 @@ public final class Journal {
   /// Returns the snapshot just before `position`, which is clamped to the retained range. Snapshots
   /// are cached at intervals, so revisiting a position usually replays at most 1,024 entries.
   public ClusterSnapshot snapshotAt(long position) {
+    return snapshotAt(position, ClusterSnapshot.EMPTY);
+  }
+
+  /// Like [#snapshotAt(long)], but continues from `near`, a snapshot of this journal, if that saves
+  /// work.
+  public ClusterSnapshot snapshotAt(long position, ClusterSnapshot near) {
     long target = Math.min(position, end());
-    var reached = ClusterSnapshot.EMPTY;
+    var reached = near.position() <= target ? near : ClusterSnapshot.EMPTY;
     do {
       // Unlock after each segment, so that a long fold does not starve short ones.
       foldLock.lock();

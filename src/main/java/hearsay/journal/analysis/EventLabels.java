@@ -7,6 +7,10 @@ public enum EventLabels {
   STATE,
   LAMPORT,
   VECTOR,
+  /// How many updates the node has applied from each node. An arrow shows its message's vector.
+  VERSION,
+  /// The rows of the node's card, such as entries, siblings, dots or the buffer.
+  DETAIL,
   /// An empty box for a student's answer, large enough for a vector.
   BOXES
 }

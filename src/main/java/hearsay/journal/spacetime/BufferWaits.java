@@ -5,7 +5,6 @@ import hearsay.engine.crdt.StampedOperation;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +34,7 @@ public final class BufferWaits {
     for (var node : base.running()) {
       for (var operation : broadcasts.buffer(node).buffered()) {
         var name = broadcasts.name(operation).orElse("");
-        var step = new NodeMark.Step(operation, name, 0, node.shownValue());
+        var step = new NodeMark.Step(operation, name, 0, null);
         begin(
             NodeMark.of(
                 base.position() - 1, base.atNanos(), node.name(), NodeMark.Kind.BUFFERED, step));
@@ -70,13 +69,12 @@ public final class BufferWaits {
     }
     var node = event.link().to();
     var marks = new ArrayList<NodeMark>();
-    var value = event.before().asCounter().value();
     for (var handling : handlings) {
       var operation = handling.operation();
       var wait = open.remove(new Key(node, operation));
-      value = value.add(BigInteger.valueOf(handling.isApplied() ? operation.amount() : 0));
       var known = wait == null ? marks.isEmpty() ? name : "" : wait.arrival().requireStep().name();
-      var step = new NodeMark.Step(operation, known, marks.size(), value);
+      var part = upTo(entry, event, handlings.subList(0, marks.size() + 1));
+      var step = new NodeMark.Step(operation, known, marks.size(), part);
       var mark = NodeMark.of(entry.position(), entry.atNanos(), node, kind(handling), step);
       marks.add(mark);
       if (wait != null) {
@@ -86,6 +84,27 @@ public final class BufferWaits {
       }
     }
     return marks;
+  }
+
+  /// Returns the entry that an arrival would have had if it had ended after these handlings.
+  private static JournalEntry upTo(
+      JournalEntry entry, JournalEvent.FrameDelivered event, List<Handling> handlings) {
+    var state = event.before().history();
+    for (var handling : handlings) {
+      state = handling.isApplied() ? handling.operation().applyTo(state) : state;
+    }
+    var part =
+        new JournalEvent.FrameDelivered(
+            event.frame(),
+            event.link(),
+            event.kind(),
+            event.reception(),
+            event.reason(),
+            event.before(),
+            state,
+            null,
+            handlings);
+    return new JournalEntry(entry.position(), entry.atNanos(), entry.wallMillis(), part);
   }
 
   private void begin(NodeMark arrival) {

@@ -64,7 +64,7 @@ public final class DiagramClocks {
     for (var arrow : event.received()) {
       of(DiagramEvent.Key.ofSend(index, filter, arrow)).ifPresent(it -> received.add(it.time()));
     }
-    var given = index.state(event.last()).clock();
+    var given = index.tracedClock(event.last());
     var tick =
         given == null
             ? clocks.tick(event.node(), received)

@@ -6,7 +6,6 @@ import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -58,7 +57,7 @@ public final class DiagramIndex {
   private long end;
   private final RedundantReplies redundantReplies = new RedundantReplies();
   private final EventGrouping grouping;
-  private final NodeStates states;
+  private final EventStates states;
   private final Map<FrameFilter, DiagramClocks> clocks = new EnumMap<>(FrameFilter.class);
 
   /// For each filter, the journal position of the latest entry that took up a step.
@@ -84,7 +83,7 @@ public final class DiagramIndex {
     departures = new DepartureTracker(lifetimes, snapshotAt);
     bands = new Bands(base, at -> Bands.groups(snapshotAt.apply(at)));
     grouping = new EventGrouping(base.nodes().isEmpty());
-    states = new NodeStates(base);
+    states = new EventStates(snapshotAt);
     this.snapshotAt = snapshotAt;
     waits.inherit(base);
     hasOperations = base.rule().isOperationBased();
@@ -162,16 +161,15 @@ public final class DiagramIndex {
     return Optional.of(counted);
   }
 
-  /// Returns the value or cart that a node shows after one of its events.
-  public String stateText(DiagramEvent event) {
-    var step = event.mark() == null ? null : event.mark().step();
-    return NodeMark.shortened(
-        step == null ? state(event.last()).text() : NodeNames.number(step.value()));
+  public EventStates states() {
+    return states;
   }
 
-  NodeStates.State state(long position) {
+  /// Returns the vector clock that an imported trace gives the entry, or null.
+  @Nullable Map<String, Long> tracedClock(long position) {
     var block = blockAt(position);
-    return block == null ? NodeStates.State.UNKNOWN : block.state(position);
+    var note = block == null ? null : block.note(position);
+    return note == null ? null : note.clock();
   }
 
   public Bands bands() {
@@ -205,7 +203,7 @@ public final class DiagramIndex {
     int followUps = Math.max(0, BufferWaits.marked(entry.event()).size() - 1);
     updateSteps += followUps;
     allSteps += followUps;
-    blocks.getLast().add(entry, updateSteps, allSteps, followUps, states.accept(entry.event()));
+    blocks.getLast().add(entry, updateSteps, allSteps, followUps);
     end++;
     clocks.values().forEach(counted -> counted.changedAt(entry.position()));
     apply(entry, start);

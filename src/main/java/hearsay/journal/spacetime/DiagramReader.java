@@ -4,6 +4,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// An incremental reader that keeps a [DiagramIndex] up to date with a journal.
 public final class DiagramReader implements JournalCursor.Reader {
@@ -47,6 +48,9 @@ public final class DiagramReader implements JournalCursor.Reader {
   }
 
   private DiagramIndex indexFrom(ClusterSnapshot base) {
-    return new DiagramIndex(base, journal::snapshotAt);
+    // Labels ask for one event after another, so each snapshot continues from the previous one.
+    var source = journal;
+    var previous = new AtomicReference<>(base);
+    return new DiagramIndex(base, at -> previous.updateAndGet(near -> source.snapshotAt(at, near)));
   }
 }

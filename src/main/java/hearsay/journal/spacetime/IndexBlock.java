@@ -1,8 +1,10 @@
 package hearsay.journal.spacetime;
 
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.TraceNote;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The diagram data for a fixed number of consecutive journal entries. Each arrow is stored in the
 /// block that contains its send event.
@@ -15,7 +17,7 @@ final class IndexBlock {
   private final long[] updateRank = new long[SIZE];
   private final long[] anyRank = new long[SIZE];
   private final int[] followUps = new int[SIZE];
-  private final NodeStates.State[] states = new NodeStates.State[SIZE];
+  private final @Nullable TraceNote[] notes = new TraceNote[SIZE];
   private final List<Arrow> arrows = new ArrayList<>();
   private final List<NodeMark> marks = new ArrayList<>();
   private int size;
@@ -27,14 +29,9 @@ final class IndexBlock {
   }
 
   /// Appends an entry with its coordinates on the event-order axis, one for each [FrameFilter].
-  void add(
-      JournalEntry entry,
-      long updateSteps,
-      long allSteps,
-      int followUpCount,
-      NodeStates.State state) {
+  void add(JournalEntry entry, long updateSteps, long allSteps, int followUpCount) {
     followUps[size] = followUpCount;
-    states[size] = state;
+    notes[size] = EventGrouping.note(entry.event());
     nanos[size] = entry.atNanos();
     wallMillis[size] = entry.wallMillis();
     updateRank[size] = updateSteps;
@@ -81,8 +78,8 @@ final class IndexBlock {
     return wallMillis[(int) (position - first)];
   }
 
-  NodeStates.State state(long position) {
-    return states[(int) (position - first)];
+  @Nullable TraceNote note(long position) {
+    return notes[(int) (position - first)];
   }
 
   long rank(long position, FrameFilter filter) {

@@ -2,25 +2,50 @@ package hearsay.journal.spacetime;
 
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.description.Description;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The text of the labels of one kind, for the events that a filter shows.
 public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind) {
+  private static final String UNKNOWN = "?";
+
   /// Returns the lines of an event's label; none if it has no label.
   public List<String> of(DiagramEvent event) {
     return switch (kind) {
       case NONE -> List.of();
-      case STATE -> List.of(index.stateText(event));
+      case STATE ->
+          List.of(NodeMark.shortened(description(event).map(Description::value).orElse(UNKNOWN)));
       case LAMPORT -> time(event).map(it -> Long.toString(it.lamport())).stream().toList();
       case VECTOR, BOXES ->
           time(event).map(it -> it.vectorText(index.lifetimes().nodes())).stream().toList();
+      case VERSION ->
+          index.states().after(event).flatMap(EventState::version).map(this::text).stream()
+              .toList();
+      case DETAIL -> description(event).map(Description::lines).orElse(List.of());
     };
   }
 
-  /// Returns the text beside an arrow, or an empty string.
+  /// Returns the text beside an arrow: [Arrow#label] and then [#carried]. It may be empty.
   public String of(Arrow arrow) {
-    return arrow.label();
+    return (arrow.label() + " " + carried(arrow)).strip();
+  }
+
+  /// Returns the vector that a message carries if the labels are versions, or an empty string.
+  public String carried(Arrow arrow) {
+    return kind == EventLabels.VERSION
+        ? index.states().version(arrow).map(this::text).orElse("")
+        : "";
+  }
+
+  private String text(Map<String, Long> version) {
+    return Timestamp.text(
+        index.lifetimes().nodes().stream().map(node -> version.getOrDefault(node, 0L)).toList());
+  }
+
+  private Optional<Description> description(DiagramEvent event) {
+    return index.states().after(event).map(EventState::description);
   }
 
   private Optional<Timestamp> time(DiagramEvent event) {

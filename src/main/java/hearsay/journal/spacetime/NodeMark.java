@@ -13,7 +13,6 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step.Send;
 import hearsay.journal.event.TraceNote;
-import java.math.BigInteger;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -71,8 +70,9 @@ public record NodeMark(
   ///
   /// @param name the name of the operation's message, or empty
   /// @param index the event's place among them, which is 0 for the arrival itself
-  /// @param value the node's value after the event
-  public record Step(StampedOperation operation, String name, int index, BigInteger value) {
+  /// @param part the arrival as far as this event, or null if the journal begins after it
+  public record Step(
+      StampedOperation operation, String name, int index, @Nullable JournalEntry part) {
     /// Returns the operation's name or, if it has none, its amount.
     public String label() {
       return name.isEmpty() ? NodeNames.signed(operation.tally()) : name;

@@ -36,6 +36,8 @@ public record LayoutRequest(
 
   /// Whether the labels are logical times, or boxes for them.
   boolean hasClocks() {
-    return labels != EventLabels.NONE && labels != EventLabels.STATE;
+    return labels == EventLabels.LAMPORT
+        || labels == EventLabels.VECTOR
+        || labels == EventLabels.BOXES;
   }
 }

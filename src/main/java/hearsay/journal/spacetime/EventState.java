@@ -1,0 +1,43 @@
+package hearsay.journal.spacetime;
+
+import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Replicas;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A node right after one of its events. Each delivery from a buffer has a state of its own.
+public record EventState(ClusterSnapshot cluster, NodeSnapshot node) {
+  /// Describes the state as the node's card does. A node of a trace has only a value.
+  public Description description() {
+    if (node.isTraced()) {
+      return new Description(NodeNames.number(node.shownValue()), List.of());
+    }
+    var buffer = cluster.broadcasts().map(it -> it.buffer(node)).orElse(null);
+    return Description.of(node.state(), buffer, Replicas.of(cluster));
+  }
+
+  /// Returns how many updates the node has applied from each node. A trace does not tell.
+  public Optional<Map<String, Long>> version() {
+    return node.isTraced()
+        ? Optional.empty()
+        : Optional.of(
+            counts(
+                cluster
+                    .broadcasts()
+                    .map(it -> it.buffer(node).vector())
+                    .orElse(node.state().history())));
+  }
+
+  static Map<String, Long> counts(PnCounter vector) {
+    var counts = new HashMap<String, Long>();
+    vector.forEach(
+        (actor, it) -> counts.merge(actor.name(), it.increments() + it.decrements(), Long::sum));
+    return counts;
+  }
+}
