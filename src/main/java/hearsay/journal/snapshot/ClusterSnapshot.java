@@ -366,6 +366,10 @@ public record ClusterSnapshot(
     return reachability.groups();
   }
 
+  public Knowledge knowledge() {
+    return new Knowledge(this);
+  }
+
   /// Returns the cart's adds and removes. The ledger of a counter is empty.
   public CartLedger cartLedger() {
     var cart = operations.cart();
