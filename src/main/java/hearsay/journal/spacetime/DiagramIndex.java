@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongToDoubleFunction;
@@ -52,6 +55,10 @@ public final class DiagramIndex {
   private final LongFunction<ClusterSnapshot> snapshotAt;
   private final IdlePeriods updateIdlePeriods = new IdlePeriods();
   private final IdlePeriods allIdlePeriods = new IdlePeriods();
+
+  /// The names of events, by the position of their first entry.
+  private final NavigableMap<Long, String> names = new TreeMap<>();
+
   private final long baseNanos;
   private long hopNanos;
   private long end;
@@ -165,6 +172,10 @@ public final class DiagramIndex {
     return states;
   }
 
+  String name(long position) {
+    return names.getOrDefault(position, "");
+  }
+
   /// Returns the vector clock that an imported trace gives the entry, or null.
   @Nullable Map<String, Long> tracedClock(long position) {
     var block = blockAt(position);
@@ -248,6 +259,10 @@ public final class DiagramIndex {
         hopNanos = event.hopNanos();
         hasOperations = event.rule().isOperationBased();
       }
+      case JournalEvent.EventNamed(long position, var name) -> {
+        names.put(position, name);
+        clocks.values().forEach(counted -> counted.changedAt(position));
+      }
       case JournalEvent.PaceChanged event -> hopNanos = event.hopNanos();
       case JournalEvent.DeliveryChanged event -> isManual = event.isManual();
       case JournalEvent.FrameSent event -> sent(entry, event, start);
@@ -294,6 +309,9 @@ public final class DiagramIndex {
 
   private void add(NodeMark mark) {
     blocks.getLast().add(mark);
+    if (mark.kind() == NodeMark.Kind.LOCAL) {
+      names.put(mark.position(), Objects.requireNonNull(mark.note()).text());
+    }
     waits.accept(mark);
     if (hasOperations && mark.kind() == NodeMark.Kind.STARTED) {
       waits.inherit(snapshotAt.apply(mark.position() + 1));
@@ -373,7 +391,7 @@ public final class DiagramIndex {
       return;
     }
     classifiedAt = snapshot.position();
-    titles = node -> lifetimes.title(node, snapshot);
+    titles = node -> snapshot.environment().processName(lifetimes.title(node, snapshot));
     for (var flight : snapshot.flights().values()) {
       var arrow = open.inFlight(flight.frame());
       if (arrow != null) {
@@ -425,6 +443,7 @@ public final class DiagramIndex {
       blocks.subList(0, old).clear();
       clocks.values().forEach(counted -> counted.forgetBefore(begin()));
       earlierArrows.clear();
+      names.headMap(begin()).clear();
       lifetimes.forgetBefore(begin());
       bands.forgetBefore(begin());
       waits.forgetBefore(begin());
