@@ -1,77 +1,132 @@
 package hearsay.cli.rule;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepLog;
-import hearsay.journal.event.NodeNames;
+import hearsay.journal.Bookmark;
+import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.DiagramEvent;
-import hearsay.journal.spacetime.DiagramReader;
-import hearsay.journal.spacetime.FrameFilter;
-import hearsay.verify.rule.StoryClocks;
+import hearsay.journal.spacetime.EventState;
+import hearsay.journal.spacetime.RunEvents;
+import hearsay.verify.rule.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The output of `rule play --clocks`: each event's Lamport time and vector time.
+/// The output of `rule play --clocks`: each event's times, and its node's version and value.
 final class ClockTable {
   private static final Texts HEADINGS = Texts.of(ClockTable.class, "clocks");
+  private static final Pattern NODE = Pattern.compile("(?<![=\\w])n\\d+\\b");
 
-  private ClockTable() {}
+  private record Row(DiagramEvent event, Timestamp time, EventState state) {}
 
-  /// Returns the events of a recording as its diagram shows them. Gossip belongs to the last step.
-  static StoryClocks of(Journal journal) {
-    var index = DiagramReader.readAll(journal, journal.end());
-    var clocks = index.clocks(FrameFilter.UPDATES);
-    var steps = StepLog.of(journal);
-    var nodes = new TreeSet<>(NodeNames.ORDER);
-    nodes.addAll(journal.latest().nodes().keySet());
-    steps.forEach(it -> nodes.addAll(it.step().nodes()));
-    var events = new ArrayList<StoryClocks.Event>();
-    for (var event : DiagramEvent.between(index, FrameFilter.UPDATES, 0, Double.MAX_VALUE)) {
-      var step =
-          steps.reversed().stream()
-              .filter(it -> it.begin() <= event.first())
-              .findFirst()
-              .map(it -> it.step().toString())
-              .orElse("");
-      clocks
-          .flatMap(it -> it.of(event.key()))
-          .ifPresent(it -> events.add(new StoryClocks.Event(step, event.node(), it.time())));
+  private final RunEvents run;
+  private final List<Bookmark> steps;
+  private final List<Row> rows = new ArrayList<>();
+  private final boolean hasDetail;
+
+  /// Lists the events of a story's recording, which has a bookmark after each step and its gossip.
+  ClockTable(Session story, boolean hasDetail) {
+    this.hasDetail = hasDetail;
+    run = RunEvents.of(story.journal(), story.journal().end());
+    steps = story.bookmarks();
+    for (var it : run.events()) {
+      var state = run.index().states().after(it.event());
+      state.ifPresent(known -> rows.add(new Row(it.event(), it.time(), known)));
     }
-    return new StoryClocks(List.copyOf(nodes), events);
   }
 
-  static List<String> lines(StoryClocks clocks) {
-    var rows = new ArrayList<List<String>>();
-    rows.add(
-        List.of(
-            HEADINGS.get("step"),
-            HEADINGS.get("node"),
-            HEADINGS.get("lamport"),
-            HEADINGS.get("vector")));
-    for (var event : clocks.events()) {
-      rows.add(
-          List.of(
-              event.step(),
-              event.node(),
-              Long.toString(event.time().lamport()),
-              event.time().vectorText(clocks.nodes())));
+  List<String> lines() {
+    var columns =
+        Stream.of(
+                column("step", this::step),
+                column("node", it -> run.index().title(it.event().node())),
+                optional("name", it -> it.event().name()),
+                numbers("lamport", it -> Long.toString(it.time().lamport())),
+                column("vector", it -> it.time().vectorText(run.nodes())),
+                column("version", it -> version(it).map(Timestamp::text).orElse("?")),
+                column("value", it -> value(it).text()),
+                optional("operation", it -> handling(it.event())),
+                optional("detail", it -> hasDetail ? String.join("; ", detail(it)) : ""))
+            .filter(column -> !column.isEmpty())
+            .toList();
+    var lines = new ArrayList<String>();
+    for (int line = 0; line <= rows.size(); line++) {
+      var cells = new ArrayList<String>();
+      for (var column : columns) {
+        cells.add(column.get(line));
+      }
+      lines.add(String.join("  ", cells).stripTrailing());
     }
-    var format =
-        "%-" + width(rows, 0) + "s  %-" + width(rows, 1) + "s  %" + width(rows, 2) + "s  %s";
-    return rows.stream().map(row -> String.format(format, row.toArray())).toList();
+    return lines;
   }
 
-  private static int width(List<List<String>> rows, int column) {
-    return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(1);
+  private List<String> column(String key, Function<Row, String> text) {
+    return padded(key, text, "-");
   }
 
-  static void addTo(ObjectNode json, StoryClocks clocks) {
+  private List<String> numbers(String key, Function<Row, String> text) {
+    return padded(key, text, "");
+  }
+
+  /// Returns no column if all its cells are empty.
+  private List<String> optional(String key, Function<Row, String> text) {
+    return rows.stream().map(text).allMatch(String::isEmpty) ? List.of() : column(key, text);
+  }
+
+  private List<String> padded(String key, Function<Row, String> text, String flag) {
+    var cells = Stream.concat(Stream.of(HEADINGS.get(key)), rows.stream().map(text)).toList();
+    var format = "%" + flag + cells.stream().mapToInt(String::length).max().orElseThrow() + "s";
+    return cells.stream().map(format::formatted).toList();
+  }
+
+  private String step(Row row) {
+    return steps.stream()
+        .filter(it -> it.position() > row.event().first())
+        .findFirst()
+        .map(it -> NODE.matcher(it.name()).replaceAll(node -> run.index().title(node.group())))
+        .orElse("");
+  }
+
+  /// Says which operation is buffered, delivered or discarded, in the diagram's words.
+  private static String handling(DiagramEvent event) {
+    var mark = event.mark();
+    if (mark != null && mark.step() != null) {
+      return mark.text();
+    }
+    return event.received().isEmpty() ? "" : event.received().getFirst().arrivalText();
+  }
+
+  private Optional<List<Long>> version(Row row) {
+    return row.state().version().map(it -> it.vector(run.nodes()));
+  }
+
+  private static Value value(Row row) {
+    return Ending.shown(row.state().node());
+  }
+
+  private static List<String> detail(Row row) {
+    return row.state().description().lines();
+  }
+
+  void addTo(ObjectNode json) {
     var events = json.putArray("events");
-    for (var event : clocks.events()) {
-      var row = events.addObject().put("node", event.node()).put("lamport", event.time().lamport());
-      event.time().vector(clocks.nodes()).forEach(row.putArray("vector")::add);
+    for (var row : rows) {
+      var event = events.addObject().put("node", row.event().node());
+      if (!row.event().name().isEmpty()) {
+        event.put("name", row.event().name());
+      }
+      event.put("lamport", row.time().lamport());
+      row.time().vector(run.nodes()).forEach(event.putArray("vector")::add);
+      event.putNull("version");
+      version(row).ifPresent(it -> it.forEach(event.putArray("version")::add));
+      Ending.put(event, "value", value(row));
+      if (hasDetail) {
+        detail(row).forEach(event.putArray("detail")::add);
+      }
     }
   }
 }

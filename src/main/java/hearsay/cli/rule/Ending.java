@@ -15,7 +15,6 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStep;
-import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.Value;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /// What `rule play` prints about the end of a story.
 ///
@@ -77,11 +77,6 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
     if (!node.isRunning()) {
       return new Node(node.name(), null, null, List.of(), List.of());
     }
-    var shown =
-        switch (node.state()) {
-          case CartState cart -> new Value.Items(cart.items());
-          case CounterState counter -> new Value.Total(counter.value());
-        };
     var buffered = new ArrayList<String>();
     var details = new ArrayList<String>();
     if (broadcasts != null) {
@@ -99,7 +94,22 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
                 "delivery.buffered", buffered.getLast(), broadcasts.text(held.vector()), awaited));
       }
     }
-    return new Node(node.name(), shown, null, buffered, details);
+    return new Node(node.name(), shown(node), null, buffered, details);
+  }
+
+  static Value shown(NodeSnapshot node) {
+    return switch (node.state()) {
+      case CartState cart -> new Value.Items(cart.items());
+      case CounterState counter -> new Value.Total(counter.value());
+    };
+  }
+
+  static void put(ObjectNode json, String field, @Nullable Value value) {
+    switch (value) {
+      case null -> json.putNull(field);
+      case Value.Items items -> items.keywords().forEach(json.putArray(field)::add);
+      case Value.Total(var total) -> json.put(field, total);
+    }
   }
 
   /// Returns the name of an operation's message or, without one, its author and number.
@@ -107,9 +117,9 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
     return broadcasts.name(operation).orElse(operation.author().name() + ":" + operation.number());
   }
 
-  void print(PrintWriter out, @Nullable StoryClocks clocks) {
+  void print(PrintWriter out, @Nullable ClockTable clocks) {
     if (clocks != null) {
-      ClockTable.lines(clocks).forEach(out::println);
+      clocks.lines().forEach(out::println);
       out.println();
     }
     for (var node : nodes) {
@@ -126,16 +136,10 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
     }
   }
 
-  void printJson(PrintWriter out, @Nullable StoryClocks clocks) {
+  void printJson(PrintWriter out, @Nullable ClockTable clocks) {
     var root = Json.object();
     var values = root.putObject("nodes");
-    for (var node : nodes) {
-      switch (node.shown()) {
-        case null -> values.putNull(node.name());
-        case Value.Items items -> items.keywords().forEach(values.putArray(node.name())::add);
-        case Value.Total(var total) -> values.put(node.name(), total);
-      }
-    }
+    nodes.forEach(node -> put(values, node.name(), node.shown()));
     if (hasBuffers) {
       var buffers = root.putObject("buffered");
       nodes.stream()
@@ -148,7 +152,7 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
           it -> results.addObject().put("node", it.node()).put("value", it.value().orElse(null)));
     }
     if (clocks != null) {
-      ClockTable.addTo(root, clocks);
+      clocks.addTo(root);
     }
     ConsoleWriter.printJson(out, root);
   }

@@ -7,6 +7,7 @@ import hearsay.cli.option.StoryArgument;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
+import hearsay.journal.file.Session;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -16,7 +17,6 @@ import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.RuleFailure;
-import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.program.RuleProgram;
@@ -27,8 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.IntUnaryOperator;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,6 +42,12 @@ import picocli.CommandLine.Spec;
 final class PlayCommand implements Callable<Integer> {
   private static final Pattern NAMES_ITS_RULE = Pattern.compile("(?i)\\s*rule\\s[^;\\n]+[;\\n]");
 
+  /// The table always has the version. `detail` adds a column.
+  private enum Labels {
+    VERSION,
+    DETAIL
+  }
+
   @Spec private CommandSpec spec;
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "RULE", descriptionKey = "merge-rule")
@@ -54,6 +58,9 @@ final class PlayCommand implements Callable<Integer> {
 
   @Option(names = "--clocks")
   private boolean hasClocks;
+
+  @Option(names = "--labels", paramLabel = "version|detail")
+  private @Nullable Labels labels;
 
   @Mixin private DeliveryOption delivery;
   @Mixin private ProgramOptions program;
@@ -144,20 +151,23 @@ final class PlayCommand implements Callable<Integer> {
     var model = ModelStory.of(story);
     try {
       switch (rule) {
-        case NamedRule.BuiltIn(var builtIn) when model.isPresent() -> {
+        case NamedRule.BuiltIn(var builtIn) -> {
           story.check(builtIn);
-          var order = builtIn.deliveryOrder();
-          var report = order.isPresent() ? new DeliveryReport(order.get(), model.get()) : null;
-          print(ModelState.play(Subject.of(builtIn), model.get()), report);
+          var ending = model.isPresent() ? ending(builtIn, model.get()) : null;
+          print(ending, story, ClusterSettings.of(1).withRule(builtIn));
         }
-        case NamedRule.BuiltIn(var builtIn) ->
-            playLive(story, ClusterSettings.of(1).withRule(builtIn));
         case NamedRule.Custom it -> {
           try (var running = RuleProgram.start(it.source())) {
-            if (model.isPresent()) {
-              return play(running, model.get());
+            Ending ending;
+            try {
+              ending =
+                  model.isPresent() ? Ending.of(ModelState.play(running, model.get()), null) : null;
+            } catch (RuleFault fault) {
+              return faulted(running, FailedCall.ofEmpty(fault));
+            } catch (RuleFailure failure) {
+              return faulted(running, failure.call());
             }
-            playLive(story, ClusterSettings.of(1).withRule(running.live()));
+            print(ending, story, ClusterSettings.of(1).withRule(running.live()));
           }
         }
       }
@@ -169,20 +179,37 @@ final class PlayCommand implements Callable<Integer> {
     }
   }
 
-  private Optional<CheckOutcome> play(RuleProgram running, ModelStory story) throws StoryException {
-    FailedCall call;
-    try {
-      print(ModelState.play(running, story), null);
-      return Optional.empty();
-    } catch (RuleFault fault) {
-      call = FailedCall.ofEmpty(fault);
-    } catch (RuleFailure failure) {
-      call = failure.call();
-    }
+  private static Ending ending(Rule rule, ModelStory story) throws StoryException {
+    var order = rule.deliveryOrder();
+    var report = order.isPresent() ? new DeliveryReport(order.get(), story) : null;
+    return Ending.of(ModelState.play(Subject.of(rule), story), report);
+  }
+
+  private static Optional<CheckOutcome> faulted(RuleProgram running, FailedCall call) {
     return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), call));
   }
 
-  private void playLive(Story story, ClusterSettings base) throws IOException, StoryException {
+  /// Prints the model's ending, if there is one. Real nodes supply any other, and the clocks.
+  private void print(@Nullable Ending modelled, Story story, ClusterSettings base)
+      throws IOException, StoryException {
+    var ending = modelled;
+    ClockTable clocks = null;
+    boolean hasTable = hasClocks || labels != null;
+    if (ending == null || hasTable) {
+      var recording = record(story, base);
+      ending = ending == null ? Ending.of(recording.journal()) : ending;
+      clocks = hasTable ? new ClockTable(recording, labels == Labels.DETAIL) : null;
+    }
+    var out = spec.commandLine().getOut();
+    if (output.isJson()) {
+      ending.printJson(out, clocks);
+    } else {
+      ending.print(out, clocks);
+    }
+  }
+
+  private static Session record(Story story, ClusterSettings base)
+      throws IOException, StoryException {
     try (var recorder = new StoryRecorder(story, base)) {
       try {
         recorder.play();
@@ -192,22 +219,7 @@ final class PlayCommand implements Callable<Integer> {
         }
         throw stopped;
       }
-      var journal = recorder.session().journal();
-      print(Ending.of(journal), () -> ClockTable.of(journal));
-    }
-  }
-
-  private void print(ModelState<?> end, @Nullable DeliveryReport report) {
-    IntUnaryOperator released = report == null ? _ -> 0 : report::released;
-    print(Ending.of(end, report), () -> StoryClocks.of(end.story(), released));
-  }
-
-  private void print(Ending ending, Supplier<StoryClocks> clocks) {
-    var out = spec.commandLine().getOut();
-    if (output.isJson()) {
-      ending.printJson(out, hasClocks ? clocks.get() : null);
-    } else {
-      ending.print(out, hasClocks ? clocks.get() : null);
+      return recorder.session();
     }
   }
 }

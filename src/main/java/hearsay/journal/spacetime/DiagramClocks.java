@@ -81,6 +81,10 @@ public final class DiagramClocks {
     }
   }
 
+  List<Stamped> events() {
+    return List.copyOf(events);
+  }
+
   public Optional<Stamped> of(DiagramEvent.Key key) {
     return Optional.ofNullable(byKey.get(key));
   }

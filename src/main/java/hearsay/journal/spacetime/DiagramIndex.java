@@ -93,7 +93,7 @@ public final class DiagramIndex {
     states = new EventStates(snapshotAt);
     this.snapshotAt = snapshotAt;
     waits.inherit(base);
-    hasOperations = base.rule().isOperationBased();
+    hasOperations = base.broadcasts().isPresent();
     isManual = base.isManual();
     baseNanos = base.atNanos();
     hopNanos = base.hopNanos();
@@ -206,7 +206,7 @@ public final class DiagramIndex {
     if (blocks.isEmpty() || blocks.getLast().isFull()) {
       blocks.add(new IndexBlock(end));
     }
-    isRedundant = redundantReplies.accept(entry.event());
+    isRedundant = redundantReplies.accept(entry.event()) && !isManual(entry.event());
     isIgnoredUpdate = ignoredUpdates.accept(entry) && !isRedundant;
     var start = grouping.accept(entry, isManual);
     updateSteps += !isRedundant && recordActivity(entry, start, FrameFilter.UPDATES) ? 1 : 0;
@@ -257,7 +257,7 @@ public final class DiagramIndex {
     switch (entry.event()) {
       case JournalEvent.ClusterStarted event -> {
         hopNanos = event.hopNanos();
-        hasOperations = event.rule().isOperationBased();
+        hasOperations = snapshotAt.apply(entry.position() + 1).broadcasts().isPresent();
       }
       case JournalEvent.EventNamed(long position, var name) -> {
         names.put(position, name);

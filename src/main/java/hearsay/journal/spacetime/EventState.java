@@ -1,14 +1,13 @@
 package hearsay.journal.spacetime;
 
-import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Knowledge;
 import hearsay.journal.snapshot.NodeSnapshot;
-import java.util.HashMap;
+import hearsay.journal.snapshot.UpdateCounts;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// A node right after one of its events. Each delivery from a buffer has a state of its own.
@@ -22,22 +21,8 @@ public record EventState(ClusterSnapshot cluster, NodeSnapshot node) {
     return Description.of(node.state(), buffer, Replicas.of(cluster));
   }
 
-  /// Returns how many updates the node has applied from each node. A trace does not tell.
-  public Optional<Map<String, Long>> version() {
-    return node.isTraced()
-        ? Optional.empty()
-        : Optional.of(
-            counts(
-                cluster
-                    .broadcasts()
-                    .map(it -> it.buffer(node).vector())
-                    .orElse(node.state().history())));
-  }
-
-  static Map<String, Long> counts(PnCounter vector) {
-    var counts = new HashMap<String, Long>();
-    vector.forEach(
-        (actor, it) -> counts.merge(actor.name(), it.increments() + it.decrements(), Long::sum));
-    return counts;
+  /// Returns how many updates the node has applied from each node, if the journal tells.
+  public Optional<UpdateCounts> version() {
+    return new Knowledge(cluster).version(node);
   }
 }

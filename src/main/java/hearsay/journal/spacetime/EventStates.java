@@ -2,7 +2,8 @@ package hearsay.journal.spacetime;
 
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.snapshot.Knowledge;
+import hearsay.journal.snapshot.UpdateCounts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -45,17 +46,11 @@ public final class EventStates {
         .map(node -> new EventState(cluster, node));
   }
 
-  /// Returns the vector that a message carries, by node, or empty if it has none.
-  public Optional<Map<String, Long>> version(Arrow arrow) {
+  /// Returns the vector that a message carries, or empty if it has none.
+  public Optional<UpdateCounts> version(Arrow arrow) {
     var cluster = after(arrow.sentPosition());
     return Optional.ofNullable(cluster.flights().get(arrow.key().original()))
-        .filter(_ -> arrow.carriesUpdate() && !cluster.isTraced())
-        .map(
-            flight ->
-                EventState.counts(
-                    flight.message().operations().isEmpty()
-                        ? PnOperations.carried(flight.message())
-                        : flight.message().operations().getLast().vector()));
+        .flatMap(flight -> new Knowledge(cluster).version(flight.link().from(), flight.message()));
   }
 
   private ClusterSnapshot after(long position) {

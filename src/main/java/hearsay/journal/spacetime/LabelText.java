@@ -3,8 +3,8 @@ package hearsay.journal.spacetime;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
 import hearsay.journal.description.Description;
+import hearsay.journal.snapshot.UpdateCounts;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// The text of the labels of one kind, for the events that a filter shows.
@@ -21,8 +21,7 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
       case VECTOR, BOXES ->
           time(event).map(it -> it.vectorText(index.lifetimes().nodes())).stream().toList();
       case VERSION ->
-          index.states().after(event).flatMap(EventState::version).map(this::text).stream()
-              .toList();
+          List.of(state(event).flatMap(EventState::version).map(this::text).orElse(UNKNOWN));
       case DETAIL -> description(event).map(Description::lines).orElse(List.of());
     };
   }
@@ -39,13 +38,16 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
         : "";
   }
 
-  private String text(Map<String, Long> version) {
-    return Timestamp.text(
-        index.lifetimes().nodes().stream().map(node -> version.getOrDefault(node, 0L)).toList());
+  private String text(UpdateCounts version) {
+    return Timestamp.text(version.vector(index.lifetimes().nodes()));
+  }
+
+  private Optional<EventState> state(DiagramEvent event) {
+    return index.states().after(event);
   }
 
   private Optional<Description> description(DiagramEvent event) {
-    return index.states().after(event).map(EventState::description);
+    return state(event).map(EventState::description);
   }
 
   private Optional<Timestamp> time(DiagramEvent event) {

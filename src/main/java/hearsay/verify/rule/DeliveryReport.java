@@ -27,7 +27,6 @@ public final class DeliveryReport {
   private record Origin(String name, List<StampedOperation> causes) {}
 
   private final Map<StampedOperation, Origin> origins = new LinkedHashMap<>();
-  private final List<Integer> released = new ArrayList<>();
   private final ModelState<OperationModel.State> end;
 
   /// Plays the story.
@@ -36,7 +35,6 @@ public final class DeliveryReport {
     for (var step : story.steps()) {
       var before = now.state(step.node()).applied();
       now = now.then(step);
-      released.add(Math.max(0, now.state(step.node()).applied().size() - before.size() - 1));
       if (step instanceof ModelStep.Apply) {
         var name =
             step.sent().isPresent() ? ModelStep.messageName(step.sent().getAsInt()) : "" + step;
@@ -44,11 +42,6 @@ public final class DeliveryReport {
       }
     }
     end = now;
-  }
-
-  /// Returns how many operations the step with this index delivered from a buffer.
-  public int released(int step) {
-    return released.get(step);
   }
 
   /// Returns the messages in a node's buffer, oldest arrival first.

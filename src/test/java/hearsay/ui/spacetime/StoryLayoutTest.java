@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
-import hearsay.story.Stories;
+import hearsay.journal.spacetime.RunEvents;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramLabel;
@@ -12,7 +12,6 @@ import hearsay.ui.spacetime.layout.Point;
 import hearsay.ui.spacetime.layout.Polyline;
 import hearsay.ui.spacetime.layout.StrokeStyles;
 import hearsay.verify.rule.RandomStories;
-import hearsay.verify.rule.StoryClocks;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,8 +49,9 @@ class StoryLayoutTest {
   }
 
   private static void check(String story) throws Exception {
-    var frame = Figures.frame(Figures.record(Rule.PN, story), EventLabels.VECTOR);
-    var clocks = StoryClocks.of(Stories.model(story), _ -> 0);
+    var session = Figures.record(Rule.PN, story);
+    var frame = Figures.frame(session, EventLabels.VECTOR);
+    var clocks = RunEvents.of(session.journal(), session.journal().end());
     assertThat(Figures.eventLabels(frame))
         .as("labels of %s", story)
         .isEqualTo(

@@ -1,17 +1,13 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.journal.analysis.LogicalClocks;
 import hearsay.journal.analysis.Timestamp;
-import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import java.util.HashMap;
+import hearsay.journal.spacetime.RunEvents;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The implementations of the [ClusterFunction]s on the logical time of a node's latest event. The
-/// events are the updates, sends and receives of manual delivery, as the space–time diagram draws
-/// them. An update and the message that it pushes are one event.
+/// The implementations of the [ClusterFunction]s on the logical time of a node's latest event, as
+/// [RunEvents] counts it.
 final class ClockQueries {
   private ClockQueries() {}
 
@@ -35,29 +31,9 @@ final class ClockQueries {
   }
 
   private static Timestamp time(Snapshots snapshots, String node) {
-    var clocks = new LogicalClocks();
-    var latest = new HashMap<String, Timestamp>();
-    var messages = new HashMap<String, Timestamp>();
-    String pushed = null;
-    for (var event : snapshots.history()) {
-      if (event instanceof JournalEvent.Moved(Step.Update update)) {
-        pushed = update.message(); // the node may still refuse the update
-      } else if (event instanceof JournalEvent.OperationsApplied update) {
-        var time = clocks.tick(update.node()).time();
-        latest.put(update.node(), time);
-        if (pushed != null) {
-          messages.put(pushed, time);
-        }
-        pushed = null;
-      } else if (event instanceof JournalEvent.Moved(Step.Send(var from, var message, _))) {
-        var time = clocks.tick(from).time();
-        latest.put(from, time);
-        messages.put(message, time);
-      } else if (event instanceof JournalEvent.Moved(Step.Deliver(var message, var to))) {
-        var sent = messages.getOrDefault(message, Timestamp.ZERO);
-        latest.put(to, clocks.tick(to, List.of(sent)).time());
-      }
-    }
-    return latest.getOrDefault(node, Timestamp.ZERO);
+    var journal = snapshots.journal();
+    return journal == null
+        ? Timestamp.ZERO
+        : RunEvents.of(journal, snapshots.now().position()).latest(node);
   }
 }
