@@ -247,7 +247,7 @@ public final class StoredNames {
   // Steps
   static {
     subtype(JournalEvent.Stepped.class, "Stepped", "step begin");
-    subtype(JournalEvent.EventNamed.class, "EventNamed", "position name");
+    subtype(JournalEvent.EventNamed.class, "EventNamed", "target name");
     subtype(Step.Local.class, "Local", "node name");
     subtype(Step.Operate.class, "Operate", "node operation clockMillis");
     subtype(Step.Together.class, "Together", "operations clockMillis");
