@@ -1,8 +1,11 @@
 package hearsay.journal.importer;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.Journal;
 import hearsay.journal.export.JsonLinesExport;
+import hearsay.journal.file.ExportReader;
 import hearsay.journal.file.MalformedValueException;
+import hearsay.journal.file.MemoryBudget;
 import hearsay.journal.file.SessionException;
 import java.math.BigInteger;
 import java.text.Normalizer;
@@ -28,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// `event` is `send`, `receive`, `lose`, `crash`, `start` or the label of a local event. Only
 /// `node`, `event` and a send's `to` are required. An unreadable optional field costs only itself.
 /// Maelstrom messages (`src`, `dest`, `body`) are read as sends with an unknown outcome. The output
-/// of [JsonLinesExport] is also accepted.
+/// of [JsonLinesExport] is read as a trace only if it is no whole [#journal].
 final class JsonTrace {
   private static final Texts TEXTS = Texts.of(JsonTrace.class);
 
@@ -53,7 +56,9 @@ final class JsonTrace {
   private final Set<String> nearMisses = new LinkedHashSet<>();
   private final UnknownFields possibleIds = new UnknownFields();
   private final UnknownFields possibleTimes = new UnknownFields();
+  private final Set<String> crashed = new HashSet<>();
   private int count;
+  private boolean isPartialExport;
 
   /// The line on which the current object starts.
   private long line;
@@ -85,6 +90,16 @@ final class JsonTrace {
     return object.has("src") && object.has("dest") && object.has("body");
   }
 
+  /// Returns the journal of which the lines are a complete export, or null.
+  static @Nullable Journal journal(List<String> lines, MemoryBudget budget) {
+    var objects =
+        Stream.generate(new JsonObjects(lines)::next)
+            .takeWhile(Objects::nonNull)
+            .map(JsonObjects.Item::object)
+            .filter(Objects::nonNull);
+    return new ExportReader(budget).read(objects::iterator).orElse(null);
+  }
+
   static void read(List<String> lines, TraceCollector found) throws SessionException {
     new JsonTrace(found).read(new JsonObjects(lines));
   }
@@ -100,6 +115,9 @@ final class JsonTrace {
       } catch (BadLineException e) {
         found.skipLine(line, String.valueOf(e.getMessage()));
       }
+    }
+    if (isPartialExport) {
+      found.warn(TEXTS.get("trace.partial_export"));
     }
     found.warnAbout("trace.near_miss", List.copyOf(nearMisses));
     found.warnAbout("trace.repeated_field", objects.linesWithRepeatedFields());
@@ -210,10 +228,21 @@ final class JsonTrace {
 
   private List<TraceEvent> anyEvents(ObjectNode object) throws BadLineException {
     if (JsonLinesExport.isExportedEvent(object)) {
-      var traced = JsonLinesExport.toTraceEvent(object);
+      isPartialExport |= object.has("before"); // the export of a trace has no states
+      var traced = JsonLinesExport.toTraceEvent(object).filter(it -> !isFirstStart(it));
       return traced.isPresent() ? events(traced.get()) : List.of();
     }
     return isMessage(object) ? List.of(message(object)) : events(object);
+  }
+
+  /// An export lists the start of every node, which a trace would count as a local event.
+  private boolean isFirstStart(ObjectNode event) {
+    var kind = text(event.path("event"));
+    var node = text(event.path("node"));
+    if (kind.equals("crash")) {
+      crashed.add(node);
+    }
+    return kind.equals("start") && !crashed.remove(node);
   }
 
   private static TraceEvent message(ObjectNode object) throws BadLineException {

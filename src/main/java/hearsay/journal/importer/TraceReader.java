@@ -79,6 +79,11 @@ final class TraceReader {
     var found = new TraceCollector();
     try {
       var lines = lines(text, budget, found);
+      var exported = format == Format.JSON ? JsonTrace.journal(lines, budget) : null;
+      if (exported != null) {
+        return new Session(
+            exported, List.of(), Map.of(), RowOrder.DEFAULT, savedMillis, found.warnings());
+      }
       switch (format) {
         case SHIVIZ -> ShivizTrace.read(lines, found);
         case JSON -> JsonTrace.read(lines, found);

@@ -1,0 +1,89 @@
+package hearsay.journal.file;
+
+import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Restores a journal from its JSON Lines export, with the checks that a recording gets. An export
+/// writes reasons as sentences, and each PN-counter in full instead of its number in a table.
+public final class ExportReader {
+  private final StateTable states = new StateTable();
+  private final Map<PnCounter, Integer> numbers = new HashMap<>();
+  private final MemoryBudget budget;
+  private final ObjectReader json;
+
+  public ExportReader(MemoryBudget budget) {
+    this.budget = budget;
+    json =
+        SessionJson.MAPPER
+            .reader()
+            .withAttribute(StateTable.class, states)
+            .withAttribute(MemoryBudget.class, budget)
+            .withAttribute(SessionDetails.Legacy.class, new SessionDetails.Legacy());
+  }
+
+  /// Returns the journal, or empty unless the objects are a cluster's events from its start on,
+  /// valid and without a gap. The objects are modified.
+  public Optional<Journal> read(Iterable<ObjectNode> objects) {
+    var entries = new ArrayList<JournalEntry>();
+    try {
+      var check = new ReplayCheck(ClusterSnapshot.EMPTY, 0);
+      for (var object : objects) {
+        var entry = entry(object);
+        if (entries.isEmpty() && !(entry.event() instanceof JournalEvent.ClusterStarted)) {
+          return Optional.empty();
+        }
+        entries.add(entry);
+        check.accept(entry, entries.size());
+      }
+      check.finish();
+      check.explain(entries.size());
+      return Optional.of(Journal.recorded(ClusterSnapshot.EMPTY, entries))
+          .filter(_ -> !entries.isEmpty());
+    } catch (SessionException | RuntimeException _) {
+      return Optional.empty();
+    }
+  }
+
+  private JournalEntry entry(ObjectNode object) {
+    long position = object.required("position").longValue() - 1;
+    long atNanos = object.required("clusterNanos").longValue();
+    long wallMillis = Instant.parse(object.required("time").stringValue()).toEpochMilli();
+    object.set("type", object.required("event"));
+    object.remove(List.of("position", "seconds", "time", "clusterNanos", "event"));
+    var event = json.treeToValue(withNumberedStates(object), JournalEvent.class);
+    return new JournalEntry(position, atNanos, wallMillis, event);
+  }
+
+  private JsonNode withNumberedStates(JsonNode value) {
+    if (value.has("entries") && value.has("version")) {
+      var totals = json.treeToValue(value, SessionTypes.Totals.class);
+      var state = PnCounter.of(new TreeMap<>(totals.entries()));
+      return IntNode.valueOf(numbers.computeIfAbsent(state, this::add));
+    }
+    if (value instanceof ObjectNode object) {
+      object.properties().forEach(field -> field.setValue(withNumberedStates(field.getValue())));
+    } else {
+      value.forEach(this::withNumberedStates); // no array holds states directly
+    }
+    return value;
+  }
+
+  private int add(PnCounter state) {
+    states.add(StateLine.of(numbers.size(), null, state), budget);
+    return numbers.size();
+  }
+}
