@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,43 +46,29 @@ final class ClockTable {
         Stream.of(
                 column("step", this::step),
                 column("node", it -> run.index().title(it.event().node())),
-                optional("name", it -> it.event().name()),
-                numbers("lamport", it -> Long.toString(it.time().lamport())),
+                column("name", it -> it.event().name()),
+                column("lamport", it -> Long.toString(it.time().lamport())),
                 column("vector", it -> it.time().vectorText(run.nodes())),
                 column("version", it -> version(it).map(Timestamp::text).orElse("?")),
                 column("value", it -> value(it).text()),
-                optional("operation", it -> handling(it.event())),
-                optional("detail", it -> hasDetail ? String.join("; ", detail(it)) : ""))
+                column("operation", it -> handling(it.event())),
+                column("detail", it -> hasDetail ? String.join("; ", detail(it)) : ""))
             .filter(column -> !column.isEmpty())
             .toList();
-    var lines = new ArrayList<String>();
-    for (int line = 0; line <= rows.size(); line++) {
-      var cells = new ArrayList<String>();
-      for (var column : columns) {
-        cells.add(column.get(line));
-      }
-      lines.add(String.join("  ", cells).stripTrailing());
-    }
-    return lines;
+    return IntStream.rangeClosed(0, rows.size())
+        .mapToObj(
+            line -> columns.stream().map(it -> it.get(line)).collect(Collectors.joining("  ")))
+        .map(String::stripTrailing)
+        .toList();
   }
 
+  /// Returns a heading and its cells with equal widths, or nothing if all the cells are empty.
   private List<String> column(String key, Function<Row, String> text) {
-    return padded(key, text, "-");
-  }
-
-  private List<String> numbers(String key, Function<Row, String> text) {
-    return padded(key, text, "");
-  }
-
-  /// Returns no column if all its cells are empty.
-  private List<String> optional(String key, Function<Row, String> text) {
-    return rows.stream().map(text).allMatch(String::isEmpty) ? List.of() : column(key, text);
-  }
-
-  private List<String> padded(String key, Function<Row, String> text, String flag) {
     var cells = Stream.concat(Stream.of(HEADINGS.get(key)), rows.stream().map(text)).toList();
-    var format = "%" + flag + cells.stream().mapToInt(String::length).max().orElseThrow() + "s";
-    return cells.stream().map(format::formatted).toList();
+    var format = "%-" + cells.stream().mapToInt(String::length).max().orElseThrow() + "s";
+    return cells.stream().skip(1).allMatch(String::isEmpty)
+        ? List.of()
+        : cells.stream().map(format::formatted).toList();
   }
 
   private String step(Row row) {

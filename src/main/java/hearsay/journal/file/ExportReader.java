@@ -8,6 +8,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,13 +37,13 @@ public final class ExportReader {
   }
 
   /// Returns the journal, or empty unless the objects are a cluster's events from its start on,
-  /// valid and without a gap. The objects are modified.
-  public Optional<Journal> read(Iterable<ObjectNode> objects) {
+  /// valid and without a gap. There must be at least one object, and each is modified.
+  public Optional<Journal> read(Iterator<ObjectNode> objects) {
     var entries = new ArrayList<JournalEntry>();
     try {
       var check = new ReplayCheck(ClusterSnapshot.EMPTY, 0);
-      for (var object : objects) {
-        var entry = entry(object);
+      while (objects.hasNext()) {
+        var entry = entry(objects.next());
         if (entries.isEmpty() && !(entry.event() instanceof JournalEvent.ClusterStarted)) {
           return Optional.empty();
         }
@@ -51,8 +52,7 @@ public final class ExportReader {
       }
       check.finish();
       check.explain(entries.size());
-      return Optional.of(Journal.recorded(ClusterSnapshot.EMPTY, entries))
-          .filter(_ -> !entries.isEmpty());
+      return Optional.of(Journal.recorded(ClusterSnapshot.EMPTY, entries));
     } catch (SessionException | RuntimeException _) {
       return Optional.empty();
     }

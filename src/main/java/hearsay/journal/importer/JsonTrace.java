@@ -7,6 +7,7 @@ import hearsay.journal.file.ExportReader;
 import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.MemoryBudget;
 import hearsay.journal.file.SessionException;
+import hearsay.journal.file.SessionJson;
 import java.math.BigInteger;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -95,9 +96,8 @@ final class JsonTrace {
     var objects =
         Stream.generate(new JsonObjects(lines)::next)
             .takeWhile(Objects::nonNull)
-            .map(JsonObjects.Item::object)
-            .filter(Objects::nonNull);
-    return new ExportReader(budget).read(objects::iterator).orElse(null);
+            .map(it -> it.object() == null ? SessionJson.MAPPER.createObjectNode() : it.object());
+    return new ExportReader(budget).read(objects.iterator()).orElse(null);
   }
 
   static void read(List<String> lines, TraceCollector found) throws SessionException {

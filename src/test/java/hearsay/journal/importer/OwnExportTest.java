@@ -81,6 +81,14 @@ class OwnExportTest {
   }
 
   @Test
+  void aLastLineThatIsCutOffIsReported() throws Exception {
+    var text = export(Stories.record(Rule.PN, STORY).journal());
+
+    assertThat(open(text.substring(0, text.length() - 9)).warnings())
+        .contains(Texts.of(JsonTrace.class).get("trace.partial_export"));
+  }
+
+  @Test
   void anExportedTraceKeepsItsClocksAndMessageNames() throws Exception {
     var trace =
         open("""
