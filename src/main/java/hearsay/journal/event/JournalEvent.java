@@ -155,8 +155,8 @@ public sealed interface JournalEvent {
 
   /// A story gives a name to the event of the step that has just been taken.
   ///
-  /// @param position the journal position of that update, send or arrival
-  record EventNamed(long position, String name) implements ClusterEvent {}
+  /// @param target the journal position of that update, send or arrival
+  record EventNamed(long target, String name) implements ClusterEvent {}
 
   /// Manual mode executes a move, which is a step or a part of one. Its effects follow.
   record Moved(Step.Move move) implements ClusterEvent {}
