@@ -186,7 +186,7 @@ public final class ManualDelivery {
         var node = send.node();
         var to = send.receivers();
         requireOn();
-        if (cluster.settings().rule().isOperationBased()) {
+        if (!cluster.settings().rule().sendsStates()) {
           throw CommandRefusal.because("refused.manual.state");
         }
         requireLinks(node, to);

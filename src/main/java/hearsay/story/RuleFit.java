@@ -1,6 +1,5 @@
 package hearsay.story;
 
-import hearsay.base.text.Detail;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.Feature;
@@ -57,15 +56,15 @@ final class RuleFit {
   }
 
   private static void require(Feature feature, Rule rule, String command) throws StoryException {
-    if (!feature.isSupportedBy(rule)) {
+    if (!rule.supports(feature)) {
       throw StoryException.of("story.unsuited", command, feature.reason().text());
     }
   }
 
   private static Optional<String> refusal(Command command, Rule rule) {
     return switch (command) {
-      case Step.SetConsistency(var levels) when !levels.isEventual() ->
-          Feature.QUORUMS.refusal(rule).map(Detail::text);
+      case Step.SetConsistency(var levels) when !levels.isEventual() && !rule.supportsQuorums() ->
+          Optional.of(Feature.QUORUMS.reason().text());
       case Step.Read _ when !rule.isStateBasedCounter() ->
           Optional.of(Feature.QUORUMS.reason().text());
       case Step.Amnesia(boolean isOn) when isOn && !rule.isStateBasedCounter() ->

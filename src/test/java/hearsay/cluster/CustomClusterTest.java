@@ -241,9 +241,7 @@ class CustomClusterTest {
 
     assertThat(Feature.values())
         .noneMatch(
-            feature ->
-                feature.isSupportedBy(Rule.CUSTOM_COUNTER)
-                    || feature.isSupportedBy(Rule.CUSTOM_CART));
+            feature -> Rule.CUSTOM_COUNTER.supports(feature) || Rule.CUSTOM_CART.supports(feature));
     assertThatThrownBy(() -> cluster.read("n1")).hasMessage(Feature.QUORUMS.reason().text());
     assertThatThrownBy(() -> cluster.setAmnesia(true))
         .hasMessage(Feature.INJECTED_BUGS.reason().text());

@@ -146,7 +146,7 @@ class OperationClusterTest {
   @Test
   void featuresOfStateBasedCountersAreRefused() throws Exception {
     assertThat(Feature.values())
-        .noneMatch(feature -> Rule.OPERATIONS.stream().anyMatch(feature::isSupportedBy));
+        .noneMatch(feature -> Rule.OPERATIONS.stream().anyMatch(it -> it.supports(feature)));
     try (var cluster = start(DeliveryOrder.CAUSAL, 3)) {
       cluster.manual().setOn(true);
 

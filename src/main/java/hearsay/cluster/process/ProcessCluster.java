@@ -89,8 +89,7 @@ final class ProcessCluster implements Engine {
   /// @throws IOException if a node cannot be started or the settings are not supported
   static ProcessCluster start(EngineHome home, ClusterSettings settings) throws IOException {
     var name = home.capabilities().name();
-    if (!Feature.OTHER_ENGINES.isSupportedBy(settings.rule())
-        || settings.bug() != InjectedBug.NONE) {
+    if (!settings.rule().supports(Feature.OTHER_ENGINES) || settings.bug() != InjectedBug.NONE) {
       throw new IOException(TEXTS.get("rule", name));
     }
     if (settings.topology() != Topology.MESH) {

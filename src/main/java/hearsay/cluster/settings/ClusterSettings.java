@@ -66,31 +66,7 @@ public record ClusterSettings(
         new DiscoveryChoice.None(),
         ListenConfig.LOOPBACK,
         GossipSettings.DEFAULT,
-        InjectedBug.NONE);
-  }
-
-  public ClusterSettings(
-      int nodes,
-      Rule rule,
-      Topology topology,
-      long hopNanos,
-      long seed,
-      boolean isLogged,
-      DiscoveryChoice discovery,
-      ListenConfig listenConfig,
-      GossipSettings gossip,
-      InjectedBug bug) {
-    this(
-        nodes,
-        rule,
-        topology,
-        hopNanos,
-        seed,
-        isLogged,
-        discovery,
-        listenConfig,
-        gossip,
-        bug,
+        InjectedBug.NONE,
         Consistency.EVENTUAL,
         null,
         false,

@@ -1,49 +1,36 @@
 package hearsay.engine.crdt;
 
 import hearsay.base.text.Detail;
-import java.util.Optional;
 
 /// A feature that only some rules support. Settings enforce it, and menus and options show the same
 /// [#reason].
 public enum Feature {
-  QUORUMS,
+  QUORUMS("feature.quorums"),
   /// The write-ahead log.
-  LOG,
-  INJECTED_BUGS,
+  LOG("feature.log"),
+  INJECTED_BUGS("feature.injected_bugs"),
   /// Engines other than the built-in one, such as Pekko.
-  OTHER_ENGINES,
-  STANDALONE_NODES,
-  DISCOVERY,
+  OTHER_ENGINES("feature.other_engines"),
+  STANDALONE_NODES("feature.standalone_nodes"),
+  DISCOVERY("feature.discovery"),
   /// Nodes of other processes.
-  EXTERNAL_NODES,
-  SIMULATOR;
+  EXTERNAL_NODES("feature.external_nodes"),
+  SIMULATOR("feature.simulator");
 
-  public boolean isSupportedBy(Rule rule) {
-    return rule.supports(this);
+  private final String reasonKey;
+
+  Feature(String reasonKey) {
+    this.reasonKey = reasonKey;
   }
 
   /// Returns a clause that says what this feature needs.
   public Detail reason() {
-    return switch (this) {
-      case QUORUMS -> Detail.of("feature.quorums");
-      case LOG -> Detail.of("feature.log");
-      case INJECTED_BUGS -> Detail.of("feature.injected_bugs");
-      case OTHER_ENGINES -> Detail.of("feature.other_engines");
-      case STANDALONE_NODES -> Detail.of("feature.standalone_nodes");
-      case DISCOVERY -> Detail.of("feature.discovery");
-      case EXTERNAL_NODES -> Detail.of("feature.external_nodes");
-      case SIMULATOR -> Detail.of("feature.simulator");
-    };
-  }
-
-  /// Returns the [#reason] if the rule does not support this feature.
-  public Optional<Detail> refusal(Rule rule) {
-    return isSupportedBy(rule) ? Optional.empty() : Optional.of(reason());
+    return Detail.of(reasonKey);
   }
 
   /// Throws [#refused] if the rule does not support this feature.
   public void require(Rule rule) {
-    if (!isSupportedBy(rule)) {
+    if (!rule.supports(this)) {
       throw refused();
     }
   }

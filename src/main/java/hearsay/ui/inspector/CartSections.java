@@ -1,6 +1,7 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartLedger;
@@ -29,6 +30,9 @@ record CartSections(InspectionContext context, NodeSnapshot node, CartState cart
   static List<Section> of(
       InspectionContext context, NodeSnapshot node, CartState cart, @Nullable StateChange last) {
     var sections = new CartSections(context, node, cart, CartRows.of(context.snapshot()));
+    if (cart.view().basis() instanceof Basis.None && !cart.history().isEmpty()) {
+      return List.of(sections.items(last), sections.history()); // the items are the whole state
+    }
     var basis =
         cart.rule().isCustom()
             ? new CustomSections(context.snapshot()).state(cart)

@@ -10,7 +10,6 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
-import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.format.Moment;
@@ -204,8 +203,7 @@ public record LabOptions(
     var defaults =
         usual.withRule(
             setup.rule != null ? setup.rule : suits(usual.rule()) ? usual.rule() : Rule.PN);
-    var settings =
-        new ClusterSettings(
+    return new ClusterSettings(
             setup.nodes != null ? setup.nodes : network.discovery == null ? defaults.count() : 1,
             defaults.rule(),
             setup.topology != null
@@ -214,13 +212,11 @@ public record LabOptions(
                     ? defaults.topology()
                     : defaults.topology().grownTo(setup.nodes),
             defaults.hopNanos(),
-            setup.seed == null ? DEFAULT_SEED : setup.seed,
-            defaults.isLogged(),
-            server(defaults.rule()),
-            network.listenConfig,
-            GossipSettings.DEFAULT,
-            InjectedBug.NONE);
-    return (setup.bug == InjectedBug.NONE ? settings : settings.withBug(setup.bug))
+            setup.seed == null ? DEFAULT_SEED : setup.seed)
+        .withLog(defaults.isLogged())
+        .withDiscovery(server(defaults.rule()))
+        .withListenConfig(network.listenConfig)
+        .withBug(setup.bug)
         .withConsistency(setup.consistency);
   }
 

@@ -13,9 +13,11 @@ import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.wal.WalSettings;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import java.nio.file.Path;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,8 +30,8 @@ class CartSettingsTest {
   @ParameterizedTest
   @EnumSource
   void everyFeatureSuitsThePnCounterAndNoCart(Feature feature) {
-    assertThat(feature.refusal(Rule.PN)).isEmpty();
-    assertThat(Rule.CARTS).noneMatch(feature::isSupportedBy);
+    assertThat(Rule.PN.supports(feature)).isTrue();
+    assertThat(Rule.CARTS).noneMatch(rule -> rule.supports(feature));
     assertThat(feature.reason().text()).isNotBlank();
   }
 
@@ -51,7 +53,11 @@ class CartSettingsTest {
                 new DiscoveryChoice.None(),
                 ListenConfig.LOOPBACK,
                 GossipSettings.DEFAULT,
-                InjectedBug.SUMS));
+                InjectedBug.SUMS,
+                Consistency.EVENTUAL,
+                null,
+                false,
+                List.of()));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ClusterSettings(13, Rule.LWW, Topology.MESH, 0, 1))
         .withMessage(ClusterSettings.nodesRefusal(Rule.LWW, 13).orElseThrow());

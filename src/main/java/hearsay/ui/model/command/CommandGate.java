@@ -216,11 +216,6 @@ public final class CommandGate {
     return running.snapshots();
   }
 
-  /// The running cluster, for reading state that is not in the journal.
-  public Optional<Engine> find() {
-    return running.find();
-  }
-
   public void onFrame(ClusterSnapshot shown) {
     var now = obstacle().orElse("");
     if (!now.equals(shared.obstacle.get())) {

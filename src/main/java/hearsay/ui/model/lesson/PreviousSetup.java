@@ -44,11 +44,7 @@ final class PreviousSetup {
   /// Saves the default settings if no cluster ran before the lesson.
   void saveDefaultIfAbsent() {
     if (saved == null) {
-      var first = LabSettings.DEFAULT.start().cluster();
-      var seed = running.settings().seed();
-      saved =
-          new ClusterSettings(
-              first.count(), first.rule(), first.topology(), first.hopNanos(), seed);
+      saved = LabSettings.DEFAULT.start().cluster().settings(running.settings().seed());
     }
   }
 

@@ -1,6 +1,7 @@
 package hearsay.ui.model.settings;
 
 import hearsay.base.text.Language;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
@@ -110,7 +111,7 @@ public record LabSettings(
     }
   }
 
-  /// The initial cluster: 1 to [DataType#maxNodes] nodes and a message delay of 0 to 5 s.
+  /// The initial cluster: 1 to [Rule#maxNodes] nodes and a message delay of 0 to 5 s.
   public record Nodes(int count, Rule rule, Topology topology, long hopNanos, boolean isLogged) {
     public static Nodes of(Lesson.Setup needs) {
       return new Nodes(
@@ -129,7 +130,11 @@ public record LabSettings(
       check(!isLogged || rule.supportsLog(), "the write-ahead log requires a counter");
     }
 
-    /// Returns this cluster under another rule. A change of the kind of rule also resets the size
+    public ClusterSettings settings(long seed) {
+      return new ClusterSettings(count, rule, topology, hopNanos, seed).withLog(isLogged);
+    }
+
+    /// Returns this cluster under another rule. A change of the rule's family also resets the size
     /// and the storage.
     public Nodes withRule(Rule other) {
       return other.family() == rule.family()

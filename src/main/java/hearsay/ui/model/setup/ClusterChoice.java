@@ -335,13 +335,8 @@ public final class ClusterChoice {
     pace.setHopNanos(wanted.hopNanos());
     var settings = running.settings();
     var next =
-        new ClusterSettings(
-                wanted.count(),
-                wanted.rule(),
-                wanted.topology(),
-                wanted.hopNanos(),
-                settings.seed())
-            .withLog(wanted.isLogged() && wanted.rule().supportsLog())
+        wanted
+            .settings(settings.seed())
             .withDiscovery(discoveryFor(wanted.rule()))
             .withListenConfig(settings.listenConfig())
             .withManual(isManual);

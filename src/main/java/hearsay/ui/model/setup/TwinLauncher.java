@@ -5,7 +5,6 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.OpenFiles;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.command.RunningCluster.Succession;
 import java.io.IOException;
@@ -60,7 +59,7 @@ public final class TwinLauncher implements AutoCloseable {
     if (variant == null || endsWith(settings)) {
       return running.replace(settings, failed);
     }
-    var other = variant.change().apply(settings).withDiscovery(new DiscoveryChoice.None());
+    var other = variant.otherSettings(settings);
     var engine = variant.engine();
     var own = variant.mainSettings(settings);
     var starter = running.starter();
@@ -78,18 +77,14 @@ public final class TwinLauncher implements AutoCloseable {
   /// Returns false if the comparison cluster has other links, on which the moves may be impossible.
   boolean replay(ClusterSettings settings, ClusterFactory replay, Consumer<String> failed) {
     var variant = endsWith(settings) ? null : wanted;
-    var other = variant == null ? settings : variant.change().apply(settings);
+    var other = variant == null ? settings : variant.otherSettings(settings);
     if (other.topology() != settings.topology()) {
       return false;
     }
     return running.replace(
         TEXTS.get("starting.again"),
         Succession.REPLAYED,
-        () ->
-            variant == null
-                ? replay.start(settings)
-                : startBoth(
-                    replay, settings, replay, other.withDiscovery(new DiscoveryChoice.None())),
+        () -> variant == null ? replay.start(settings) : startBoth(replay, settings, replay, other),
         failed);
   }
 
@@ -107,11 +102,7 @@ public final class TwinLauncher implements AutoCloseable {
         () ->
             variant == null || other == null
                 ? own.start(settings)
-                : startBoth(
-                    own,
-                    settings,
-                    other,
-                    variant.change().apply(settings).withDiscovery(new DiscoveryChoice.None())),
+                : startBoth(own, settings, other, variant.otherSettings(settings)),
         failed);
   }
 

@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -74,6 +75,11 @@ public record TwinVariant(
     return (engine != null || !other.equals(settings))
         && (other.rule().family() == settings.rule().family()
             || (other.nodes() == settings.nodes() && settings.bug() == InjectedBug.NONE));
+  }
+
+  /// Returns the settings of the comparison cluster, which never has a discovery server.
+  ClusterSettings otherSettings(ClusterSettings main) {
+    return change.apply(main).withDiscovery(new DiscoveryChoice.None());
   }
 
   /// Adjusts the main cluster's settings so that the compared clusters differ in one respect only.

@@ -51,18 +51,15 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
   }
 
   private List<ActionGroup> updates(Mode mode) {
+    var add = ActionGroup.dynamic("item.add", () -> perItem(Operation.Add::new, mode));
+    var remove = ActionGroup.dynamic("item.remove", () -> perItem(Operation.Remove::new, mode));
     var groups =
         switch (cluster.rule().type()) {
           case PN, VERSIONED, CUSTOM_COUNTER ->
               Stream.of(
                   ActionGroup.dynamic("node.increment", () -> perNode(Operation.of(1), mode)),
                   ActionGroup.dynamic("node.decrement", () -> perNode(Operation.of(-1), mode)));
-          case CART ->
-              Stream.of(
-                      ActionGroup.dynamic("item.add", () -> perItem(Operation.Add::new, mode)),
-                      ActionGroup.dynamic(
-                          "item.remove", () -> perItem(Operation.Remove::new, mode)))
-                  .limit(cluster.rule().hasRemove() ? 2 : 1);
+          case CART -> cluster.rule().hasRemove() ? Stream.of(add, remove) : Stream.of(add);
         };
     return groups.map(group -> group.enabledIf(cluster.allows(Control.PLUS_MINUS))).toList();
   }
