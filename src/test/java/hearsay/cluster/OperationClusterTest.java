@@ -1,5 +1,7 @@
 package hearsay.cluster;
 
+import hearsay.journal.event.Link;
+
 import static hearsay.cluster.Clusters.awaitConverged;
 import static hearsay.cluster.Clusters.both;
 import static hearsay.cluster.Clusters.eventually;
@@ -79,6 +81,10 @@ class OperationClusterTest {
       cluster.operate("n1", 10).join();
       eventually().until(() -> Clusters.value(cluster, "n2") == 11);
       cluster.crash("n2");
+      // Until n1 has noticed the crash, it would write the next operation to the old socket.
+      eventually()
+          .until(
+              () -> cluster.journal().latest().links().get(new Link("n1", "n2")).openSockets() == 0);
       cluster.restart("n2");
       cluster.linkEditor().healAll();
 

@@ -206,7 +206,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "armed", next.armed() != null);
     Styles.toggle(this, "lost", next.hasLost());
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
-    StateCell.colour(this, Replicas.colour(next.title()));
+    StateCell.colour(this, Replicas.colour(next.isExternal() ? next.title() : next.name()));
     var isDot = size.size() == CardSize.DOT;
     if (isDot) {
       var buffered = next.content().bufferedText();

@@ -105,7 +105,7 @@ public final class CardModels {
     var replicas = Replicas.of(snapshot);
     var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
     var titles =
-        new CardTitles(apart.stream().map(node -> snapshot.displayName(node.name())).toList());
+        new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
     for (var node : apart) {
       var line = line(snapshot, node, uiState, rounds, clusterNanos);
       if (!isHidden && (line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE)) {
@@ -119,7 +119,7 @@ public final class CardModels {
           node.name(),
           new CardModel(
               node.name(),
-              snapshot.displayName(node.name()),
+              title(snapshot, node.name()),
               titles,
               Description.value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
               isStateKnown && content.cart() == null
@@ -143,6 +143,12 @@ public final class CardModels {
               highlights.of(node.name())));
     }
     return models;
+  }
+
+  /// A story's name for a process keeps the node's own beside it, which the message bar uses.
+  private static String title(ClusterSnapshot snapshot, String node) {
+    var process = snapshot.environment().processName(node);
+    return process.equals(node) ? snapshot.displayName(node) : process + " (" + node + ")";
   }
 
   /// Returns the index of each node's side; empty if there is no partition.
