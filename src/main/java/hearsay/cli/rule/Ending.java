@@ -1,16 +1,13 @@
 package hearsay.cli.rule;
 
-import hearsay.base.text.Texts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.net.http.Json;
 import hearsay.journal.Journal;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.ModelState;
@@ -23,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What `rule play` prints about the end of a story.
@@ -39,19 +35,24 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
       @Nullable Value shown,
       @Nullable Value expected,
       List<String> buffered,
-      List<String> details) {}
+      List<String> details) {
+    static Node of(
+        String name,
+        @Nullable Value shown,
+        @Nullable Value expected,
+        @Nullable DeliveryReport report) {
+      return report == null
+          ? new Node(name, shown, expected, List.of(), List.of())
+          : new Node(name, shown, expected, report.buffered(name), report.details(name));
+    }
+  }
 
   /// Reads the end of a story in the checker's model.
   static Ending of(ModelState<?> end, @Nullable DeliveryReport report) {
     var nodes = new ArrayList<Node>();
     for (int node = 1; node <= end.size(); node++) {
-      nodes.add(
-          new Node(
-              ModelStep.nodeName(node),
-              end.shown(node),
-              end.shown(node).equals(end.expected(node)) ? null : end.expected(node),
-              report == null ? List.of() : report.buffered(node),
-              report == null ? List.of() : report.details(node)));
+      var expected = end.shown(node).equals(end.expected(node)) ? null : end.expected(node);
+      nodes.add(Node.of(ModelStep.nodeName(node), end.shown(node), expected, report));
     }
     return new Ending(nodes, List.of(), report != null);
   }
@@ -65,46 +66,25 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
         reads.put(it.request().id(), it.request());
       }
     }
+    var report = end.broadcasts().map(DeliveryReport::new).orElse(null);
     var nodes =
         end.nodes().values().stream()
             .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
-            .map(node -> node(node, end.broadcasts().orElse(null)))
+            .map(node -> node(node, report))
             .toList();
-    return new Ending(nodes, List.copyOf(reads.values()), end.rule().isOperationBased());
+    return new Ending(nodes, List.copyOf(reads.values()), report != null);
   }
 
-  private static Node node(NodeSnapshot node, @Nullable Broadcasts broadcasts) {
+  private static Node node(NodeSnapshot node, @Nullable DeliveryReport report) {
     if (!node.isRunning()) {
-      return new Node(node.name(), null, null, List.of(), List.of());
+      return Node.of(node.name(), null, null, null);
     }
     var shown =
         switch (node.state()) {
           case CartState cart -> new Value.Items(cart.items());
           case CounterState counter -> new Value.Total(counter.value());
         };
-    var buffered = new ArrayList<String>();
-    var details = new ArrayList<String>();
-    if (broadcasts != null) {
-      var texts = Texts.of(DeliveryReport.class);
-      var buffer = broadcasts.buffer(node);
-      details.add(texts.get("delivery.vector", broadcasts.text(buffer.vector())));
-      for (var held : buffer.buffered()) {
-        var awaited =
-            broadcasts.awaited(node, held).stream()
-                .map(it -> name(it, broadcasts))
-                .collect(Collectors.joining(", "));
-        buffered.add(name(held, broadcasts));
-        details.add(
-            texts.get(
-                "delivery.buffered", buffered.getLast(), broadcasts.text(held.vector()), awaited));
-      }
-    }
-    return new Node(node.name(), shown, null, buffered, details);
-  }
-
-  /// Returns the name of an operation's message or, without one, its author and number.
-  private static String name(StampedOperation operation, Broadcasts broadcasts) {
-    return broadcasts.name(operation).orElse(operation.author().name() + ":" + operation.number());
+    return Node.of(node.name(), shown, null, report);
   }
 
   void print(PrintWriter out, @Nullable StoryClocks clocks) {

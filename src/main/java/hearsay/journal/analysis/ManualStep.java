@@ -122,15 +122,10 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
         .map(type::cast);
   }
 
-  /// The requests that had ended before one of this step's began, newest first.
-  public Stream<ClientRequest> endedBefore(ClientRequest request) {
+  /// The recent events up to the end of this step, oldest first.
+  public List<JournalEvent> history() {
     return Stream.concat(events.reversed().stream(), earlier(JournalEvent.class))
-        .dropWhile(
-            it ->
-                !(it instanceof JournalEvent.RequestStarted(var start)
-                    && start.id() == request.id()))
-        .flatMap(
-            it ->
-                it instanceof JournalEvent.RequestEnded(var end) ? Stream.of(end) : Stream.empty());
+        .toList()
+        .reversed();
   }
 }

@@ -1,12 +1,17 @@
 package hearsay.journal.event;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.DeliveryBuffer;
+import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StampedOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -47,6 +52,15 @@ public record BroadcastLedger(
         new Progress(
             PnCounter.empty(), OperationSet.EMPTY, TreePVector.empty(), TreePVector.empty());
 
+    public DeliveryBuffer buffer(DeliveryOrder order) {
+      return new DeliveryBuffer(order, vector, buffered);
+    }
+
+    /// Returns how often the replica has applied an operation that it has delivered.
+    public int times(StampedOperation operation) {
+      return 1 + (int) repeated.stream().filter(operation::isSameAs).count();
+    }
+
     private Progress buffering(StampedOperation operation) {
       return new Progress(vector, delivered, repeated, buffered.plus(operation));
     }
@@ -77,14 +91,62 @@ public record BroadcastLedger(
     return index;
   }
 
+  /// Returns the positions of those operations that a node of the cluster made.
+  public OperationSet numbers(Stream<StampedOperation> operations) {
+    return operations
+        .distinct()
+        .mapToInt(this::indexOf)
+        .filter(index -> index >= 0)
+        .mapToObj(index -> OperationSet.range(index, index + 1))
+        .reduce(OperationSet.EMPTY, OperationSet::union);
+  }
+
+  /// Returns the operations at the positions, oldest first.
+  public List<StampedOperation> operations(OperationSet numbers) {
+    return IntStream.range(0, entries.size())
+        .filter(numbers::contains)
+        .mapToObj(index -> entries.get(index).operation())
+        .toList();
+  }
+
+  /// Returns the operations that must arrive before `held` can leave the buffer.
+  public List<StampedOperation> awaited(DeliveryBuffer buffer, StampedOperation held) {
+    return entries.stream()
+        .map(Entry::operation)
+        .filter(it -> precedes(buffer.order(), it, held) && !buffer.isDuplicate(it))
+        .toList();
+  }
+
+  /// Whether the delivery order makes `later` wait for `earlier`.
+  private static boolean precedes(
+      DeliveryOrder order, StampedOperation earlier, StampedOperation later) {
+    boolean isCounted =
+        !earlier.isSameAs(later)
+            && earlier.number() <= later.vector().tally(earlier.author()).increments();
+    return switch (order) {
+      case ARRIVAL -> false;
+      case FIFO -> isCounted && earlier.author().equals(later.author());
+      case CAUSAL -> isCounted;
+    };
+  }
+
+  public Optional<String> name(StampedOperation operation) {
+    int index = indexOf(operation);
+    return index < 0 ? Optional.empty() : Optional.ofNullable(entries.get(index).name());
+  }
+
   /// Adds an update, which its author has delivered.
   public BroadcastLedger made(StampedOperation operation) {
-    var more = new ArrayList<>(entries);
-    more.add(new Entry(operation, progress(operation.author()).delivered(), null));
     var after =
-        new BroadcastLedger(more, replicas, unsent, null)
+        plus(new Entry(operation, progress(operation.author()).delivered(), null))
             .handled(operation.author(), new Handling(Handling.Outcome.DELIVERED, operation));
     return nextName == null ? after : after.named(operation, nextName);
+  }
+
+  public BroadcastLedger plus(Entry entry) {
+    var more = new ArrayList<>(entries);
+    more.add(entry);
+    return new BroadcastLedger(more, replicas, unsent, null);
   }
 
   public BroadcastLedger handled(ActorId replica, Handling handling) {

@@ -13,22 +13,17 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Answers questions about the operations in a snapshot of an operation-based counter. Ask it
 /// instead of comparing entries: in arrival order, equal totals can come from different operations.
 /// Lists of operations are in the order in which they were made.
 public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, BroadcastLedger ledger) {
-  /// An operation that a node has delivered, although it lacks one that the author had seen.
-  public record Premature(StampedOperation effect, StampedOperation cause) {}
 
   /// Returns the node's vector and buffered operations.
   public DeliveryBuffer buffer(NodeSnapshot node) {
-    var progress = ledger.progress(node.actor());
-    return new DeliveryBuffer(order, progress.vector(), progress.buffered());
+    return ledger.progress(node.actor()).buffer(order);
   }
 
   public boolean hasDelivered(NodeSnapshot node, StampedOperation operation) {
@@ -37,7 +32,7 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
   }
 
   public List<StampedOperation> delivered(NodeSnapshot node) {
-    return select(deliveredBy(node)::contains);
+    return ledger.operations(deliveredBy(node));
   }
 
   /// Returns one element for each time that the node has applied an operation again.
@@ -54,7 +49,7 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
     var flights =
         snapshot.flights().values().stream().filter(it -> it.link().to().equals(node.name()));
     var lacking = deliveredBy(snapshot.running()).minus(deliveredBy(node)).minus(carried(flights));
-    return select(lacking::contains).stream().filter(it -> !isUnsent(it, node)).toList();
+    return ledger.operations(lacking).stream().filter(it -> !isUnsent(it, node)).toList();
   }
 
   private boolean isUnsent(StampedOperation operation, NodeSnapshot receiver) {
@@ -67,41 +62,14 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
             .isPresent();
   }
 
-  /// Returns the node's oldest effect before its cause, with the oldest cause that it lacks.
-  public Optional<Premature> premature(NodeSnapshot node) {
-    var delivered = deliveredBy(node);
-    return IntStream.range(0, ledger.entries().size())
-        .filter(delivered::contains)
-        .mapToObj(ledger.entries()::get)
-        .filter(entry -> !delivered.containsAll(entry.seen()))
-        .findFirst()
-        .map(it -> new Premature(it.operation(), operation(it.seen().minus(delivered).first())));
-  }
-
   /// Returns the operations that must arrive before the node can deliver one from its buffer.
   public List<StampedOperation> awaited(NodeSnapshot node, StampedOperation buffered) {
-    var buffer = buffer(node);
-    return select(index -> precedes(operation(index), buffered)).stream()
-        .filter(it -> !buffer.isDuplicate(it))
-        .toList();
-  }
-
-  /// Whether the delivery order makes `later` wait for `earlier`.
-  private boolean precedes(StampedOperation earlier, StampedOperation later) {
-    boolean isCounted =
-        !earlier.isSameAs(later)
-            && earlier.number() <= later.vector().tally(earlier.author()).increments();
-    return switch (order) {
-      case ARRIVAL -> false;
-      case FIFO -> isCounted && earlier.author().equals(later.author());
-      case CAUSAL -> isCounted;
-    };
+    return ledger.awaited(buffer(node), buffered);
   }
 
   /// Returns the name, such as `m1`, that manual delivery or a hold gave the operation's message.
   public Optional<String> name(StampedOperation operation) {
-    int index = ledger.indexOf(operation);
-    return index < 0 ? Optional.empty() : Optional.ofNullable(ledger.entries().get(index).name());
+    return ledger.name(operation);
   }
 
   /// Returns the replicas that a vector shows, in order: those of the present nodes, and earlier
@@ -129,14 +97,28 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
     return !flight.message().operations().stream().allMatch(buffer(receiver)::isDuplicate);
   }
 
+  /// Returns the operations that the nodes have delivered. In arrival order, their states will not
+  /// do as totals, because a duplicate would hide a loss.
+  UpdateSet applied(List<NodeSnapshot> nodes) {
+    var numbers = deliveredBy(nodes);
+    if (order != DeliveryOrder.ARRIVAL) {
+      return new UpdateSet(PnOperations.join(nodes), numbers);
+    }
+    var totals = PnCounter.empty();
+    for (var operation : ledger.operations(numbers)) {
+      totals = operation.applyTo(totals);
+    }
+    return new UpdateSet(totals, numbers);
+  }
+
   /// Returns the totals of the operations that the nodes have delivered, or could deliver from
   /// their buffers and the messages. An operation that waits for a lost one is lost too.
   PnCounter obtainable(Collection<NodeSnapshot> nodes, Stream<InFlightMessage> flights) {
     var buffered = nodes.stream().flatMap(node -> buffer(node).buffered().stream());
-    var present = deliveredBy(nodes).union(setOf(buffered)).union(carried(flights));
+    var present = deliveredBy(nodes).union(ledger.numbers(buffered)).union(carried(flights));
     var vector = PnCounter.empty();
     var totals = PnCounter.empty();
-    for (var operation : select(present::contains)) {
+    for (var operation : ledger.operations(present)) {
       if (new DeliveryBuffer(order, vector, List.of()).isDeliverable(operation)) {
         vector = vector.plus(operation.author(), 1, 0);
         totals = operation.applyTo(totals);
@@ -146,7 +128,7 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
   }
 
   private OperationSet carried(Stream<InFlightMessage> flights) {
-    return setOf(
+    return ledger.numbers(
         flights
             .filter(
                 it ->
@@ -155,31 +137,11 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
             .flatMap(it -> it.message().operations().stream()));
   }
 
-  private OperationSet setOf(Stream<StampedOperation> operations) {
-    return operations
-        .distinct()
-        .mapToInt(ledger::indexOf)
-        .filter(index -> index >= 0)
-        .mapToObj(index -> OperationSet.range(index, index + 1))
-        .reduce(OperationSet.EMPTY, OperationSet::union);
-  }
-
   private OperationSet deliveredBy(NodeSnapshot node) {
     return ledger.progress(node.actor()).delivered();
   }
 
   private OperationSet deliveredBy(Collection<NodeSnapshot> nodes) {
     return nodes.stream().map(this::deliveredBy).reduce(OperationSet.EMPTY, OperationSet::union);
-  }
-
-  private StampedOperation operation(int index) {
-    return ledger.entries().get(index).operation();
-  }
-
-  private List<StampedOperation> select(IntPredicate isChosen) {
-    return IntStream.range(0, ledger.entries().size())
-        .filter(isChosen)
-        .mapToObj(this::operation)
-        .toList();
   }
 }

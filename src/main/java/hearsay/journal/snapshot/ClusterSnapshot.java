@@ -293,16 +293,12 @@ public record ClusterSnapshot(
 
   /// Counts the operations that exist only in in-flight messages and so can be lost.
   public Tally heldOnlyByFrames() {
-    return switch (rule.type()) {
-      case PN, CART, CUSTOM_COUNTER ->
-          PnOperations.sum(
-              PnOperations.missing(
-                  PnOperations.stored(this), BuggyState.of(PnOperations.inFlight(this)).counter()));
-      case VERSIONED ->
-          operations
-              .lineages()
-              .tally(operations.lineages().onlyInFlight().minus(lineageOf(recoverable())));
-    };
+    var carried = BuggyState.of(PnOperations.inFlight(this)).counter();
+    return PnOperations.sum(
+        knowledge()
+            .missing(
+                new UpdateSet(PnOperations.stored(this), lineageOf(recoverable())),
+                new UpdateSet(carried, operations.lineages().onlyInFlight())));
   }
 
   /// Counts the same operations as [#heldOnlyBy], except those already in flight to another node.
@@ -335,21 +331,13 @@ public record ClusterSnapshot(
               broadcasts.obtainable(others, sent.stream()),
               broadcasts.obtainable(all, sent.stream())));
     }
-    return switch (rule.type()) {
-      case PN, CART, CUSTOM_COUNTER ->
-          PnOperations.sum(
-              PnOperations.missing(
-                  sent.stream()
-                      .map(flight -> PnOperations.carried(flight.message()))
-                      .reduce(PnOperations.join(others), PnCounter::merge),
-                  PnOperations.join(holders)));
-      case VERSIONED -> {
-        var carried = LostUpdates.carried(operations.lineages(), others, sent);
-        yield operations
-            .lineages()
-            .tally(lineageOf(holders).minus(lineageOf(others)).minus(carried));
-      }
-    };
+    var safe =
+        new UpdateSet(
+            sent.stream()
+                .map(flight -> PnOperations.carried(flight.message()))
+                .reduce(PnOperations.join(others), PnCounter::merge),
+            lineageOf(others).union(LostUpdates.carried(operations.lineages(), others, sent)));
+    return PnOperations.sum(knowledge().missing(safe, knowledge().applied(holders)));
   }
 
   /// Returns the versioned counter operations that at least one of `holders` has in its state.

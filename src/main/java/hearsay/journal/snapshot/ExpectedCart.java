@@ -1,12 +1,15 @@
 package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Update;
 import hearsay.journal.event.CartLedger;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -24,6 +27,14 @@ public record ExpectedCart(
     lost = Item.setOf(lost);
     cameBack = Item.setOf(cameBack);
     neverAdded = Item.setOf(neverAdded);
+  }
+
+  /// Returns the state as a cart, or empty if it is a counter.
+  public static Optional<CartState> cartOf(ReplicaState state) {
+    return switch (state) {
+      case CartState cart -> Optional.of(cart);
+      case CounterState _ -> Optional.empty();
+    };
   }
 
   /// Returns the expected items of all acknowledged updates, including those lost in a crash.

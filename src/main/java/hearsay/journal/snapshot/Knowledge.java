@@ -8,9 +8,16 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Lineage;
+import hearsay.journal.event.Lineages;
+import hearsay.journal.event.OperationLedger;
+import hearsay.journal.event.OperationRequest;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Tells which updates a node, a state or a message has, under every rule.
 ///
@@ -18,6 +25,74 @@ import java.util.Optional;
 /// counts once, and so do several clicks that a node applied together. Where the snapshot no longer
 /// has the facts for an answer, the answer is empty.
 public record Knowledge(ClusterSnapshot snapshot) {
+  /// Returns the updates that a node's state includes, each of them once.
+  public UpdateSet applied(NodeSnapshot node) {
+    return snapshot
+        .broadcasts()
+        .map(it -> it.applied(List.of(node)))
+        .orElseGet(() -> new UpdateSet(node.state().history(), lineages().heldBy(node.name())));
+  }
+
+  /// Returns the updates that at least one of the nodes has applied.
+  public UpdateSet applied(List<NodeSnapshot> nodes) {
+    return snapshot
+        .broadcasts()
+        .map(it -> it.applied(nodes))
+        .orElseGet(() -> new UpdateSet(PnOperations.join(nodes), snapshot.lineageOf(nodes)));
+  }
+
+  public UpdateSet carried(InFlightMessage flight) {
+    return snapshot
+        .broadcasts()
+        .map(it -> UpdateSet.of(it.ledger().numbers(flight.message().operations().stream())))
+        .orElseGet(
+            () ->
+                new UpdateSet(
+                    PnOperations.carried(flight.message()),
+                    lineages().resolve(flight.lineage()).operations()));
+  }
+
+  public UpdateSet acknowledged() {
+    return snapshot.rule().type().hasHistory()
+        ? UpdateSet.of(PnOperations.of(snapshot.operations().acknowledged()))
+        : UpdateSet.of(lineages().acknowledged());
+  }
+
+  /// Sums the updates in `wanted` that are not in `known`, by the node that made them.
+  public Map<String, Tally> missing(UpdateSet known, UpdateSet wanted) {
+    return snapshot.rule().type().hasHistory()
+        ? PnOperations.byNode(PnOperations.missing(known.totals(), wanted.totals()))
+        : lineages().countByOrigin(wanted.numbers().minus(known.numbers()));
+  }
+
+  /// Returns the updates with what their authors had seen, oldest first. Of a versioned counter's,
+  /// only the [recent requests][OperationLedger#recentRequests] are known.
+  ///
+  /// @param history the events before the snapshot, oldest first. States with a history need them,
+  ///   because no ledger keeps every earlier state.
+  public Stream<KnownUpdate> updates(List<JournalEvent> history) {
+    var broadcasts = snapshot.broadcasts();
+    if (broadcasts.isPresent()) {
+      return KnownUpdate.allOf(broadcasts.get().ledger());
+    } else if (!snapshot.rule().type().hasHistory()) {
+      return snapshot.operations().recentRequests().stream().flatMap(Knowledge::numbered);
+    }
+    return history.stream()
+        .filter(JournalEvent.OperationsApplied.class::isInstance)
+        .map(event -> KnownUpdate.of((JournalEvent.OperationsApplied) event));
+  }
+
+  private static Stream<KnownUpdate> numbered(OperationRequest request) {
+    return Stream.ofNullable(request.applied())
+        .map(
+            it ->
+                new KnownUpdate(
+                    request.node(),
+                    request.operation().tally(),
+                    UpdateSet.of(it.numbers()),
+                    UpdateSet.of(it.causalPast())));
+  }
+
   /// Counts the updates that a node has applied. An operation that it applied twice counts twice,
   /// as in the vector on its card.
   ///
@@ -63,7 +138,7 @@ public record Knowledge(ClusterSnapshot snapshot) {
     return switch (state) {
       case WholeState whole -> Optional.of(UpdateCounts.of(whole.updates()));
       case PnCounter totals -> count(totals);
-      case VersionedCounter counter -> count(snapshot.operations().lineages().sent(node, counter));
+      case VersionedCounter counter -> count(lineages().sent(node, counter));
     };
   }
 
@@ -90,8 +165,7 @@ public record Knowledge(ClusterSnapshot snapshot) {
 
   /// Counts the acknowledgements that make up a versioned counter's lineage, if they are all known.
   private Optional<UpdateCounts> count(Lineage lineage) {
-    var lineages = snapshot.operations().lineages();
-    if (lineage.origin() != null || lineages.hasExternal() || lineages.untracked() > 0) {
+    if (lineage.origin() != null || lineages().hasExternal() || lineages().untracked() > 0) {
       return Optional.empty();
     }
     int numbers = 0;
@@ -105,5 +179,9 @@ public record Knowledge(ClusterSnapshot snapshot) {
     return numbers == lineage.operations().size()
         ? Optional.of(new UpdateCounts(counts))
         : Optional.empty();
+  }
+
+  private Lineages lineages() {
+    return snapshot.operations().lineages();
   }
 }

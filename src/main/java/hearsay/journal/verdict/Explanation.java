@@ -124,11 +124,11 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
   /// Builds a partial explanation, stopping once the number of [Missing] items exceeds `limit`. A
   /// full explanation of a 1,000-node cluster can have a million items.
   public static Explanation brief(ClusterSnapshot snapshot, int limit) {
-    return new Explanation(MissingOperations.of(snapshot, limit), disagreements(snapshot));
+    return new Explanation(new MissingOperations(snapshot).find(limit), disagreements(snapshot));
   }
 
   public static int countBehind(ClusterSnapshot snapshot) {
-    return MissingOperations.countBehind(snapshot);
+    return new MissingOperations(snapshot).countBehind();
   }
 
   private static List<Disagreement> disagreements(ClusterSnapshot snapshot) {

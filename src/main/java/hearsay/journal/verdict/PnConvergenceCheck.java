@@ -50,7 +50,7 @@ final class PnConvergenceCheck {
     }
     var keepers =
         snapshot.external().holders().stream()
-            .filter(PnHoldings.aheadOf(total, missing.keySet()))
+            .filter(MissingOperations.aheadOf(total, missing.keySet()))
             .toList();
     if (!keepers.isEmpty()) {
       return PartitionAnalysis.heldByExternal(keepers, snapshot);

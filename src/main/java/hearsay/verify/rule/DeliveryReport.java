@@ -3,116 +3,139 @@ package hearsay.verify.rule;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.engine.crdt.Handling;
+import hearsay.engine.crdt.Handling.Outcome;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StampedOperation;
+import hearsay.journal.event.BroadcastLedger;
+import hearsay.journal.event.BroadcastLedger.Entry;
+import hearsay.journal.event.BroadcastLedger.Progress;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.OperationSet;
+import hearsay.journal.snapshot.Broadcasts;
+import hearsay.journal.snapshot.KnownUpdate;
+import hearsay.journal.snapshot.UpdateSet;
+import hearsay.journal.verdict.Anomalies;
 import hearsay.story.StoryException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/// The vectors, buffers and anomalies at the end of a story on the operation-based counter.
+/// The vectors, buffers and anomalies at the end of a story on the operation-based counter, whether
+/// real nodes or the model played it.
 public final class DeliveryReport {
   private static final Texts TEXTS = Texts.of(DeliveryReport.class);
 
-  /// @param name the operation's message, or its step if it has none
-  /// @param causes the operations that its author had delivered
-  private record Origin(String name, List<StampedOperation> causes) {}
-
-  private final Map<StampedOperation, Origin> origins = new LinkedHashMap<>();
+  private final DeliveryOrder order;
+  private final BroadcastLedger ledger;
+  private final Function<String, ActorId> replicas;
+  private final Function<PnCounter, String> vectors;
   private final List<Integer> released = new ArrayList<>();
-  private final ModelState<OperationModel.State> end;
 
-  /// Plays the story.
+  public DeliveryReport(Broadcasts end) {
+    order = end.order();
+    ledger = end.ledger();
+    replicas = node -> end.snapshot().node(node).orElseThrow().actor();
+    vectors = end::text;
+  }
+
+  /// Plays the story in the model. An operation without a message is named by its step.
   public DeliveryReport(DeliveryOrder order, ModelStory story) throws StoryException {
+    this.order = order;
     var now = ModelState.start(new OperationModel(order), story.nodes());
+    var made = BroadcastLedger.EMPTY;
     for (var step : story.steps()) {
       var before = now.state(step.node()).applied();
       now = now.then(step);
-      released.add(Math.max(0, now.state(step.node()).applied().size() - before.size() - 1));
+      var after = now.state(step.node()).applied();
+      released.add(Math.max(0, after.size() - before.size() - 1));
       if (step instanceof ModelStep.Apply) {
         var name =
             step.sent().isPresent() ? ModelStep.messageName(step.sent().getAsInt()) : "" + step;
-        origins.put(now.state(step.node()).applied().get(before.size()), new Origin(name, before));
+        made = made.plus(new Entry(after.get(before.size()), made.numbers(before.stream()), name));
       }
     }
-    end = now;
+    replicas = node -> ModelStep.replica(node, 1); // only the last replica's progress is entered
+    for (int node = 1; node <= now.size(); node++) {
+      var replica = replicas.apply(ModelStep.nodeName(node));
+      for (var operation : now.state(node).applied()) {
+        made = made.handled(replica, new Handling(Outcome.DELIVERED, operation));
+      }
+      for (var operation : now.state(node).buffer().buffered()) {
+        made = made.handled(replica, new Handling(Outcome.BUFFERED, operation));
+      }
+    }
+    ledger = made;
+    vectors = vector -> text(vector, story.nodes());
   }
 
-  /// Returns how many operations the step with this index delivered from a buffer.
+  /// Returns how many operations the model's step with this index delivered from a buffer.
   public int released(int step) {
     return released.get(step);
   }
 
   /// Returns the messages in a node's buffer, oldest arrival first.
-  public List<String> buffered(int node) {
-    return end.state(node).buffer().buffered().stream().map(it -> origin(it).name()).toList();
+  public List<String> buffered(String node) {
+    return progress(node).buffered().stream().map(this::name).toList();
   }
 
   /// Returns lines that give a node's vector and buffer, and say why its value is wrong.
-  public List<String> details(int node) {
-    var buffer = end.state(node).buffer();
-    var applied = end.state(node).applied();
+  public List<String> details(String node) {
+    var progress = progress(node);
     var lines = new ArrayList<String>();
-    lines.add(TEXTS.get("delivery.vector", text(buffer.vector())));
-    for (var held : buffer.buffered()) {
-      var awaited =
-          origin(held).causes().stream()
-              .filter(it -> !buffer.isDuplicate(it))
-              .filter(
-                  it ->
-                      buffer.order() == DeliveryOrder.CAUSAL || it.author().equals(held.author()));
-      lines.add(
-          TEXTS.get("delivery.buffered", origin(held).name(), text(held.vector()), names(awaited)));
+    lines.add(TEXTS.get("delivery.vector", vectors.apply(progress.vector())));
+    for (var held : progress.buffered()) {
+      var awaited = names(ledger.awaited(progress.buffer(order), held));
+      lines.add(TEXTS.get("delivery.buffered", name(held), vectors.apply(held.vector()), awaited));
     }
-    for (var operation : applied.stream().distinct().toList()) {
-      var name = origin(operation).name();
-      int times = Collections.frequency(applied, operation);
-      if (times > 1) {
-        lines.add(TEXTS.get("delivery.repeated", name, times));
-      }
-      var lacking = names(origin(operation).causes().stream().filter(it -> !applied.contains(it)));
-      if (!lacking.isEmpty()) {
-        lines.add(TEXTS.get("delivery.premature", name, lacking));
-      }
+    for (var operation : progress.repeated().stream().distinct().toList()) {
+      lines.add(TEXTS.get("delivery.repeated", name(operation), progress.times(operation)));
     }
-    var missed = names(origins.keySet().stream().filter(it -> !applied.contains(it)));
-    if (!missed.isEmpty() && !buffer.order().rule().hasAntiEntropy()) {
-      lines.add(TEXTS.get("delivery.missed", missed));
+    Anomalies.effectsBeforeCauses(UpdateSet.of(progress.delivered()), KnownUpdate.allOf(ledger))
+        .map(it -> TEXTS.get("delivery.premature", names(it.effect().itself()), names(it.causes())))
+        .forEach(lines::add);
+    var missed = OperationSet.range(0, ledger.entries().size()).minus(progress.delivered());
+    if (!missed.isEmpty() && !order.rule().hasAntiEntropy()) {
+      lines.add(TEXTS.get("delivery.missed", names(ledger.operations(missed))));
     }
     return lines;
   }
 
-  /// Writes a vector as `(1, 1, 0)`. If a node made updates under several replica IDs, each has an
-  /// entry, and all entries are named.
-  private String text(PnCounter vector) {
+  private Progress progress(String node) {
+    return ledger.progress(replicas.apply(node));
+  }
+
+  /// Writes a vector of the model as `(1, 1, 0)`. If a node made updates under several replica IDs,
+  /// each has an entry, and all entries are named.
+  private String text(PnCounter vector, int nodes) {
     var columns =
         new TreeSet<>(
             Comparator.comparing(ActorId::name, NodeNames.ORDER)
                 .thenComparing(Comparator.naturalOrder()));
-    origins.keySet().forEach(it -> columns.add(it.author()));
-    for (int node = 1; node <= end.size(); node++) {
-      columns.add(ModelStep.replica(ModelStep.nodeName(node), 1));
-    }
-    boolean isNamed = columns.size() > end.size();
+    ledger.entries().forEach(it -> columns.add(it.operation().author()));
+    columns.addAll(
+        IntStream.rangeClosed(1, nodes).mapToObj(ModelStep::nodeName).map(replicas).toList());
+    boolean isNamed = columns.size() > nodes;
     return columns.stream()
         .map(
             it -> (isNamed ? ModelStep.replicaName(it) + ": " : "") + vector.tally(it).increments())
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
-  private String names(Stream<StampedOperation> operations) {
-    return operations.distinct().map(it -> origin(it).name()).collect(Collectors.joining(", "));
+  private String names(UpdateSet operations) {
+    return names(ledger.operations(operations.numbers()));
   }
 
-  private Origin origin(StampedOperation operation) {
-    return Objects.requireNonNull(origins.get(operation));
+  private String names(List<StampedOperation> operations) {
+    return operations.stream().map(this::name).collect(Collectors.joining(", "));
+  }
+
+  /// Returns the name of an operation's message or, without one, its author and number.
+  private String name(StampedOperation operation) {
+    return ledger.name(operation).orElse(operation.author().name() + ":" + operation.number());
   }
 }

@@ -3,16 +3,17 @@ package hearsay.teach.lesson.expression;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CartView;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.Tally;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.snapshot.UpdateCounts;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /// The implementations of the [ClusterFunction]s that examine carts. An unknown node has an empty
 /// cart and a correct clock.
@@ -45,27 +46,26 @@ final class CartQueries {
 
   /// Counts the second node's updates that the first node has seen.
   static Value seen(ClusterSnapshot cluster, List<String> nodes) {
-    return ClusterQueries.count(entry(history(cluster, nodes.getFirst()), nodes.getLast()));
+    return ClusterQueries.count(version(cluster, nodes.getFirst()).count(nodes.getLast()));
   }
 
   static Value versionVector(ClusterSnapshot cluster, List<String> node) {
-    return byNode(cluster, history(cluster, node.getFirst()));
-  }
-
-  /// Converts counts by replica into a vector with one entry for each node.
-  static Value byNode(ClusterSnapshot cluster, PnCounter counts) {
     return new Value.Vector(
-        ClockQueries.entryNames(cluster).stream().map(author -> entry(counts, author)).toList());
+        version(cluster, node.getFirst()).vector(ClockQueries.entryNames(cluster)));
   }
 
-  private static PnCounter history(ClusterSnapshot cluster, String name) {
-    return cluster.node(name).map(node -> node.state().history()).orElse(PnCounter.empty());
+  private static UpdateCounts version(ClusterSnapshot cluster, String name) {
+    return cluster
+        .node(name)
+        .flatMap(cluster.knowledge()::version)
+        .orElse(new UpdateCounts(Map.of()));
   }
 
-  private static long entry(PnCounter counts, String author) {
-    return PnOperations.byNode(PnOperations.missing(PnCounter.empty(), counts))
-        .getOrDefault(author, Tally.ZERO)
-        .increments();
+  /// Whether an anomaly affects an item at a running node.
+  static Value anyItem(
+      ClusterSnapshot cluster, BiFunction<ClusterSnapshot, ReplicaState, Set<Item>> anomaly) {
+    return new Value.Bool(
+        cluster.running().stream().anyMatch(it -> !anomaly.apply(cluster, it.state()).isEmpty()));
   }
 
   static Value clockSeconds(ClusterSnapshot cluster, List<String> node) {
@@ -77,14 +77,12 @@ final class CartQueries {
     return Item.parse(keyword).orElseThrow();
   }
 
+  /// A counter's recording may be handed in for a cart lesson.
   private static CartView view(ClusterSnapshot cluster, String name) {
-    return cluster.node(name).map(node -> view(node.state())).orElse(NO_CART);
+    return stateOf(cluster, name).map(CartState::view).orElse(NO_CART);
   }
 
-  private static CartView view(ReplicaState state) {
-    return switch (state) {
-      case CartState cart -> cart.view();
-      case CounterState _ -> NO_CART; // a counter's recording, handed in for a cart lesson
-    };
+  static Optional<CartState> stateOf(ClusterSnapshot cluster, String name) {
+    return cluster.node(name).flatMap(node -> ExpectedCart.cartOf(node.state()));
   }
 }

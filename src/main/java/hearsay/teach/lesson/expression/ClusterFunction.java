@@ -14,6 +14,7 @@ import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
+import hearsay.journal.verdict.Anomalies;
 import hearsay.journal.verdict.Settling;
 import java.util.EnumSet;
 import java.util.List;
@@ -78,10 +79,10 @@ enum ClusterFunction {
   CLOCK("clock(n1)", COUNT, CartQueries::clockSeconds),
   BUFFERED("buffered(n1)", COUNT, OperationQueries::buffered),
   DELIVERED("delivered(n1)", VECTOR, OperationQueries::delivered),
-  VANISHED("vanished", TRUTH, (all, _) -> AnomalyQueries.hasVanishedItem(all)),
-  REVIVED("revived", TRUTH, (all, _) -> AnomalyQueries.hasRevivedItem(all)),
-  PREMATURE("premature", AnomalyQueries::showsEffectBeforeCause),
-  REGRESSED("regressed", AnomalyQueries::hasReadNewThenOld),
+  VANISHED("vanished", TRUTH, (all, _) -> CartQueries.anyItem(all, Anomalies::lostItems)),
+  REVIVED("revived", TRUTH, (all, _) -> CartQueries.anyItem(all, Anomalies::returnedItems)),
+  PREMATURE("premature", ClusterQueries::showsEffectBeforeCause),
+  REGRESSED("regressed", run -> !Anomalies.newThenOld(run.history()).isEmpty()),
   LAMPORT("lamport(n1)", ClockQueries::lamport, COUNT),
   VECTOR_TIME("vector(n1)", ClockQueries::vector, VECTOR),
   PRECEDES("precedes(n1, n2)", ClockQueries::precedes, TRUTH);

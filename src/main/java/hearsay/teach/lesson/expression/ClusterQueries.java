@@ -11,12 +11,12 @@ import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Anomalies;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -67,17 +67,19 @@ final class ClusterQueries {
   }
 
   static Value lost(ClusterSnapshot cluster) {
-    return count(lostByNode(cluster).values().stream().mapToLong(ClusterQueries::size).sum());
+    return count(
+        Anomalies.lostUpdates(cluster).values().stream().mapToLong(ClusterQueries::size).sum());
   }
 
   static Value lostOf(ClusterSnapshot cluster, List<String> node) {
-    return count(size(lostByNode(cluster).getOrDefault(node.getFirst(), Tally.ZERO)));
+    return count(size(Anomalies.lostUpdates(cluster).getOrDefault(node.getFirst(), Tally.ZERO)));
   }
 
-  private static Map<String, Tally> lostByNode(ClusterSnapshot cluster) {
-    return cluster.rule().type().hasHistory()
-        ? PnOperations.byNode(PnOperations.lost(cluster))
-        : cluster.operations().lineages().lostByNode();
+  static boolean showsEffectBeforeCause(Snapshots run) {
+    var history = run.history();
+    return run.now().running().stream()
+        .anyMatch(
+            it -> Anomalies.effectsBeforeCauses(run.now(), it, history).findAny().isPresent());
   }
 
   private static long size(Tally tally) {

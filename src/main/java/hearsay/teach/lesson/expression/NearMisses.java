@@ -2,15 +2,14 @@ package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.analysis.ManualStep;
-import hearsay.journal.analysis.ReadResults;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
 import hearsay.journal.event.NodeNames;
@@ -19,12 +18,13 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscardedWrite;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Anomalies;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Says why the student's latest read or manual step is not the anomaly that a goal asks for,
-/// although it looks like one. Each method assumes that its [AnomalyQueries] condition is false.
+/// although it looks like one. Each method assumes that its [Anomalies] condition is false.
 final class NearMisses {
   /// A key in `shortfall.properties`, with its arguments.
   record Reason(String key, List<Object> arguments) {}
@@ -35,7 +35,7 @@ final class NearMisses {
   static Optional<Reason> of(ClusterFunction function, Snapshots snapshots) {
     var now = snapshots.now();
     return switch (function) {
-      case REGRESSED -> ofReads(AnomalyQueries.returnedReads(snapshots));
+      case REGRESSED -> ofReads(snapshots.history());
       case PREMATURE -> latestStep(snapshots).flatMap(step -> ofCauses(step, now));
       case VANISHED -> latestStep(snapshots).flatMap(step -> ofMerge(step, now));
       case REVIVED ->
@@ -51,14 +51,20 @@ final class NearMisses {
 
   /// Compares the latest read with the others, newest first. An older value can only come from an
   /// overlapping read, or else the goal would be met.
-  private static Optional<Reason> ofReads(List<AnomalyQueries.Read> reads) {
+  private static Optional<Reason> ofReads(List<JournalEvent> history) {
+    var reads =
+        history.stream()
+            .filter(JournalEvent.RequestEnded.class::isInstance)
+            .map(event -> ((JournalEvent.RequestEnded) event).request())
+            .filter(read -> read.value().isPresent())
+            .toList();
     if (reads.isEmpty()) {
       return Optional.empty();
     }
-    var last = reads.getLast().request();
-    var others = reads.reversed().stream().skip(1).map(AnomalyQueries.Read::request).toList();
-    return compare("miss.overlap", last, others, it -> ReadResults.isOlder(last, it))
-        .or(() -> compare("miss.masked", last, others, it -> ReadResults.lacksUpdates(last, it)))
+    var last = reads.getLast();
+    var others = reads.reversed().subList(1, reads.size());
+    return compare("miss.overlap", last, others, it -> Anomalies.isOlder(last, it))
+        .or(() -> compare("miss.masked", last, others, it -> Anomalies.lacksUpdates(last, it)))
         .or(() -> compare("miss.not_older", last, others, _ -> true));
   }
 
@@ -133,7 +139,7 @@ final class NearMisses {
       FrameDelivered arrival, PnCounter carried, ClusterSnapshot now) {
     var node = arrival.link().to();
     var before = arrival.before().history();
-    var cart = cart(now, node).filter(it -> ExpectedCart.compare(now, it).isMet());
+    var cart = CartQueries.stateOf(now, node).filter(it -> ExpectedCart.compare(now, it).isMet());
     if (cart.isEmpty() || before.isEmpty()) {
       return Optional.empty();
     }
@@ -164,7 +170,8 @@ final class NearMisses {
         step.delivery()
             .map(it -> it.link().to())
             .or(() -> step.applied().map(OperationsApplied::node));
-    return node.flatMap(name -> cart(now, name).flatMap(cart -> addedAgain(name, cart, now)));
+    return node.flatMap(
+        name -> CartQueries.stateOf(now, name).flatMap(cart -> addedAgain(name, cart, now)));
   }
 
   private static Optional<Reason> addedAgain(String node, CartState cart, ClusterSnapshot now) {
@@ -176,16 +183,6 @@ final class NearMisses {
         .filter(item -> seen.contains(new Operation.Remove(item)))
         .findFirst()
         .flatMap(item -> reason("miss.added_again", node, CartNames.item(item)));
-  }
-
-  private static Optional<CartState> cart(ClusterSnapshot now, String node) {
-    return now.node(node)
-        .flatMap(
-            it ->
-                switch (it.state()) {
-                  case CartState cart -> Optional.of(cart);
-                  case CounterState _ -> Optional.empty();
-                });
   }
 
   private static Optional<Reason> reason(String key, Object... arguments) {

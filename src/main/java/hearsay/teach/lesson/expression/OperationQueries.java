@@ -3,6 +3,7 @@ package hearsay.teach.lesson.expression;
 import hearsay.engine.crdt.DeliveryBuffer;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.UpdateCounts;
 import java.util.List;
 
 /// The implementations of the [ClusterFunction]s that examine an operation-based counter. A node
@@ -15,7 +16,8 @@ final class OperationQueries {
   }
 
   static Value delivered(ClusterSnapshot cluster, List<String> node) {
-    return CartQueries.byNode(cluster, buffer(cluster, node.getFirst()).vector());
+    var counts = UpdateCounts.of(buffer(cluster, node.getFirst()).vector());
+    return new Value.Vector(counts.vector(ClockQueries.entryNames(cluster)));
   }
 
   private static DeliveryBuffer buffer(ClusterSnapshot cluster, String name) {

@@ -9,6 +9,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class CartMerge {
 
   static Optional<CartReason.Ignored> ignored(OperationsApplied applied) {
     var write = applied.update();
-    var basis = CartNarrator.cart(applied.after()).map(cart -> cart.view().basis()).orElse(null);
+    var basis = ExpectedCart.cartOf(applied.after()).map(cart -> cart.view().basis()).orElse(null);
     return write != null
             && basis instanceof Basis.Timestamp held
             && !held.equals(new Basis.Timestamp(write.timeMillis(), write.replica()))
@@ -48,9 +49,9 @@ public final class CartMerge {
   /// Returns the reasons, most important first. There are none if the views do not differ, or if
   /// the receiver refused the message.
   static List<CartReason> reasons(ClusterSnapshot now, FrameDelivered delivery, CartState carried) {
-    var before = CartNarrator.cart(delivery.before());
+    var before = ExpectedCart.cartOf(delivery.before());
     var after =
-        CartNarrator.cart(delivery.after()).filter(it -> it.history().covers(carried.history()));
+        ExpectedCart.cartOf(delivery.after()).filter(it -> it.history().covers(carried.history()));
     if (before.isEmpty() || after.isEmpty()) {
       return List.of();
     }

@@ -2,13 +2,11 @@ package hearsay.ui.model.narration;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.Spread;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
@@ -51,19 +49,12 @@ final class CartNarrator implements DataNarrator {
             .withJoining(verdict instanceof Verdict.Spreading ? now.joining() : List.of());
   }
 
-  static Optional<CartState> cart(ReplicaState state) {
-    return switch (state) {
-      case CartState cart -> Optional.of(cart);
-      case CounterState _ -> Optional.empty();
-    };
-  }
-
   /// Returns the cart of the running nodes if they all have the same state.
   static Optional<CartState> agreed(ClusterSnapshot now) {
     return now.running().stream()
         .findFirst()
         .filter(_ -> now.isAgreed())
-        .flatMap(it -> cart(it.state()));
+        .flatMap(it -> ExpectedCart.cartOf(it.state()));
   }
 
   /// What the rule lost and what a crash lost are both named, so that neither hides the other.
@@ -105,18 +96,31 @@ final class CartNarrator implements DataNarrator {
   }
 
   @Override
-  public VerdictText wording() {
-    return wording;
+  public Optional<Claim> claim(Topic topic) {
+    return switch (topic) {
+      case STEP_ANOMALY -> situation.step().flatMap(step -> ManualAnomalies.ofCart(step, now));
+      case INVITATION -> Claim.when(newest().isEmpty(), new CartClaim.Invitation());
+      case VERDICT -> Optional.of(new CartClaim.Standing(verdict, wording, concerned()));
+      case MERGE -> merging();
+      case SPREAD -> SpreadNarrator.claim(situation, this::spread);
+      case NODE_CHANGE ->
+          situation.restart().map(it -> ClusterClaim.Restarted.empty(it, now, CART));
+      case RECONNECTED -> Optional.of(new ClusterClaim.Reconnected());
+      case INTRODUCTION -> Optional.of(new CartClaim.Replicated());
+      case DETAILS -> Optional.of(explained());
+      case SETUP -> Optional.of(new CartClaim.Setup(now.rule()));
+      case DELIVERY -> delivered();
+      case IGNORED_UPDATE -> situation.step().flatMap(ManualStep::applied).flatMap(this::ignored);
+      case LOSS -> loss();
+      default -> Optional.empty();
+    };
   }
 
-  @Override
-  public Claim convergence() {
-    return new CartClaim.Standing(
-        verdict, wording, isLossInHeadline() ? Mentions.origins(lost) : Mentions.of(verdict, now));
+  private List<String> concerned() {
+    return isLossInHeadline() ? Mentions.origins(lost) : Mentions.of(verdict, now);
   }
 
-  @Override
-  public Claim explained() {
+  private Claim explained() {
     var joining = verdict instanceof Verdict.Spreading ? now.joining() : List.<String>of();
     var nodes = Mentions.all(Stream.concat(Stream.of(joining), missing.stream().map(Mentions::of)));
     return lost()
@@ -125,30 +129,9 @@ final class CartNarrator implements DataNarrator {
         .orElse(new CartClaim.Explained(wording, nodes));
   }
 
-  @Override
-  public boolean isUntouched() {
-    return now.cartLedger().entries().isEmpty();
-  }
-
-  @Override
-  public Claim invitation() {
-    return new CartClaim.Invitation();
-  }
-
-  @Override
-  public Optional<Claim> introduction() {
-    return Optional.of(new CartClaim.Replicated());
-  }
-
-  @Override
-  public Optional<Claim> setup() {
-    return Optional.of(new CartClaim.Setup(now.rule()));
-  }
-
   /// A loss has the line while it is the latest news. An unexpected cart is explained for as long
   /// as the headline names it. Otherwise a crash or a restart is the newer matter.
-  @Override
-  public Optional<Claim> merging() {
+  private Optional<Claim> merging() {
     var change = situation.recent().nodeChange();
     var isNewestLost = isLossInHeadline() && newest().filter(lost::contains).isPresent();
     if (change.filter(this::hasLostUpdates).isPresent()) {
@@ -163,8 +146,7 @@ final class CartNarrator implements DataNarrator {
     return isNewestLost ? lost() : outcome().or(this::ineffective).or(this::delivered);
   }
 
-  @Override
-  public Optional<Claim> delivered() {
+  private Optional<Claim> delivered() {
     return situation.arrival().flatMap(this::merge);
   }
 
@@ -188,8 +170,7 @@ final class CartNarrator implements DataNarrator {
         : Optional.of(new CartClaim.Lost(lost, texts.get(key, named(lost))));
   }
 
-  @Override
-  public Optional<Claim> loss() {
+  private Optional<Claim> loss() {
     return lost(Texts.of(CartNarrator.class), "verdict.lost");
   }
 
@@ -206,7 +187,11 @@ final class CartNarrator implements DataNarrator {
     return situation.updates().reversed().stream()
         .findFirst()
         .filter(_ -> situation.recent().isUpdateNewer())
-        .flatMap(latest -> CartMerge.ignored(latest.operation()))
+        .flatMap(latest -> ignored(latest.operation()));
+  }
+
+  private Optional<Claim> ignored(JournalEvent.OperationsApplied update) {
+    return CartMerge.ignored(update)
         .map(reason -> new CartClaim.Ineffective(reason, sentences.sentence(reason)));
   }
 
@@ -223,26 +208,13 @@ final class CartNarrator implements DataNarrator {
   }
 
   /// What became of concurrent updates is left to the outcome.
-  @Override
-  public Optional<Claim> spread() {
-    var updates = situation.updates();
-    if (!situation.isSpreadCurrent() || updates.isEmpty()) {
-      return Optional.empty();
-    }
-    var story =
-        updates.size() == 1
-            ? UpdateSummary.of(updates, now)
-            : UpdateSummary.sentence(
-                "story.concurrent",
-                UpdateSummary.names(updates.stream().map(Spread::origin).toList(), now));
-    return story.text().isEmpty()
-        ? Optional.empty()
-        : Optional.of(new ClusterClaim.Narrated(updates, story));
-  }
-
-  @Override
-  public Claim restarted(NodeStarted back) {
-    return ClusterClaim.Restarted.empty(back, now, CART);
+  private UpdateSummary spread() {
+    var origins = situation.updates().stream().map(Spread::origin).toList();
+    return switch (origins.size()) {
+      case 0 -> UpdateSummary.NONE;
+      case 1 -> SpreadNarrator.of(situation.updates(), now);
+      default -> UpdateSummary.sentence("story.concurrent", UpdateSummary.names(origins, now));
+    };
   }
 
   /// The expected cart, whenever a running node shows another, and a loss that nothing else names.
@@ -251,7 +223,7 @@ final class CartNarrator implements DataNarrator {
     var expected = ExpectedCart.ofAll(now);
     var isShown =
         now.running().stream()
-            .flatMap(node -> cart(node.state()).stream())
+            .flatMap(node -> ExpectedCart.cartOf(node.state()).stream())
             .allMatch(cart -> cart.items().equals(expected));
     return Stream.concat(
             isShown ? Stream.empty() : Stream.of(new CartClaim.Expected(expected)),

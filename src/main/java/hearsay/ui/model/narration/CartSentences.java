@@ -11,7 +11,6 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Words [CartReason]s with the replica labels, vectors and dots that the cards show.
@@ -28,13 +27,6 @@ final class CartSentences {
 
   CartSentences(ClusterSnapshot now) {
     replicas = Replicas.of(now);
-  }
-
-  /// Returns "milk and eggs" or "an empty cart".
-  static String contents(Set<Item> items) {
-    return items.isEmpty()
-        ? CART.get("empty")
-        : NodeNames.joinWithAnd(items.stream().map(CartNames::item).toList());
   }
 
   /// Joins as many reasons as fit in the status bar, and at least one.

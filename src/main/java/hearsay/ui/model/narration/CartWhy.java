@@ -30,7 +30,7 @@ final class CartWhy {
     lines.add(CART.get("why.expected", CartNames.items(ExpectedCart.ofAll(now))));
     CartNarrator.agreed(now).ifPresent(cart -> lines.addAll(derivation(cart, now)));
     now.running().stream()
-        .flatMap(node -> CartNarrator.cart(node.state()).stream())
+        .flatMap(node -> ExpectedCart.cartOf(node.state()).stream())
         .flatMap(cart -> principle(cart.view().basis()).stream())
         .findFirst()
         .ifPresent(lines::add);

@@ -1,11 +1,15 @@
 package hearsay.ui.model.narration;
 
 import java.util.List;
+import java.util.Optional;
 
 /// One statement in the status bar. A claim holds the facts that it states, so that it can be
 /// checked against the snapshot.
-public sealed interface Claim
-    permits ClusterClaim, CounterClaim, CartClaim, CustomClaim, ManualClaim, OperationClaim {
+public interface Claim {
+  static Optional<Claim> when(boolean holds, Claim claim) {
+    return holds ? Optional.of(claim) : Optional.empty();
+  }
+
   /// Returns the statement in the current language.
   String text();
 

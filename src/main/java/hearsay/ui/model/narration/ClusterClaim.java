@@ -6,7 +6,6 @@ import hearsay.journal.analysis.Spread;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent.NodeStarted;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.lesson.OpenQuestion;
@@ -98,7 +97,7 @@ public sealed interface ClusterClaim extends Claim {
             requests.get(
                 isWrite ? "unavailable.write" : "unavailable.read",
                 isEveryNode ? (isPartitioned ? 1 : 0) : nodes.size() + 1,
-                NodeNames.namesOrCount(nodes, texts.get("nodes")));
+                Mentions.text(nodes));
         yield isPartitioned ? texts.get("verdict.partitioned", text) : text;
       }
       case QuorumSize(var isWrite, var required, var replicas) ->

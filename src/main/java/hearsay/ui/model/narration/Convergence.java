@@ -1,12 +1,11 @@
 package hearsay.ui.model.narration;
 
-import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Anomalies;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import java.math.BigInteger;
@@ -29,7 +28,7 @@ public record Convergence(
     implements CounterClaim {
 
   public static Convergence of(ClusterSnapshot now) {
-    var unconfirmed = unconfirmedLost(now);
+    var unconfirmed = Anomalies.unconfirmedLost(now);
     var gone = PnOperations.sum(unconfirmed);
     var total =
         new Total(
@@ -67,24 +66,6 @@ public record Convergence(
     return wording.kind();
   }
 
-  /// Returns the lost updates by node, provided that none of them was confirmed.
-  static Map<String, Tally> unconfirmedLost(ClusterSnapshot now) {
-    if (now.requests().unknown() + now.requests().pending() == 0
-        || now.environment().bug() != InjectedBug.NONE) {
-      return Map.of();
-    }
-    Map<ActorId, Tally> lost = PnOperations.lost(now);
-    // A replica ID that is still in use has lost its updates to an old copy of its entry.
-    var isMasked = now.running().stream().anyMatch(node -> lost.containsKey(node.actor()));
-    return !lost.isEmpty()
-            && !isMasked
-            && PnOperations.stored(now)
-                .merge(PnOperations.inFlight(now))
-                .covers(PnOperations.of(now.confirmedState()))
-        ? PnOperations.byNode(lost)
-        : Map.of();
-  }
-
   /// Returns the verdict, counting external nodes as converged if they agree with the local nodes.
   private static Verdict verdict(ClusterSnapshot now, boolean isLossUnconfirmed) {
     var own = Verdict.of(now);
@@ -96,19 +77,18 @@ public record Convergence(
       var running = now.running();
       return new Verdict.Converged(
           running.size() + Explanation.countAgreeingExternal(now),
-          CounterNarrator.value(running.getFirst().state()));
+          RuleValue.number(running.getFirst().state()));
     }
     return own;
   }
 
+  /// Each node's snapshot records its lost updates, which saves the search unless one was removed.
   private static Map<String, Tally> lost(ClusterSnapshot now) {
-    var lost = new TreeMap<String, Tally>(NodeNames.ORDER);
-    // A removed node has no snapshot that records its lost updates.
-    if (now.rule().type().hasHistory()
-        && now.operations().acknowledged().keySet().stream()
-            .anyMatch(actor -> !now.nodes().containsKey(actor.name()))) {
-      lost.putAll(PnOperations.byNode(PnOperations.lost(now)));
+    if (now.operations().acknowledged().keySet().stream()
+        .anyMatch(actor -> !now.nodes().containsKey(actor.name()))) {
+      return Anomalies.lostUpdates(now);
     }
+    var lost = new TreeMap<String, Tally>(NodeNames.ORDER);
     for (var node : now.nodes().values()) {
       if (!node.lost().equals(Tally.ZERO)) {
         lost.put(node.name(), node.lost());

@@ -71,7 +71,8 @@ public sealed interface CounterClaim extends Claim
       case Setup(var bug) ->
           bug == InjectedBug.NONE ? texts.get("rule.versioned") : VerdictText.bugLabel(bug);
       case Explained(var convergence) -> convergence.wording().detail();
-      case Total total -> VerdictText.total(total);
+      case Total(var up, var down, var lost, var isAlone) ->
+          VerdictText.total(up, down, lost, isAlone);
       case UnconfirmedLost(var updates) ->
           texts.get("status.unconfirmed", VerdictText.byNodeText(updates));
       case Merged(_, var wording) -> wording;

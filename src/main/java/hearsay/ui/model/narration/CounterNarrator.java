@@ -2,9 +2,6 @@ package hearsay.ui.model.narration;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
-import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent.NodeStarted;
@@ -12,13 +9,12 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the [CounterClaim]s that hold at one moment.
-sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
+final class CounterNarrator implements DataNarrator {
   private static final Texts TEXTS = Texts.of(CounterNarrator.class);
 
   /// The largest cluster whose nodes all have a + button in a window of the usual size.
@@ -38,16 +34,9 @@ sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
             ? Optional.empty()
             : MergeText.headline(now)
                 .map(
-                    text -> new CounterClaim.Merged(value(now.running().getFirst().state()), text));
-  }
-
-  /// Returns a counter's value. A cart, which only an edited recording can put among counters, adds
-  /// nothing to a sum.
-  static BigInteger value(ReplicaState state) {
-    return switch (state) {
-      case CounterState counter -> counter.value();
-      case CartState _ -> BigInteger.ZERO;
-    };
+                    text ->
+                        new CounterClaim.Merged(
+                            RuleValue.number(now.running().getFirst().state()), text));
   }
 
   @Override
@@ -56,44 +45,39 @@ sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
   }
 
   @Override
-  public VerdictText wording() {
-    return convergence.wording();
+  public Optional<Claim> claim(Topic topic) {
+    return switch (topic) {
+      case STEP_ANOMALY -> situation.step().flatMap(step -> ManualAnomalies.ofCounter(step, now));
+      case INVITATION ->
+          Claim.when(
+              isUntouched(), new CounterClaim.Invitation(now.nodes().size() > MAX_WITH_BUTTONS));
+      case HEALED -> merged;
+      case VERDICT -> Optional.of(convergence);
+      case UNCONFIRMED_LOSS -> situation.down().flatMap(it -> unconfirmedLostWith(it.node()));
+      case MERGE -> merging();
+      case SPREAD -> SpreadNarrator.claim(situation, this::spread);
+      case NODE_CHANGE ->
+          situation.restart().map(it -> new ClusterClaim.Restarted(it.node(), restartText(it)));
+      case RECONNECTED -> Optional.of(new ClusterClaim.Reconnected());
+      case INTRODUCTION -> Claim.when(bug().isEmpty(), new CounterClaim.Replicated());
+      case DETAILS -> Optional.of(new CounterClaim.Explained(convergence));
+      case SETUP ->
+          now.rule().type().hasHistory()
+              ? bug()
+              : Optional.of(new CounterClaim.Setup(InjectedBug.NONE));
+      case DELIVERY -> delivered();
+      case LOSS -> Claim.when(!convergence.total().lost().isEmpty(), convergence.total());
+      default -> Optional.empty();
+    };
   }
 
-  @Override
-  public Claim convergence() {
-    return convergence;
-  }
-
-  @Override
-  public Claim explained() {
-    return new CounterClaim.Explained(convergence);
-  }
-
-  @Override
-  public boolean isUntouched() {
+  private boolean isUntouched() {
     return now.operations().increments().add(now.operations().decrements()).signum() == 0
         && now.running().stream().allMatch(node -> node.state().version().signum() == 0);
   }
 
-  @Override
-  public Claim invitation() {
-    return new CounterClaim.Invitation(now.nodes().size() > MAX_WITH_BUTTONS);
-  }
-
-  @Override
-  public Optional<Claim> introduction() {
-    return bug().isEmpty() ? Optional.of(new CounterClaim.Replicated()) : Optional.empty();
-  }
-
-  @Override
-  public Optional<Claim> merged() {
-    return merged;
-  }
-
   /// The arithmetic of the merge after a healed partition, or else that of a recent delivery.
-  @Override
-  public Optional<Claim> merging() {
+  private Optional<Claim> merging() {
     var hasEntries = now.rule().type().hasHistory();
     if (merged.isPresent() && situation.recent().nodeChange().isEmpty()) {
       return hasEntries
@@ -107,8 +91,7 @@ sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
     return delivered().filter(_ -> !isResult || !situation.recent().isUpdateNewer());
   }
 
-  @Override
-  public Optional<Claim> delivered() {
+  private Optional<Claim> delivered() {
     return situation
         .arrival()
         .flatMap(
@@ -117,36 +100,20 @@ sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
                     .map(text -> new CounterClaim.Arrival(it.delivery(), text)));
   }
 
-  @Override
-  public Optional<Claim> spread() {
-    var updates = situation.updates();
-    if (!situation.isSpreadCurrent()) {
-      return Optional.empty();
-    }
-    var story =
-        situation
-            .external()
-            .map(brought -> UpdateSummary.of(brought, now))
-            .orElseGet(() -> UpdateSummary.of(updates, now));
-    return story.text().isEmpty()
-        ? Optional.empty()
-        : Optional.of(new ClusterClaim.Narrated(updates, story));
+  private UpdateSummary spread() {
+    return situation
+        .external()
+        .map(brought -> SpreadNarrator.of(brought, now))
+        .orElseGet(() -> SpreadNarrator.of(situation.updates(), now));
   }
 
-  @Override
-  public Optional<Claim> unconfirmedLostWith(String down) {
+  /// The unconfirmed writes that were lost, if the node that is down held any of them.
+  private Optional<Claim> unconfirmedLostWith(String down) {
     var lost = convergence.unconfirmedLost();
     return now.node(down)
         .filter(_ -> !lost.isEmpty())
         .filter(node -> !PnOperations.stored(now).covers(PnOperations.of(node.state())))
         .map(_ -> new CounterClaim.UnconfirmedLost(lost));
-  }
-
-  @Override
-  public Optional<Claim> loss() {
-    return convergence.total().lost().isEmpty()
-        ? Optional.empty()
-        : Optional.of(convergence.total());
   }
 
   /// The details of the verdict already include the bug and the total.
@@ -169,21 +136,9 @@ sealed class CounterNarrator implements DataNarrator permits OperationNarrator {
         : Optional.empty();
   }
 
-  @Override
-  public Optional<Claim> setup() {
-    return now.rule().type().hasHistory()
-        ? bug()
-        : Optional.of(new CounterClaim.Setup(InjectedBug.NONE));
-  }
-
   private Optional<Claim> bug() {
     var bug = now.environment().bug();
     return bug == InjectedBug.NONE ? Optional.empty() : Optional.of(new CounterClaim.Setup(bug));
-  }
-
-  @Override
-  public Claim restarted(NodeStarted back) {
-    return new ClusterClaim.Restarted(back.node(), restartText(back));
   }
 
   private Phrase restartText(NodeStarted back) {

@@ -52,14 +52,14 @@ public sealed interface CustomClaim extends Claim {
   default String text() {
     var texts = Texts.of(CustomClaim.class, "rule");
     return switch (this) {
-      case Fault(var nodes, _) -> texts.get("fault", names(nodes));
+      case Fault(var nodes, _) -> texts.get("fault", Mentions.text(nodes));
       case AllWrong(var shown, var expected) ->
           texts.get(
               shown instanceof RuleValue.Count ? "all.counter" : "all.cart",
               shown.text(),
               expected.text());
       case SomeWrong(var nodes, var shown, var expected) ->
-          texts.get("wrong", names(nodes), nodes.size(), shown.text(), expected.text());
+          texts.get("wrong", Mentions.text(nodes), nodes.size(), shown.text(), expected.text());
       case Diverged(var one, var oneShows, var other, var otherShows) ->
           oneShows.equals(otherShows)
               ? texts.get("differ.states", one, other)
@@ -92,9 +92,5 @@ public sealed interface CustomClaim extends Claim {
       case Merge it -> List.of(it.delivery().link().to(), it.delivery().link().from());
       case AllWrong _, AllRight _, Replicated _ -> List.of();
     };
-  }
-
-  static String names(List<String> nodes) {
-    return NodeNames.namesOrCount(nodes, Texts.of(CustomClaim.class).get("nodes"));
   }
 }

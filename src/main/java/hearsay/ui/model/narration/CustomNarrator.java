@@ -4,7 +4,6 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
-import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.CustomClaim.Defect;
@@ -37,19 +36,19 @@ final class CustomNarrator implements DataNarrator {
   }
 
   @Override
-  public VerdictText wording() {
-    var plain = ofType.wording();
-    return defect.map(it -> new VerdictText(it.kind(), it.text(), "", plain.heal())).orElse(plain);
-  }
-
-  @Override
-  public Claim convergence() {
-    return defect.map(Claim.class::cast).orElseGet(ofType::convergence);
-  }
-
-  @Override
-  public Claim explained() {
-    return evidence().or(this::allRight).orElseGet(ofType::explained);
+  public Optional<Claim> claim(Topic topic) {
+    return switch (topic) {
+      case INVITATION, RECONNECTED, LOSS -> ofType.claim(topic);
+      case VERDICT -> defect.map(Claim.class::cast).or(() -> ofType.claim(topic));
+      case MERGE -> merging();
+      case SPREAD -> defect.isEmpty() ? ofType.claim(topic) : Optional.empty();
+      case NODE_CHANGE ->
+          situation.restart().map(it -> ClusterClaim.Restarted.empty(it, now, RULE));
+      case INTRODUCTION -> Optional.of(new CustomClaim.Replicated(now.ruleName()));
+      case DETAILS -> evidence().or(this::allRight).or(() -> ofType.claim(topic));
+      case DELIVERY -> situation.arrival().flatMap(this::merge);
+      default -> Optional.empty();
+    };
   }
 
   private Optional<Claim> evidence() {
@@ -60,48 +59,22 @@ final class CustomNarrator implements DataNarrator {
   }
 
   private Optional<Claim> allRight() {
-    return wording().kind() == Kind.CONVERGED && !isUntouched()
+    return kind() == Kind.CONVERGED && claim(Topic.INVITATION).isEmpty()
         ? Optional.of(new CustomClaim.AllRight(now.running().size(), RuleValue.ofAllUpdates(now)))
         : Optional.empty();
   }
 
-  @Override
-  public boolean isUntouched() {
-    return ofType.isUntouched();
-  }
-
-  @Override
-  public Claim invitation() {
-    return ofType.invitation();
-  }
-
-  @Override
-  public Optional<Claim> introduction() {
-    return Optional.of(new CustomClaim.Replicated(now.ruleName()));
-  }
-
-  /// No lesson runs a custom rule, so the status is never withheld.
-  @Override
-  public Optional<Claim> setup() {
-    return Optional.empty();
-  }
-
   /// A fault's message always has the line. A wrong value yields it to a merge that went wrong, and
   /// to a restart.
-  @Override
-  public Optional<Claim> merging() {
+  private Optional<Claim> merging() {
     if (defect.orElse(null) instanceof CustomClaim.Fault) {
       return evidence();
     }
     if (verdict() instanceof Verdict.MergeFailed && defect.isEmpty()) {
-      return Optional.of(explained());
+      return claim(Topic.DETAILS);
     }
-    return delivered().or(() -> evidence().filter(_ -> situation.recent().nodeChange().isEmpty()));
-  }
-
-  @Override
-  public Optional<Claim> delivered() {
-    return situation.arrival().flatMap(this::merge);
+    return claim(Topic.DELIVERY)
+        .or(() -> evidence().filter(_ -> situation.recent().nodeChange().isEmpty()));
   }
 
   /// Under a defect, only a merge that made a wrong value from two right ones is worth the line.
@@ -126,26 +99,11 @@ final class CustomNarrator implements DataNarrator {
     return RuleValue.shown(state).equals(RuleValue.expected(state, now));
   }
 
-  @Override
-  public Optional<Claim> spread() {
-    return defect.isEmpty() ? ofType.spread() : Optional.empty();
-  }
-
-  @Override
-  public Claim restarted(NodeStarted back) {
-    return ClusterClaim.Restarted.empty(back, now, RULE);
-  }
-
-  @Override
-  public Optional<Claim> loss() {
-    return ofType.loss();
-  }
-
   /// A defect's headline and line already name the correct value, but not what a crash has lost.
   @Override
   public List<Claim> totals(Claim line) {
     if (defect.isPresent()) {
-      return loss().stream().toList();
+      return claim(Topic.LOSS).stream().toList();
     }
     return line instanceof CustomClaim.AllRight
         ? List.of()

@@ -31,7 +31,7 @@ final class CustomWhy {
     for (var defect : audit.defects()) {
       switch (defect) {
         case CustomClaim.Fault(var nodes, var reason) ->
-            lines.add(RULE.get("why.fault", CustomClaim.names(nodes), nodes.size(), reason.text()));
+            lines.add(RULE.get("why.fault", Mentions.text(nodes), nodes.size(), reason.text()));
         case CustomClaim.AllWrong _, CustomClaim.SomeWrong _ -> {
           if (!lines.isEmpty()) { // a fault has taken the headline
             lines.add(defect.text() + ".");

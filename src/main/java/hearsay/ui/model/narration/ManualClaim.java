@@ -5,10 +5,12 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +72,15 @@ public sealed interface ManualClaim extends Claim {
   /// The step sent no message.
   record Unsent() implements ManualClaim {}
 
-  record Shows(String node, RuleValue value, boolean isChange) implements ManualClaim {}
+  record Shows(String node, RuleValue value, boolean isChange) implements ManualClaim {
+    public static Shows after(ManualStep step, String node, ClusterSnapshot now) {
+      var value = RuleValue.shown(now.node(node).orElseThrow().state());
+      var before =
+          step.applied().map(it -> it.before()).or(() -> step.delivery().map(it -> it.before()));
+      return new Shows(
+          node, value, before.filter(it -> !RuleValue.shown(it).equals(value)).isPresent());
+    }
+  }
 
   /// A versioned counter ignored a state whose version is not above its own.
   record NotHigher(String node, BigInteger own, BigInteger received) implements ManualClaim {}
@@ -108,7 +118,7 @@ public sealed interface ManualClaim extends Claim {
       case NewThenOld(var earlier, var later) ->
           say("new.old", earlier.node(), value(earlier), later.node(), value(later));
       case WrongCart(var node, var items, var isLost) ->
-          say(isLost ? "lost" : "back", node, CartSentences.contents(items), items.size());
+          say(isLost ? "lost" : "back", node, new RuleValue.Cart(items).spoken(), items.size());
       case Cause(var it) ->
           say(
               it.isOnItsWay() ? "cause.waiting" : "cause.absent",
@@ -123,7 +133,7 @@ public sealed interface ManualClaim extends Claim {
         var nodes = to.stream().distinct().toList();
         yield nodes.size() == 1 && to.size() > 1
             ? say("waits.copies", message, nodes.getFirst(), to.size())
-            : say("waits", message, CustomClaim.names(nodes));
+            : say("waits", message, Mentions.text(nodes));
       }
       case Unsent() -> say("unsent");
       case Shows(var node, var value, var isChange) ->

@@ -5,13 +5,11 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
-import hearsay.journal.event.JournalEvent.OperationsApplied;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.PnOperations;
-import hearsay.ui.model.narration.ManualClaim.Anomaly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +23,7 @@ final class ManualNarrator {
   private final DataNarrator data;
   private final Optional<Arrival> arrival;
   private final ManualClaim.Step made;
-  private final Optional<Anomaly> anomaly;
+  private final Optional<Claim> anomaly;
 
   ManualNarrator(ManualStep step, StatusInput situation, DataNarrator data) {
     this.step = step;
@@ -33,7 +31,7 @@ final class ManualNarrator {
     now = situation.now();
     arrival = situation.arrival();
     made = describe(step.move());
-    anomaly = ManualAnomalies.of(step, now);
+    anomaly = data.claim(Topic.STEP_ANOMALY);
   }
 
   ManualClaim.Step made() {
@@ -41,7 +39,7 @@ final class ManualNarrator {
   }
 
   Optional<Claim> anomaly() {
-    return anomaly.map(Claim.class::cast);
+    return anomaly;
   }
 
   private ManualClaim.Step describe(Step move) {
@@ -57,7 +55,7 @@ final class ManualNarrator {
   }
 
   private ManualClaim.Step delivered(String name, FrameDelivered delivery) {
-    if (now.rule().isOperationBased()) {
+    if (!delivery.handlings().isEmpty()) { // the node itself has said what the message was to it
       return new ManualClaim.Received(name, delivery.link());
     }
     var hasNewUpdates = !delivery.before().version().equals(delivery.after().version());
@@ -70,14 +68,19 @@ final class ManualNarrator {
   }
 
   /// A delta is compared with the receiver's copy of its entries, and a state with the whole state.
-  /// A quorum's message is needed for its request, whatever it carries.
+  /// A quorum's message is needed for its request, whatever it carries, and a digest is no state.
   private boolean isOutdated(Message message, ReplicaState own) {
     if (message instanceof Message.Push(var sent)) {
       return sent.version().compareTo(own.version()) < 0 && hasAllUpdatesOfTheMessage();
     }
     var carried = PnOperations.carried(message);
     var ahead = PnOperations.missing(carried, own.history()).keySet();
-    return !message.kind().isQuorum()
+    var isState =
+        message instanceof Message.Delta
+            || message instanceof Message.State
+            || message instanceof Message.Request
+            || message instanceof Message.Whole;
+    return isState
         && own.history().covers(carried)
         && (message instanceof Message.Delta
             ? !carried.known(List.copyOf(ahead)).isEmpty()
@@ -86,13 +89,9 @@ final class ManualNarrator {
 
   /// A lower version with a concurrent update is not outdated: ignoring it loses that update.
   private boolean hasAllUpdatesOfTheMessage() {
-    var lineages = now.operations().lineages();
-    return step.flight().stream()
-        .allMatch(
-            it ->
-                lineages
-                    .heldBy(it.link().to())
-                    .containsAll(lineages.resolve(it.lineage()).operations()));
+    var own =
+        now.knowledge().applied(now.node(step.delivery().orElseThrow().link().to()).orElseThrow());
+    return step.flight().stream().map(now.knowledge()::carried).allMatch(own::containsAll);
   }
 
   /// Says what the step did, and what it was unless the headline does.
@@ -101,16 +100,8 @@ final class ManualNarrator {
       return new ManualClaim.Cause(it);
     } else if (headline instanceof ManualClaim.NewThenOld it) {
       return new ManualClaim.ReadOrder(it);
-    } else if (headline instanceof OperationClaim it) {
-      var isOldNews = it instanceof OperationClaim.Premature early && !isOfThisStep(early.effect());
-      var also =
-          data
-              .delivered()
-              .or(() -> Optional.<Claim>of(made).filter(_ -> isOldNews))
-              .filter(other -> !other.equals(it))
-              .stream();
-      var outcome = Stream.of(new OperationClaim.Reason(it), shows(it.nodes().getLast()));
-      return new ManualClaim.Account(Stream.concat(also, outcome).toList());
+    } else if (data.claim(Topic.ORDERING).filter(headline::equals).isPresent()) {
+      return data.claim(Topic.STEP_EFFECT).orElseThrow();
     }
     var parts = new ArrayList<Claim>();
     if (!headline.equals(made)) {
@@ -124,10 +115,6 @@ final class ManualNarrator {
     return new ManualClaim.Account(List.copyOf(parts));
   }
 
-  private boolean isOfThisStep(OperationClaim.Named named) {
-    return arrival.filter(it -> it.message().operations().contains(named.operation())).isPresent();
-  }
-
   private List<Claim> effects() {
     var request = step.request().<Claim>map(ClusterClaim.RequestStatus::new);
     if (request.isPresent()) {
@@ -138,7 +125,10 @@ final class ManualNarrator {
               .filter(_ -> it instanceof Step.Duplicate)
               .orElseGet(() -> shows(it.to())));
     }
-    var result = defect().or(() -> step.delivery().map(this::result)).or(this::ineffective);
+    var result =
+        defect()
+            .or(() -> step.delivery().map(this::result))
+            .or(() -> data.claim(Topic.IGNORED_UPDATE));
     var sent = waits(it -> it.position() > step.position());
     var parts = Stream.concat(result.stream(), sent.stream()).toList();
     return parts.isEmpty() ? List.of(withoutMessage()) : parts;
@@ -147,13 +137,7 @@ final class ManualNarrator {
   /// The reason for a wrong cart or a rule's defect matters more than the arithmetic of one merge.
   private Optional<Claim> defect() {
     var hasReasons = now.rule().isCustom() || !now.rule().type().isCounter();
-    return hasReasons && data.wording().kind().isWrong() ? data.merging() : Optional.empty();
-  }
-
-  private Optional<Claim> ineffective() {
-    return step.applied()
-        .flatMap(CartMerge::ignored)
-        .map(it -> new CartClaim.Ineffective(it, new CartSentences(now).sentence(it)));
+    return hasReasons && data.kind().isWrong() ? data.claim(Topic.MERGE) : Optional.empty();
   }
 
   private Claim result(FrameDelivered delivery) {
@@ -164,7 +148,7 @@ final class ManualNarrator {
     } else if (delivery.reception() == Reception.REFUSED) {
       return new ManualClaim.Refused(node, delivery.reason());
     }
-    return data.delivered().orElseGet(() -> shows(node));
+    return data.claim(Topic.DELIVERY).orElseGet(() -> shows(node));
   }
 
   /// A message that has receivers may still be crossing its sockets.
@@ -177,13 +161,7 @@ final class ManualNarrator {
   }
 
   private Claim shows(String node) {
-    var value = RuleValue.shown(now.node(node).orElseThrow().state());
-    var before =
-        step.applied()
-            .map(OperationsApplied::before)
-            .or(() -> step.delivery().map(FrameDelivered::before));
-    return new ManualClaim.Shows(
-        node, value, before.filter(it -> !RuleValue.shown(it).equals(value)).isPresent());
+    return ManualClaim.Shows.after(step, node, now);
   }
 
   /// Describes the first of the chosen waiting messages.

@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Update;
 import hearsay.journal.event.Link;
@@ -16,7 +17,12 @@ import java.util.stream.Stream;
 final class Mentions {
   private Mentions() {}
 
-  /// Returns the nodes that [NodeNames#namesOrCount] names.
+  /// Names the nodes, or counts them if they are many.
+  static String text(Collection<String> nodes) {
+    return NodeNames.namesOrCount(nodes, Texts.of(Mentions.class).get("nodes"));
+  }
+
+  /// Returns the nodes that [#text] names.
   static List<String> named(Collection<String> nodes) {
     return nodes.size() > NodeNames.MAX_NAMED ? List.of() : NodeNames.sorted(nodes);
   }

@@ -109,11 +109,6 @@ public final class MergeText {
 
   /// Explains what a delivered message did to its receiver. The result is empty if nothing was
   /// merged, as with a digest, or if an injected bug has replaced the merge rule.
-  public static Optional<String> arrival(
-      FrameDelivered delivery, Message message, ClusterSnapshot now) {
-    return narrate(delivery, message, now).map(UpdateSummary::text);
-  }
-
   static Optional<UpdateSummary> narrate(
       FrameDelivered delivery, Message message, ClusterSnapshot now) {
     if (!hasCorrectMerge(now)) {
@@ -169,7 +164,7 @@ public final class MergeText {
 
   private static String pair(ReplicaState state) {
     return TEXTS.get(
-        "merge.pair", state.version().toString(), NodeNames.number(CounterNarrator.value(state)));
+        "merge.pair", state.version().toString(), NodeNames.number(RuleValue.number(state)));
   }
 
   private static String sum(List<Entry> entries, String total) {

@@ -103,8 +103,8 @@ public sealed interface OperationClaim extends Claim {
         var sent =
             to.isEmpty()
                 ? say("applied", author, amount)
-                : say("sent", author, amount, CustomClaim.names(to));
-        yield behind.isEmpty() ? sent : say("behind", sent, CustomClaim.names(behind));
+                : say("sent", author, amount, Mentions.text(to));
+        yield behind.isEmpty() ? sent : say("behind", sent, Mentions.text(behind));
       }
       case Holds(var node, var held, var cause, int more, var prospect) ->
           say(

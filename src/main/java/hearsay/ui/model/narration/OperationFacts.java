@@ -15,6 +15,8 @@ import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.snapshot.UpdateSet;
+import hearsay.journal.verdict.Anomalies;
 import hearsay.ui.model.narration.OperationClaim.Named;
 import hearsay.ui.model.narration.OperationClaim.Prospect;
 import java.util.List;
@@ -24,6 +26,11 @@ import java.util.stream.Stream;
 
 /// Finds the [OperationClaim]s that hold in a snapshot, for the message bar and for "Why?".
 record OperationFacts(Broadcasts broadcasts) {
+  /// Returns empty unless the nodes broadcast operations.
+  static Optional<OperationFacts> of(ClusterSnapshot now) {
+    return now.broadcasts().map(OperationFacts::new);
+  }
+
   private ClusterSnapshot now() {
     return broadcasts.snapshot();
   }
@@ -68,11 +75,18 @@ record OperationFacts(Broadcasts broadcasts) {
                     .map(it -> new OperationClaim.Discarded(node.name(), named(it))));
   }
 
+  /// Returns the node's oldest effect before its cause, with the oldest cause that it lacks.
   Optional<OperationClaim> premature(NodeSnapshot node) {
-    return broadcasts
-        .premature(node)
+    return Anomalies.effectsBeforeCauses(now(), node, List.of())
+        .findFirst()
         .map(
-            it -> new OperationClaim.Premature(node.name(), named(it.effect()), named(it.cause())));
+            it ->
+                new OperationClaim.Premature(
+                    node.name(), oldest(it.effect().itself()), oldest(it.causes())));
+  }
+
+  private Named oldest(UpdateSet operations) {
+    return named(broadcasts.ledger().operations(operations.numbers()).getFirst());
   }
 
   OperationClaim broadcast(Spread spread, StampedOperation operation) {
@@ -89,10 +103,10 @@ record OperationFacts(Broadcasts broadcasts) {
   }
 
   private Optional<OperationClaim> repeated(NodeSnapshot node, StampedOperation operation) {
-    int again = (int) broadcasts.repeated(node).stream().filter(operation::isSameAs).count();
-    return again == 0
+    int times = broadcasts.ledger().progress(node.actor()).times(operation);
+    return times == 1
         ? Optional.empty()
-        : Optional.of(new OperationClaim.Repeated(node.name(), named(operation), again + 1));
+        : Optional.of(new OperationClaim.Repeated(node.name(), named(operation), times));
   }
 
   private OperationClaim missed(NodeSnapshot node, StampedOperation operation) {

@@ -1,35 +1,53 @@
 package hearsay.ui.model.narration;
 
+import hearsay.engine.crdt.Handling.Outcome;
+import hearsay.journal.analysis.Handlings;
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
-import hearsay.journal.snapshot.Broadcasts;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Narrates the operation-based counter. It has the counter's verdicts, but its nodes neither merge
 /// nor relay.
-final class OperationNarrator extends CounterNarrator {
-  private final StatusInput situation;
-  private final ClusterSnapshot now;
-  private final OperationFacts facts;
+record OperationNarrator(StatusInput situation, OperationFacts facts, DataNarrator counter)
+    implements DataNarrator {
+  @Override
+  public Verdict verdict() {
+    return counter.verdict();
+  }
 
-  OperationNarrator(StatusInput situation, Broadcasts broadcasts) {
-    super(situation);
-    this.situation = situation;
-    now = situation.now();
-    facts = new OperationFacts(broadcasts);
+  @Override
+  public Optional<Claim> claim(Topic topic) {
+    return switch (topic) {
+      case ORDERING -> ordering().map(it -> it);
+      case STEP_ANOMALY, HEALED -> Optional.empty();
+      case STEP_EFFECT ->
+          situation.step().flatMap(step -> ordering().map(headline -> account(step, headline)));
+      case MERGE -> merging();
+      case SPREAD -> situation.updates().size() == 1 ? broadcast() : counter.claim(topic);
+      case RECONNECTED ->
+          Claim.when(situation.now().rule().hasAntiEntropy(), new OperationClaim.Reconnected());
+      case INTRODUCTION, SETUP -> Optional.of(new OperationClaim.Order(facts.broadcasts().order()));
+      case DELIVERY -> delivered().map(it -> it);
+      default -> counter.claim(topic);
+    };
+  }
+
+  @Override
+  public List<Claim> totals(Claim line) {
+    return counter.totals(line);
   }
 
   /// What a manual step did to its receiver, or else what is out of order while updates spread.
-  @Override
-  public Optional<Claim> ordering() {
-    var isSpreading = wording().kind() == Kind.IN_PROGRESS;
+  private Optional<OperationClaim> ordering() {
+    var isSpreading = counter.kind() == Kind.IN_PROGRESS;
     if (situation.step().isEmpty()) {
-      return isSpreading ? facts.misordered().findFirst().map(it -> it) : Optional.empty();
+      return isSpreading ? facts.misordered().findFirst() : Optional.empty();
     }
     var handled = delivered();
     var isOpen = isSpreading || verdict() instanceof Verdict.Miscounted;
@@ -39,7 +57,7 @@ final class OperationNarrator extends CounterNarrator {
             () ->
                 situation
                     .arrival()
-                    .flatMap(it -> now.node(it.receiver()).flatMap(facts::premature)))
+                    .flatMap(it -> situation.now().node(it.receiver()).flatMap(facts::premature)))
         .filter(_ -> isOpen)
         .or(
             () ->
@@ -47,16 +65,34 @@ final class OperationNarrator extends CounterNarrator {
                     it -> isOpen || (it.kind() == Kind.REDUNDANT && verdict().isConverged())));
   }
 
+  /// Gives the reason for the headline, after what else the step did.
+  private Claim account(ManualStep step, OperationClaim headline) {
+    var delivery = step.delivery().orElseThrow();
+    var parts = new ArrayList<Claim>();
+    if (delivered().isPresent()) {
+      delivered().filter(it -> !it.equals(headline)).ifPresent(parts::add);
+    } else if (headline instanceof OperationClaim.Premature early
+        && step.move() instanceof Step.Deliver(var message, _)
+        && !Handlings.of(delivery, Outcome.DELIVERED).contains(early.effect().operation())) {
+      parts.add(new ManualClaim.Received(message, delivery.link()));
+    }
+    parts.add(new OperationClaim.Reason(headline));
+    parts.add(ManualClaim.Shows.after(step, headline.nodes().getLast(), situation.now()));
+    return new ManualClaim.Account(List.copyOf(parts));
+  }
+
   /// A written story sends a message only to the nodes that it delivers it to. In arrival order,
   /// the others have missed it, but that is not what the story is about.
   @Override
-  public boolean isVerdictBesideThePoint() {
-    return verdict() instanceof Verdict.Miscounted(var repeated, _)
-        && repeated.isEmpty()
-        && situation
-            .step()
-            .filter(it -> !(it.move() instanceof Step.Drop) && isStory(it))
-            .isPresent();
+  public Kind kind() {
+    var isMissedByStory =
+        verdict() instanceof Verdict.Miscounted(var repeated, _)
+            && repeated.isEmpty()
+            && situation
+                .step()
+                .filter(it -> !(it.move() instanceof Step.Drop) && isStory(it))
+                .isPresent();
+    return isMissedByStory ? Kind.IN_PROGRESS : counter.kind();
   }
 
   private boolean isStory(ManualStep step) {
@@ -66,62 +102,35 @@ final class OperationNarrator extends CounterNarrator {
   }
 
   private boolean leavesOutANeighbour(Step.Update update) {
+    var now = situation.now();
     return now.running().stream()
         .filter(node -> !update.receivers().contains(node.name()))
         .flatMap(node -> now.link(new Link(update.node(), node.name())).stream())
         .anyMatch(link -> link.isPassable());
   }
 
-  @Override
-  public Optional<Claim> introduction() {
-    return setup();
-  }
-
-  @Override
-  public Optional<Claim> setup() {
-    return Optional.of(new OperationClaim.Order(facts.broadcasts().order()));
-  }
-
-  @Override
-  public Optional<Claim> merged() {
-    return Optional.empty();
-  }
-
   /// A recent release or resend, or else the reason for the headline.
-  @Override
-  public Optional<Claim> merging() {
+  private Optional<Claim> merging() {
     var released = delivered().filter(it -> it.kind() == Kind.BUFFERING);
     if (released.isPresent()) {
-      return released;
+      return Optional.of(released.get());
     } else if (ordering().orElse(null) instanceof OperationClaim headline) {
       return Optional.of(new OperationClaim.Reason(headline));
     } else if (verdict() instanceof Verdict.Miscounted) {
-      var isRestart =
-          situation.recent().nodeChange().orElse(null) instanceof JournalEvent.NodeStarted;
+      var isRestart = situation.restart().isPresent();
       return facts.standing().findFirst().filter(_ -> !isRestart).map(OperationClaim.Reason::new);
     }
     return facts.misordered().findFirst().<Claim>map(it -> it).or(this::delivered);
   }
 
-  @Override
-  public Optional<Claim> delivered() {
+  private Optional<OperationClaim> delivered() {
     return situation.arrival().flatMap(it -> facts.handled(it.delivery()));
   }
 
-  @Override
-  public Optional<Claim> spread() {
-    if (situation.updates().size() != 1) {
-      return super.spread();
-    }
+  private Optional<Claim> broadcast() {
     var latest = situation.updates().getFirst();
     return Optional.ofNullable(latest.operation().broadcast())
         .filter(_ -> situation.isSpreadCurrent())
         .map(it -> facts.broadcast(latest, it));
-  }
-
-  @Override
-  public Optional<Claim> reconnected() {
-    return Optional.<Claim>of(new OperationClaim.Reconnected())
-        .filter(_ -> now.rule().hasAntiEntropy());
   }
 }

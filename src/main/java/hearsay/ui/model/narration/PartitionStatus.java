@@ -6,6 +6,7 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.Comparator;
@@ -50,8 +51,7 @@ final class PartitionStatus {
   }
 
   private static String describeCounters(Group side, Stream<ReplicaState> states) {
-    var values =
-        states.map(CounterNarrator::value).distinct().sorted().map(NodeNames::number).toList();
+    var values = states.map(RuleValue::number).distinct().sorted().map(NodeNames::number).toList();
     return values.size() == 1
         ? TEXTS.get("verdict.side", side.letter(), values.getFirst())
         : TEXTS.get("verdict.side.range", side.letter(), values.getFirst(), values.getLast());
@@ -61,7 +61,7 @@ final class PartitionStatus {
     var texts = Texts.of(PartitionStatus.class, "cart");
     var carts =
         states
-            .flatMap(state -> CartNarrator.cart(state).stream())
+            .flatMap(state -> ExpectedCart.cartOf(state).stream())
             .map(CartState::items)
             .distinct()
             .toList();

@@ -3,6 +3,7 @@ package hearsay.ui.model.narration;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Anomalies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class QuorumSummary {
       outOfReach("why.write", w, now).ifPresent(lines::add);
       outOfReach("why.read", r, now).ifPresent(lines::add);
     }
-    if (!Convergence.unconfirmedLost(now).isEmpty()) {
+    if (!Anomalies.unconfirmedLost(now).isEmpty()) {
       lines.add(REQUESTS.get("why.kept"));
     } else if (now.requests().unknown() > 0) {
       lines.add(REQUESTS.get("why.unknown"));

@@ -143,7 +143,7 @@ final class RuleAudit {
   /// Says which updates make a node's value wrong.
   private List<String> derivation(Reading wrong) {
     var nodes = withSameUpdates(wrong);
-    var names = CustomClaim.names(nodes);
+    var names = Mentions.text(nodes);
     var history = wrong.state().history();
     if (history.isEmpty()) {
       return List.of(RULE.get("seen.nothing", names, nodes.size()));

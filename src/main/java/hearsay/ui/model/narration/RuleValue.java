@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.Language;
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
@@ -13,19 +14,35 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Set;
 
-/// A value that a custom rule shows or should show.
+/// A value that a node shows or should show.
 public sealed interface RuleValue {
   record Count(BigInteger number) implements RuleValue {
     /// Two numbers of up to 13 digits fit in a headline.
     private static final int MAX_EXACT_BITS = 40;
   }
 
-  record Cart(Set<Item> items) implements RuleValue {}
+  record Cart(Set<Item> items) implements RuleValue {
+    /// Returns "milk and eggs" or "an empty cart".
+    public String spoken() {
+      return items.isEmpty()
+          ? Texts.of(RuleValue.class, "cart").get("empty")
+          : NodeNames.joinWithAnd(items.stream().map(CartNames::item).toList());
+    }
+  }
 
   static RuleValue shown(ReplicaState state) {
     return switch (state) {
       case CounterState counter -> new Count(counter.value());
       case CartState cart -> new Cart(cart.items());
+    };
+  }
+
+  /// Returns a counter's value. A cart, which only an edited recording can put among counters, adds
+  /// nothing to a sum.
+  static BigInteger number(ReplicaState state) {
+    return switch (state) {
+      case CounterState counter -> counter.value();
+      case CartState _ -> BigInteger.ZERO;
     };
   }
 

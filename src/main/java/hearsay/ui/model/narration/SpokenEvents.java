@@ -99,7 +99,7 @@ public final class SpokenEvents {
               from,
               Texts.of(SpokenEvents.class, "cart"),
               "heard",
-              CartSentences.contents(cart.items()));
+              new RuleValue.Cart(cart.items()).spoken());
     };
   }
 

@@ -1,10 +1,10 @@
 package hearsay.ui.model.narration;
 
-import static hearsay.ui.model.narration.UpdateSummary.isLost;
-import static hearsay.ui.model.narration.UpdateSummary.lostAlone;
-import static hearsay.ui.model.narration.UpdateSummary.present;
+import static hearsay.ui.model.narration.SpreadNarrator.isLost;
+import static hearsay.ui.model.narration.SpreadNarrator.lostAlone;
+import static hearsay.ui.model.narration.SpreadNarrator.present;
+import static hearsay.ui.model.narration.SpreadNarrator.updateName;
 import static hearsay.ui.model.narration.UpdateSummary.sentence;
-import static hearsay.ui.model.narration.UpdateSummary.updateName;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;

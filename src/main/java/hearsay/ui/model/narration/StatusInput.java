@@ -4,6 +4,7 @@ import hearsay.journal.analysis.LatestUpdates;
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.analysis.Spread;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -31,5 +32,23 @@ record StatusInput(
             && updates.getFirst().receipts().size() == 1
             && updates.getFirst().cost().inFlight() > 0
             && now.node(updates.getFirst().origin()).filter(node -> node.isDown()).isPresent());
+  }
+
+  /// The crash or failure that is the latest news.
+  Optional<ClusterClaim.Down> down() {
+    var change = recent.nodeChange().orElse(null);
+    if (change instanceof JournalEvent.NodeCrashed(var node)) {
+      return Optional.of(new ClusterClaim.Down(node, false));
+    }
+    return change instanceof JournalEvent.NodeFailed(var node, _)
+        ? Optional.of(new ClusterClaim.Down(node, true))
+        : Optional.empty();
+  }
+
+  /// The restart that is the latest news.
+  Optional<JournalEvent.NodeStarted> restart() {
+    return recent.nodeChange().orElse(null) instanceof JournalEvent.NodeStarted back
+        ? Optional.of(back)
+        : Optional.empty();
   }
 }

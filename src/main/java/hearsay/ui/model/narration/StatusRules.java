@@ -1,10 +1,11 @@
 package hearsay.ui.model.narration;
 
+import static hearsay.ui.model.narration.Claim.when;
+
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
@@ -39,9 +40,9 @@ final class StatusRules {
     now = situation.now();
     recent = situation.recent();
     audience = situation.audience();
-    data = DataNarrator.of(situation);
-    kind = data.isVerdictBesideThePoint() ? Kind.IN_PROGRESS : data.wording().kind();
-    down = recent.nodeChange().flatMap(StatusRules::down);
+    data = narrator(situation);
+    kind = data.kind();
+    down = situation.down();
     step = situation.step();
     manual = step.map(it -> new ManualNarrator(it, situation, data));
   }
@@ -53,7 +54,7 @@ final class StatusRules {
     }
     // A question may depend on the rule, and a preset may have hidden the toolbar.
     var setup =
-        DataNarrator.of(situation).setup().filter(_ -> !situation.audience().isSetupHidden());
+        narrator(situation).claim(Topic.SETUP).filter(_ -> !situation.audience().isSetupHidden());
     return new Status(
         new ClusterClaim.Withheld(),
         setup,
@@ -62,6 +63,18 @@ final class StatusRules {
         badges,
         List.of(),
         Optional.empty());
+  }
+
+  private static DataNarrator narrator(StatusInput situation) {
+    var rule = situation.now().rule();
+    DataNarrator ofType =
+        switch (rule.type()) {
+          case PN, VERSIONED, CUSTOM_COUNTER -> new CounterNarrator(situation);
+          case CART -> new CartNarrator(situation);
+        };
+    return OperationFacts.of(situation.now())
+        .<DataNarrator>map(facts -> new OperationNarrator(situation, facts, ofType))
+        .orElseGet(() -> rule.isCustom() ? new CustomNarrator(situation, ofType) : ofType);
   }
 
   /// The snapshot has already dropped the results from before a change of the network or the level.
@@ -83,7 +96,7 @@ final class StatusRules {
   }
 
   private Status status() {
-    var verdict = data.convergence();
+    var verdict = data.claim(Topic.VERDICT).orElseThrow();
     var headline = first(Topic::isHeadline, verdict).getValue();
     var chosen = first(topic -> !topic.isHeadline(), headline);
     var line = chosen.getValue();
@@ -101,7 +114,7 @@ final class StatusRules {
         chosen.getKey(),
         totals,
         badges,
-        data.wording().heal(),
+        data.verdict() instanceof Verdict.Partitioned cut ? cut.heal() : List.of(),
         down.map(ClusterClaim.Down::node));
   }
 
@@ -115,7 +128,7 @@ final class StatusRules {
     var isCountShown =
         headline instanceof ManualClaim.Step && headline.kind() == Kind.AWAITING_USER;
     return Stream.concat(
-            data.loss().filter(_ -> isLossUnnamed).stream(),
+            data.claim(Topic.LOSS).filter(_ -> isLossUnnamed).stream(),
             when(isCountShown, new ManualClaim.Waiting(now.waiting().size())).stream())
         .toList();
   }
@@ -136,7 +149,7 @@ final class StatusRules {
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
     return switch (topic) {
       case LESSON_HARM -> audience.harm().map(ClusterClaim.LessonHarm::new);
-      case ORDERING -> data.ordering();
+      case ORDERING, HEALED, UNCONFIRMED_LOSS, MERGE, DETAILS -> data.claim(topic);
       case STEP_ANOMALY -> manual.filter(_ -> !kind.isWrong()).flatMap(ManualNarrator::anomaly);
       case NO_QUORUM -> isSound || isPartitioned ? noQuorum() : Optional.empty();
       case UNSOUND_DATA -> when(!isSound, headline);
@@ -151,34 +164,30 @@ final class StatusRules {
               kind == Kind.IN_PROGRESS,
               now.isManual() ? new ManualClaim.Unconverged(now.waiting().size()) : headline);
       case WAITING_REQUEST -> newest(now.requests().waiting().stream());
-      case NO_PROMISE_BROKEN -> unconfirmedLost().map(_ -> new ClusterClaim.NoPromiseBroken());
-      case INVITATION -> when(data.isUntouched() && audience.isFree(), data.invitation());
-      case NO_UPDATES -> when(data.isUntouched(), new ClusterClaim.NoUpdates());
-      case HEALED -> data.merged();
+      case NO_PROMISE_BROKEN ->
+          data.claim(Topic.UNCONFIRMED_LOSS).map(_ -> new ClusterClaim.NoPromiseBroken());
+      case INVITATION -> data.claim(topic).filter(_ -> audience.isFree());
+      case NO_UPDATES -> when(isUntouched(), new ClusterClaim.NoUpdates());
+
       case VERDICT -> Optional.of(headline);
       case BOOKMARK_EDITOR, PROMPT, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
       case STEP_EFFECT -> manual.map(it -> it.line(headline));
       case MERGE_AFTER_HEAL ->
-          isHealed && !recent.isRequestNewer() ? data.merging() : Optional.empty();
+          isHealed && !recent.isRequestNewer() ? data.claim(Topic.MERGE) : Optional.empty();
       case REQUEST -> request(headline);
-      case UNCONFIRMED_LOSS -> unconfirmedLost();
+
       case TOPOLOGY_LIMIT -> headline instanceof NoQuorum it ? topologyLimit(it) : Optional.empty();
-      case MERGE -> data.merging();
-      case SPREAD -> now.isManual() ? Optional.empty() : data.spread();
-      case NODE_CHANGE -> nodeChange();
+
+      case SPREAD -> now.isManual() ? Optional.empty() : data.claim(topic);
+      case NODE_CHANGE -> data.claim(topic).or(this::crash);
       case RECONNECTED ->
-          data.reconnected()
+          data.claim(topic)
               .filter(
                   _ -> isHealed && !now.isManual() && data.verdict() instanceof Verdict.Spreading);
       case QUORUM_SIZE -> headline instanceof NoQuorum it ? quorumSize(it) : Optional.empty();
-      case INTRODUCTION ->
-          data.introduction().filter(_ -> data.isUntouched() && kind == Kind.CONVERGED);
-      case DETAILS -> Optional.of(data.explained());
+      case INTRODUCTION -> data.claim(topic).filter(_ -> isUntouched() && kind == Kind.CONVERGED);
+      case SETUP, DELIVERY, IGNORED_UPDATE, LOSS -> Optional.empty();
     };
-  }
-
-  private static Optional<Claim> when(boolean holds, Claim claim) {
-    return holds ? Optional.of(claim) : Optional.empty();
   }
 
   /// During manual delivery, a result stays until the next step, however soon or late that comes.
@@ -249,7 +258,7 @@ final class StatusRules {
     var isUnknown = request.status() == ClientRequest.Status.UNKNOWN;
     var isUnanswered =
         isUnknown || (request.isRead() && request.status() == ClientRequest.Status.FAILED);
-    var isCounted = isUnknown && kind == Kind.CONVERGED && !data.isUntouched();
+    var isCounted = isUnknown && kind == Kind.CONVERGED && !isUntouched();
     return (isUnanswered
             ? topologyLimit(request.node(), request.required())
             : Optional.<Claim>empty())
@@ -257,25 +266,13 @@ final class StatusRules {
         .orElse(new ClusterClaim.RequestStatus(request));
   }
 
-  private Optional<Claim> unconfirmedLost() {
-    return down.flatMap(it -> data.unconfirmedLostWith(it.node()));
+  private boolean isUntouched() {
+    return data.claim(Topic.INVITATION).isPresent();
   }
 
   /// A crash is left to the headline if that says what the crash has done to the data.
-  private Optional<Claim> nodeChange() {
-    if (recent.nodeChange().orElse(null) instanceof JournalEvent.NodeStarted back) {
-      return Optional.of(data.restarted(back));
-    }
+  private Optional<Claim> crash() {
     var isExplained = kind.isWrong() || kind == Kind.UNAVAILABLE;
     return down.filter(_ -> !isExplained).map(Claim.class::cast);
-  }
-
-  private static Optional<ClusterClaim.Down> down(JournalEvent change) {
-    if (change instanceof JournalEvent.NodeCrashed(var node)) {
-      return Optional.of(new ClusterClaim.Down(node, false));
-    }
-    return change instanceof JournalEvent.NodeFailed(var node, _)
-        ? Optional.of(new ClusterClaim.Down(node, true))
-        : Optional.empty();
   }
 }

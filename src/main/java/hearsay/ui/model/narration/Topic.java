@@ -3,8 +3,8 @@ package hearsay.ui.model.narration;
 /// Everything that competes for the message bar, in order of priority. The headline and the line
 /// under it each show their first topic that has something to say.
 ///
-/// To add a claim, add its record to one of the [Claim] types and its topic here. [StatusRules]
-/// then fails to compile until it says when the claim holds.
+/// To add a claim, add its record to one of the [Claim] types and its topic here. `StatusRules`
+/// then fails to compile until it says when the claim holds, or leaves that to the [DataNarrator].
 public enum Topic {
   // The headline. Only the last two can be green, so green means that none of the others holds.
   LESSON_HARM,
@@ -42,9 +42,23 @@ public enum Topic {
   RECONNECTED,
   QUORUM_SIZE,
   INTRODUCTION,
-  DETAILS;
+  DETAILS,
 
-  boolean isHeadline() {
+  // Parts of other topics, which are not ranked.
+
+  /// The rule or an injected bug, unless the cluster is the default one.
+  SETUP,
+
+  /// What the delivery that is being explained did to its receiver.
+  DELIVERY,
+
+  /// Why the latest manual update changed nothing at its own node.
+  IGNORED_UPDATE,
+
+  /// A few words on the updates that were lost with their nodes, for when the headline omits them.
+  LOSS;
+
+  public boolean isHeadline() {
     return compareTo(VERDICT) <= 0;
   }
 }

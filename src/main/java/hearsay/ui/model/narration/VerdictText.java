@@ -68,7 +68,7 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
       Map<String, Tally> lost,
       boolean isAlone) {
     var sum = sum(increments, decrements);
-    var total = TEXTS.get(isAlone ? "verdict.total" : "verdict.total.here", sum);
+    var total = total(increments, decrements, Map.of(), isAlone);
     var detail =
         switch (verdict) {
           case Verdict.Converged(var nodes, _) -> TEXTS.get("verdict.agreed", nodes);
@@ -216,7 +216,7 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
     }
     var sum =
         snapshot.running().stream()
-            .map(node -> CounterNarrator.value(node.state()))
+            .map(node -> RuleValue.number(node.state()))
             .reduce(BigInteger.ZERO, BigInteger::add);
     var mean = TEXTS.get("verdict.mean", NodeNames.number(sum.divide(BigInteger.valueOf(nodes))));
     return new VerdictText(kind, text, joined(detail, mean), heal);
@@ -230,11 +230,11 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
     return new VerdictText(kind, text, joined(joining, detail), heal);
   }
 
-  static String total(CounterClaim.Total total) {
-    var sum = sum(total.increments(), total.decrements());
-    return joined(
-        TEXTS.get(total.isAlone() ? "verdict.total" : "verdict.total.here", sum),
-        lost(total.lost()));
+  /// Gives the total of the acknowledged updates, and names those that are lost.
+  static String total(
+      BigInteger increments, BigInteger decrements, Map<String, Tally> lost, boolean isAlone) {
+    var sum = sum(increments, decrements);
+    return joined(TEXTS.get(isAlone ? "verdict.total" : "verdict.total.here", sum), lost(lost));
   }
 
   /// Formats the net total of all updates. Mixed increments and decrements appear as "3 − 3 = 0",

@@ -8,7 +8,6 @@ import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.event.StoredText;
-import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -117,17 +116,17 @@ public record WhyText(List<String> lines, List<String> nodes) {
       lines.add(MANUAL.get("why.manual"));
     }
     var why = new WhyText(lines, nodes(verdict, examples, snapshot));
-    return snapshot.broadcasts().map(why::withOperations).orElse(why);
+    return OperationFacts.of(snapshot).map(why::withOperations).orElse(why);
   }
 
   /// Puts duplicates, losses and buffered operations first, and the order's guarantee last.
-  private WhyText withOperations(Broadcasts broadcasts) {
-    var claims = new OperationFacts(broadcasts).standing().limit(MAX_OPERATIONS).toList();
+  private WhyText withOperations(OperationFacts facts) {
+    var claims = facts.standing().limit(MAX_OPERATIONS).toList();
     var all = new ArrayList<String>();
     claims.forEach(
         it -> all.add(new ManualClaim.Account(List.of(it, new OperationClaim.Reason(it))).text()));
     all.addAll(lines);
-    all.add(OperationClaim.principle(broadcasts.order()));
+    all.add(OperationClaim.principle(facts.broadcasts().order()));
     return new WhyText(
         all, Mentions.all(Stream.concat(claims.stream().map(Claim::nodes), Stream.of(nodes))));
   }
@@ -199,12 +198,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
               isEnough ? "why.heal" : "why.heal.only",
               NodeNames.links(cut.heal().stream().map(snapshot::withDisplayNames).toList())));
     }
-    var down =
-        snapshot.nodes().values().stream()
-            .filter(NodeSnapshot::isDown)
-            .map(NodeSnapshot::name)
-            .sorted(NodeNames.ORDER)
-            .toList();
+    var down = snapshot.down().stream().map(NodeSnapshot::name).toList();
     var key = bug == InjectedBug.SILENCE ? "why.down.silent" : "why.down";
     return down.isEmpty() ? Optional.empty() : Optional.of(TEXTS.get(key, NodeNames.list(down)));
   }

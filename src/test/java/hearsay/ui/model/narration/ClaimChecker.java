@@ -82,6 +82,7 @@ final class ClaimChecker {
                 case CartClaim it -> throw new AssertionError("not a cart: " + it);
                 case OperationClaim it -> throw new AssertionError("sends states: " + it);
                 case CustomClaim it -> throw new AssertionError("not a custom rule: " + it);
+                default -> throw new AssertionError("unknown: " + claim);
               }
             });
     if (status.text().tone() == Tone.GOOD) {

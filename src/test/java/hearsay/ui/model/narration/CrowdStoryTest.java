@@ -47,6 +47,6 @@ class CrowdStoryTest {
   }
 
   private static String told(Story story) {
-    return UpdateSummary.of(List.of(), story.snapshot()).text();
+    return SpreadNarrator.of(List.of(), story.snapshot()).text();
   }
 }

@@ -53,7 +53,7 @@ class ExternalBridgeTest {
     var journal = story.spread(1);
     var news = LatestUpdates.before(journal, journal.end()).spreads();
 
-    assertThat(UpdateSummary.of(news, story.snapshot()).text())
+    assertThat(SpreadNarrator.of(news, story.snapshot()).text())
         .isEqualTo(LAB.text("story.tells.one", "n1", "guest"));
   }
 

@@ -44,7 +44,7 @@ class ForeignStoryTest {
     assertThat(
             news()
                 .externalUpdates()
-                .map(brought -> UpdateSummary.of(brought, story.snapshot()).text()))
+                .map(brought -> SpreadNarrator.of(brought, story.snapshot()).text()))
         .contains(LAB.text("story.foreign", "ada", "+5"));
 
     story.click("n2", 1);
@@ -83,7 +83,7 @@ class ForeignStoryTest {
 
     story.click("n2", 1);
 
-    assertThat(UpdateSummary.of(news().spreads(), story.snapshot()).text())
+    assertThat(SpreadNarrator.of(news().spreads(), story.snapshot()).text())
         .isEqualTo(LAB.text("story.alone", "n2") + LAB.text("story.alone.more"));
   }
 
@@ -93,7 +93,7 @@ class ForeignStoryTest {
 
     adaTells("n2", (PnCounter) story.node("n1").state());
 
-    assertThat(UpdateSummary.of(news().spreads(), story.snapshot()).text())
+    assertThat(SpreadNarrator.of(news().spreads(), story.snapshot()).text())
         .matches(LAB.pattern("story.unseen", ANY, ANY, 0));
     assertThat(CostText.of(news().spreads(), story.snapshot()).text()).isEmpty();
   }

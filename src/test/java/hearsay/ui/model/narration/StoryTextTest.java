@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 public class StoryTextTest {
   public static String told(Story story) {
-    var text = UpdateSummary.of(news(story), story.snapshot());
+    var text = SpreadNarrator.of(news(story), story.snapshot());
     return text.text();
   }
 
@@ -238,7 +238,7 @@ public class StoryTextTest {
     var jumped = LatestUpdates.before(journal, journal.end()).spreads();
 
     assertThat(jumped).hasSize(nodes);
-    assertThat(told(story)).startsWith(UpdateSummary.of(jumped, journal.latest()).text());
+    assertThat(told(story)).startsWith(SpreadNarrator.of(jumped, journal.latest()).text());
   }
 
   @Test
@@ -250,8 +250,8 @@ public class StoryTextTest {
 
     var news = LatestUpdates.before(journal, journal.end()).spreads();
 
-    assertThat(UpdateSummary.of(news, journal.latest()))
-        .isEqualTo(UpdateSummary.of(news(story), story.snapshot()));
+    assertThat(SpreadNarrator.of(news, journal.latest()))
+        .isEqualTo(SpreadNarrator.of(news(story), story.snapshot()));
     assertThat(news).hasSize(2);
   }
 
@@ -301,7 +301,7 @@ public class StoryTextTest {
     var now = story.snapshot();
     var news = new LatestUpdates();
     story.entries().forEach(entry -> news.accept(entry, now));
-    assertThat(UpdateSummary.of(news.spreads(), now).text())
+    assertThat(SpreadNarrator.of(news.spreads(), now).text())
         .startsWith(LAB.text("story.concurrent", LAB.text("story.many")));
   }
 
