@@ -9,6 +9,7 @@ import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -101,30 +102,41 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
   /// do as totals, because a duplicate would hide a loss.
   UpdateSet applied(List<NodeSnapshot> nodes) {
     var numbers = deliveredBy(nodes);
-    if (order != DeliveryOrder.ARRIVAL) {
-      return new UpdateSet(PnOperations.join(nodes), numbers);
-    }
-    var totals = PnCounter.empty();
-    for (var operation : ledger.operations(numbers)) {
-      totals = operation.applyTo(totals);
-    }
+    var totals =
+        order == DeliveryOrder.ARRIVAL
+            ? totals(ledger.operations(numbers))
+            : PnOperations.join(nodes);
     return new UpdateSet(totals, numbers);
   }
 
-  /// Returns the totals of the operations that the nodes have delivered, or could deliver from
-  /// their buffers and the messages. An operation that waits for a lost one is lost too.
-  PnCounter obtainable(Collection<NodeSnapshot> nodes, Stream<InFlightMessage> flights) {
+  static PnCounter totals(List<StampedOperation> operations) {
+    var totals = PnCounter.empty();
+    for (var operation : operations) {
+      totals = operation.applyTo(totals);
+    }
+    return totals;
+  }
+
+  /// Returns the operations that some running node has delivered or can still deliver.
+  public List<StampedOperation> obtainable() {
+    return obtainable(snapshot.running(), snapshot.flights().values().stream());
+  }
+
+  /// Returns the operations that the nodes have delivered, or could deliver from their buffers and
+  /// the messages. An operation that waits for a lost one is lost too.
+  List<StampedOperation> obtainable(
+      Collection<NodeSnapshot> nodes, Stream<InFlightMessage> flights) {
     var buffered = nodes.stream().flatMap(node -> buffer(node).buffered().stream());
     var present = deliveredBy(nodes).union(ledger.numbers(buffered)).union(carried(flights));
     var vector = PnCounter.empty();
-    var totals = PnCounter.empty();
+    var found = new ArrayList<StampedOperation>();
     for (var operation : ledger.operations(present)) {
       if (new DeliveryBuffer(order, vector, List.of()).isDeliverable(operation)) {
         vector = vector.plus(operation.author(), 1, 0);
-        totals = operation.applyTo(totals);
+        found.add(operation);
       }
     }
-    return totals;
+    return found;
   }
 
   private OperationSet carried(Stream<InFlightMessage> flights) {

@@ -328,8 +328,8 @@ public record ClusterSnapshot(
       var all = Stream.concat(holders.stream(), others.stream()).toList();
       return PnOperations.sum(
           PnOperations.missing(
-              broadcasts.obtainable(others, sent.stream()),
-              broadcasts.obtainable(all, sent.stream())));
+              Broadcasts.totals(broadcasts.obtainable(others, sent.stream())),
+              Broadcasts.totals(broadcasts.obtainable(all, sent.stream()))));
     }
     var safe =
         new UpdateSet(

@@ -75,7 +75,7 @@ public final class PnOperations {
   public static PnCounter inFlight(ClusterSnapshot snapshot) {
     var broadcasts = snapshot.broadcasts();
     if (broadcasts.isPresent()) {
-      return broadcasts.get().obtainable(snapshot.running(), snapshot.flights().values().stream());
+      return Broadcasts.totals(broadcasts.get().obtainable());
     }
     var joined = PnCounter.empty();
     var hasMergeBug = snapshot.environment().bug().affectsMerge();

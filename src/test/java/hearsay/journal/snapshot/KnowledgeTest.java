@@ -83,4 +83,22 @@ class KnowledgeTest {
 
     assertThat(versions(snapshot)).isEqualTo("? ? 000");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PN, n1+1>m1 m1>n2 n3+1 n2+1",
+    "VERSIONED, n1+1>m1 m1>n2 n3+1 n2+1",
+    "OR_SET, n1+milk>m1 m1>n2 n3+eggs n2-milk",
+    "OPERATIONS_FIFO, n1+1>m1 m1>n2 n3+1 n2+1"
+  })
+  void knowsWhatEachAuthorHadSeen(Rule rule, String story) throws Exception {
+    var journal = Stories.record(rule, story).journal();
+    var history = journal.read(0, Integer.MAX_VALUE).stream().map(JournalEntry::event).toList();
+    var updates = journal.latest().knowledge().updates(history).toList();
+
+    assertThat(updates).map(KnownUpdate::author).containsExactly("n1", "n3", "n2");
+    assertThat(updates)
+        .map(it -> updates.getLast().seen().containsAll(it.itself()))
+        .containsExactly(true, false, false);
+  }
 }

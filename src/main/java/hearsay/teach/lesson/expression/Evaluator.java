@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// The interpreter for [Term] trees. The `every` component names the node to which the quantifier
 /// variable is bound, and is empty outside a quantifier.
@@ -31,6 +32,7 @@ record Evaluator(Snapshots snapshots, String every) {
       case Term.ForEvery(var part) ->
           new Value.Bool(!cluster().running().isEmpty() && firstViolation(part).isEmpty());
       case Term.Extreme(boolean isHighest, var measure) -> extreme(isHighest, measure);
+      case Term.Options(boolean isOrder, var options) -> answer(isOrder, options);
     };
   }
 
@@ -63,6 +65,15 @@ record Evaluator(Snapshots snapshots, String every) {
         .map(this::evaluate)
         .map(value -> value instanceof Value.Node(var name) ? name : value.text())
         .toList();
+  }
+
+  private Value answer(boolean isOrder, List<Term> options) {
+    var numbers = IntStream.rangeClosed(1, options.size()).boxed();
+    return isOrder
+        ? new Value.Ranking(
+            numbers.sorted(Comparator.comparing(it -> number(options.get(it - 1)))).toList())
+        : ClusterQueries.count(
+            numbers.filter(it -> holds(options.get(it - 1))).findFirst().orElse(0));
   }
 
   private Value extreme(boolean isHighest, Term measure) {

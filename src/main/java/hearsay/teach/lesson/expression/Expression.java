@@ -3,66 +3,121 @@ package hearsay.teach.lesson.expression;
 import hearsay.engine.crdt.Rule;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// A parsed and type-checked query on the state of a cluster.
-public interface Expression {
+/// A parsed and type-checked query on the state of a cluster: its source text and syntax tree.
+public record Expression(String text, Term term) {
   /// The condition that is always true, used by pages that have nothing to wait for.
-  Expression ALWAYS = parse("1 = 1");
+  public static final Expression ALWAYS = parse("1 = 1");
 
   /// The condition that every update has been delivered to all reachable nodes.
-  Expression SETTLED = parse("settled");
+  public static final Expression SETTLED = parse("settled");
 
   /// Parses an expression, or throws a [hearsay.story.syntax.SyntaxException].
-  static Expression parse(String text) {
-    return new ParsedExpression(text, new ExpressionParser(text).parse());
+  public static Expression parse(String text) {
+    return new Expression(text, new ExpressionParser(text).parse());
   }
 
   /// Returns an expression that yields the one-based index of the first true condition. The
   /// expression yields 0 if no condition is true.
-  static Expression choice(List<Expression> conditions) {
-    return new OptionsExpression(false, conditions);
+  public static Expression choice(List<Expression> conditions) {
+    return ofOptions(false, conditions);
   }
 
   /// Returns an expression that yields the one-based indices of `counts`, sorted by ascending
   /// count.
-  static Expression order(List<Expression> counts) {
-    return new OptionsExpression(true, counts);
+  public static Expression order(List<Expression> counts) {
+    return ofOptions(true, counts);
   }
 
-  String text();
+  private static Expression ofOptions(boolean isOrder, List<Expression> options) {
+    return new Expression(
+        options.stream().map(Expression::text).collect(Collectors.joining("; ")),
+        new Term.Options(isOrder, options.stream().map(Expression::term).toList()));
+  }
 
-  Value.Type type();
+  public Value.Type type() {
+    return term.type();
+  }
 
   /// Evaluates the expression. Evaluation never fails.
-  Value evaluate(Snapshots snapshots);
+  public Value evaluate(Snapshots snapshots) {
+    return new Evaluator(snapshots, "").evaluate(term);
+  }
+
+  public boolean holds(Snapshots snapshots) {
+    return new Evaluator(snapshots, "").holds(term);
+  }
 
   /// Whether the expression has the same value in every cluster state.
-  boolean isConstant();
+  public boolean isConstant() {
+    return term.isConstant();
+  }
 
-  Set<String> nodes();
+  public Set<String> nodes() {
+    return found(
+        part ->
+            part instanceof Term.Constant(Value.Node(var name)) ? Stream.of(name) : Stream.empty());
+  }
 
-  Set<String> snapshotNames();
+  public Set<String> snapshotNames() {
+    return found(
+        part -> part instanceof Term.At(_, var moment) ? Stream.of(moment) : Stream.empty());
+  }
 
   /// Returns the names of the expression's functions that have no meaning for a rule.
-  List<String> functionsNotFor(Rule rule);
+  public List<String> functionsNotFor(Rule rule) {
+    return functions(function -> !function.appliesTo(rule));
+  }
 
   /// Returns the names of the expression's functions that depend on the run's history.
-  List<String> functionsOfHistory();
+  public List<String> functionsOfHistory() {
+    return functions(ClusterFunction::needsHistory);
+  }
 
   /// Whether the expression depends on Lamport or vector clocks.
-  boolean readsLogicalClocks();
-
-  default boolean holds(Snapshots snapshots) {
-    return evaluate(snapshots) instanceof Value.Bool(boolean isTrue) && isTrue;
+  public boolean readsLogicalClocks() {
+    return !functions(ClusterFunction::readsLogicalClocks).isEmpty();
   }
 
   /// Returns a detailed English explanation if this condition is false, or else an empty string.
-  default String explainUnmet(Snapshots snapshots) {
+  public String explainUnmet(Snapshots snapshots) {
     return explainUnmet(snapshots, "en", true);
   }
 
   /// Explains why the condition is false. `language` is a language tag such as `de`.
   ///
   /// @param isDetailed whether to also say which updates are missing and what to do about it
-  String explainUnmet(Snapshots snapshots, String language, boolean isDetailed);
+  public String explainUnmet(Snapshots snapshots, String language, boolean isDetailed) {
+    return holds(snapshots)
+        ? ""
+        : new UnmetGoalExplainer(language, isDetailed).explain(term, new Evaluator(snapshots, ""));
+  }
+
+  private List<String> functions(Predicate<ClusterFunction> isWanted) {
+    return found(
+            part ->
+                part instanceof Term.Call(var function, _) && isWanted.test(function)
+                    ? Stream.of(function.keyword())
+                    : Stream.empty())
+        .stream()
+        .sorted()
+        .toList();
+  }
+
+  private Set<String> found(Function<Term, Stream<String>> names) {
+    return all(term).flatMap(names).collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static Stream<Term> all(Term term) {
+    return Stream.concat(Stream.of(term), term.parts().stream().flatMap(Expression::all));
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
 }

@@ -13,6 +13,7 @@ sealed interface Term {
       case At(var term, _) -> term.type();
       case Every _, Extreme _ -> Value.Type.NODE;
       case Arithmetic _ -> Value.Type.COUNT;
+      case Options(boolean isOrder, _) -> isOrder ? Value.Type.RANKING : Value.Type.COUNT;
       case Comparison _, Not _, Junction _, ForEvery _ -> Value.Type.TRUTH;
     };
   }
@@ -22,6 +23,7 @@ sealed interface Term {
       case Constant _, Every _ -> List.of();
       case Call(_, var arguments) -> arguments;
       case Junction(_, var operands) -> operands;
+      case Options(_, var options) -> options;
       case Arithmetic(_, var left, var right) -> List.of(left, right);
       case Comparison(_, var left, var right) -> List.of(left, right);
       case Not(var term) -> List.of(term);
@@ -49,7 +51,7 @@ sealed interface Term {
       case Comparison _ -> 3;
       case Arithmetic arithmetic -> arithmetic.sign().equals("*") ? 5 : 4;
       case At _ -> 6;
-      case Constant _, Every _, Call _, Extreme _ -> 7;
+      case Constant _, Every _, Call _, Extreme _, Options _ -> 7;
       case ForEvery every -> precedence(every.term());
     };
   }
@@ -156,4 +158,8 @@ sealed interface Term {
       return (isHighest ? "highest(" : "lowest(") + measure + ")";
     }
   }
+
+  /// A question's answer, computed from its options, which are numbered from 1. If `isOrder` is
+  /// true, it is their ranking. Otherwise, it is the number of the first option that is true.
+  record Options(boolean isOrder, List<Term> options) implements Term {}
 }

@@ -39,6 +39,7 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
               .orElseGet(() -> ofStatement(function, nodes, evaluator));
       case Term.Not(Term.Call(var function, var nodes)) ->
           format(key(function) + ".still", labels(nodes, evaluator));
+      case Term.Options _ -> "";
       case Term.Call _,
           Term.Not _,
           Term.Constant _,

@@ -1,26 +1,24 @@
 package hearsay.ui.model.narration;
 
 import hearsay.engine.crdt.Handling.Outcome;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.Handlings;
 import hearsay.journal.analysis.Spread;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.snapshot.UpdateSet;
 import hearsay.journal.verdict.Anomalies;
 import hearsay.ui.model.narration.OperationClaim.Named;
 import hearsay.ui.model.narration.OperationClaim.Prospect;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -121,11 +119,11 @@ record OperationFacts(Broadcasts broadcasts) {
   /// A lost cause is named before any other, because it blocks the operation for ever.
   private Optional<OperationClaim> holds(NodeSnapshot node, StampedOperation held) {
     var awaited = broadcasts.awaited(node, held);
-    var obtainable = PnOperations.inFlight(now());
+    var obtainable = Set.copyOf(broadcasts.obtainable());
     var lost =
-        obtainable.covers(totalsUpTo(held))
+        obtainable.contains(held)
             ? Optional.<StampedOperation>empty()
-            : awaited.stream().filter(it -> !obtainable.covers(totalsUpTo(it))).findFirst();
+            : awaited.stream().filter(it -> !obtainable.contains(it)).findFirst();
     return lost.or(() -> first(awaited))
         .map(
             cause ->
@@ -135,18 +133,6 @@ record OperationFacts(Broadcasts broadcasts) {
                     named(cause),
                     awaited.size() - 1,
                     lost.isPresent() ? Prospect.LOST : prospect(cause, node)));
-  }
-
-  /// Returns the author's entry just after the operation.
-  private PnCounter totalsUpTo(StampedOperation last) {
-    var totals = PnCounter.empty();
-    for (BroadcastLedger.Entry entry : broadcasts.ledger().entries()) {
-      var it = entry.operation();
-      if (it.author().equals(last.author()) && it.number() <= last.number()) {
-        totals = it.applyTo(totals);
-      }
-    }
-    return totals;
   }
 
   private Prospect prospect(StampedOperation awaited, NodeSnapshot node) {

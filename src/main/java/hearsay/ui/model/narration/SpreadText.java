@@ -15,6 +15,7 @@ import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.snapshot.UpdateSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -125,11 +126,11 @@ final class SpreadText {
     if (after.rule().type().hasHistory() || applied == null || isLost(spread, now)) {
       return false;
     }
-    var lineages = now.operations().lineages();
+    var update = UpdateSet.of(applied.numbers());
     return spread.receipts().keySet().stream()
         .flatMap(name -> now.node(name).stream())
         .filter(node -> node.isRunning() && node.shownVersion().compareTo(after.version()) > 0)
-        .anyMatch(node -> !lineages.heldBy(node.name()).containsAll(applied.numbers()));
+        .anyMatch(node -> !now.knowledge().applied(node).containsAll(update));
   }
 
   /// Whether the originating node has sent the update directly to every node that still lacks it.
