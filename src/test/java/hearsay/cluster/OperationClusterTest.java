@@ -13,6 +13,7 @@ import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Topology;
+import hearsay.journal.verdict.Anomalies;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.util.List;
@@ -136,8 +137,8 @@ class OperationClusterTest {
         for (var node : then.running()) {
           var broadcasts = then.broadcasts().orElseThrow();
           assertThat(broadcasts.repeated(node)).isEmpty();
-          assertThat(order == DeliveryOrder.CAUSAL && broadcasts.premature(node).isPresent())
-              .isFalse();
+          var premature = Anomalies.effectsBeforeCauses(then, node, List.of()).findAny();
+          assertThat(order == DeliveryOrder.CAUSAL && premature.isPresent()).isFalse();
         }
       }
     }

@@ -11,11 +11,13 @@ import hearsay.journal.Journal;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Anomalies;
 import hearsay.journal.verdict.Verdict;
 import hearsay.story.Stories;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,10 +76,12 @@ class OperationStoriesTest {
       throws Exception {
     var now = end(order, story);
 
-    var found = now.premature(now.snapshot().nodes().get("n3"));
+    var found =
+        Anomalies.effectsBeforeCauses(now.snapshot(), now.snapshot().nodes().get("n3"), List.of())
+            .flatMap(it -> Stream.of(it.effect().itself(), it.causes()))
+            .flatMap(it -> now.ledger().operations(it.numbers()).stream());
 
-    assertThat(found.map(it -> names(now, List.of(it.effect(), it.cause()))).orElse(List.of()))
-        .hasToString(expected);
+    assertThat(names(now, found.toList())).hasToString(expected);
   }
 
   @Test
