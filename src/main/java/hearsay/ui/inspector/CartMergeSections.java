@@ -11,7 +11,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.narration.CartMerge;
+import hearsay.ui.model.narration.cart.CartMerge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

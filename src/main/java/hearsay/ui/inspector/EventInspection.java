@@ -13,7 +13,7 @@ import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
 import hearsay.ui.model.format.TimeFormat;
-import hearsay.ui.model.narration.CartMerge;
+import hearsay.ui.model.narration.cart.CartMerge;
 import hearsay.ui.model.selection.Selection;
 import java.time.Instant;
 import java.time.ZoneId;

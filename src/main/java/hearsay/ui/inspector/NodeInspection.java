@@ -20,7 +20,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.narration.RequestSentences;
+import hearsay.ui.model.narration.claim.RequestSentences;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,7 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.narration.QuorumSummary;
+import hearsay.ui.model.narration.claim.QuorumSummary;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.ArrayList;
 import java.util.List;

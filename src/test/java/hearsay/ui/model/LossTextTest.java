@@ -2,13 +2,13 @@ package hearsay.ui.model;
 
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
-import static hearsay.ui.model.narration.StoryTextTest.told;
+import static hearsay.ui.model.narration.UpdateSummaryTest.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
-import hearsay.ui.model.narration.Convergence;
+import hearsay.ui.model.narration.counter.Convergence;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

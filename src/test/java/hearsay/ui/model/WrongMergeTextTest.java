@@ -18,7 +18,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.verdict.Verdict;
-import hearsay.ui.model.narration.StoryTextTest;
+import hearsay.ui.model.narration.UpdateSummaryTest;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +50,7 @@ class WrongMergeTextTest {
             story.node("n1").state(),
             story.node("n2").state()));
 
-    assertThat(StoryTextTest.told(story))
+    assertThat(UpdateSummaryTest.told(story))
         .isEqualTo(
             LAB.text(
                 "story.lost",
@@ -58,7 +58,8 @@ class WrongMergeTextTest {
                 LAB.text("whose", "n1", "+1"),
                 1));
     assertThat(story.verdict()).isInstanceOf(Verdict.AgreeButWrong.class);
-    assertThat(StoryTextTest.told(story.click("n3", 1))).isEqualTo(LAB.text("story.counted", "n3"));
+    assertThat(UpdateSummaryTest.told(story.click("n3", 1)))
+        .isEqualTo(LAB.text("story.counted", "n3"));
   }
 
   @Test

@@ -4,7 +4,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.ui.model.narration.StatusFollower;
-import hearsay.ui.model.narration.VerdictText;
+import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;

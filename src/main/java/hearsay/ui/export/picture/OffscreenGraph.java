@@ -8,7 +8,7 @@ import hearsay.ui.draw.BundledFonts;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.legend.Legend;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.narration.VerdictText;
+import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import java.util.List;

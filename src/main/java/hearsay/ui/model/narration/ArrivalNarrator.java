@@ -10,6 +10,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashMap;
 import java.util.List;

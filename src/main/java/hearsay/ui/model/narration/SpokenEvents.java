@@ -14,6 +14,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
+import hearsay.ui.model.narration.claim.RequestSentences;
+import hearsay.ui.model.narration.claim.RuleValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,15 @@
 package hearsay.ui.model.narration;
 
 import hearsay.journal.event.Link;
+import hearsay.ui.model.narration.cart.CartClaim;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.narration.claim.VerdictText;
+import hearsay.ui.model.narration.counter.CounterClaim;
+import hearsay.ui.model.narration.custom.CustomClaim;
+import hearsay.ui.model.narration.manual.ManualClaim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

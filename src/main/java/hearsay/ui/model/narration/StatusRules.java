@@ -1,6 +1,6 @@
 package hearsay.ui.model.narration;
 
-import static hearsay.ui.model.narration.Claim.when;
+import static hearsay.ui.model.narration.claim.Claim.when;
 
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.RecentEvents;
@@ -9,7 +9,22 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
-import hearsay.ui.model.narration.ClusterClaim.NoQuorum;
+import hearsay.ui.model.narration.cart.CartNarrator;
+import hearsay.ui.model.narration.claim.Audience;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.ClusterClaim.NoQuorum;
+import hearsay.ui.model.narration.claim.DataNarrator;
+import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.claim.StatusInput;
+import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.narration.counter.Convergence;
+import hearsay.ui.model.narration.counter.CounterNarrator;
+import hearsay.ui.model.narration.custom.CustomNarrator;
+import hearsay.ui.model.narration.manual.ManualClaim;
+import hearsay.ui.model.narration.manual.ManualNarrator;
+import hearsay.ui.model.narration.operations.OperationFacts;
+import hearsay.ui.model.narration.operations.OperationNarrator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,6 +3,9 @@ package hearsay.ui.model.narration;
 import static hearsay.ui.model.narration.StatusFollower.setIfChanged;
 
 import hearsay.ui.model.format.JournalTimes;
+import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.Map;
 import javafx.beans.property.BooleanProperty;

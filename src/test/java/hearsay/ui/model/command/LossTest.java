@@ -9,7 +9,7 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.narration.StoryTextTest;
+import hearsay.ui.model.narration.UpdateSummaryTest;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -57,8 +57,9 @@ class LossTest {
     var story = Story.of(rule, "n1", "n2").click("n1", 1);
     var last = story.send("n1", "n2");
 
-    assertThat(StoryTextTest.told(story.crash("n1"))).isEqualTo(LAB.text("story.last_words", "n1"));
-    assertThat(StoryTextTest.told(story.deliver(last)))
+    assertThat(UpdateSummaryTest.told(story.crash("n1")))
+        .isEqualTo(LAB.text("story.last_words", "n1"));
+    assertThat(UpdateSummaryTest.told(story.deliver(last)))
         .isEqualTo(LAB.text("story.told", "n1", "n2", 0));
   }
 
@@ -66,8 +67,9 @@ class LossTest {
   void aClickThatDiedWithItsNodeIsToldAsLostOnceThatIsBack() {
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).crash("n1").start("n1");
 
-    assertThat(StoryTextTest.told(story)).matches(LAB.pattern("story.lost.one", ANY));
-    assertThat(StoryTextTest.told(story.click("n1", 1))).isEqualTo(LAB.text("story.counted", "n1"));
+    assertThat(UpdateSummaryTest.told(story)).matches(LAB.pattern("story.lost.one", ANY));
+    assertThat(UpdateSummaryTest.told(story.click("n1", 1)))
+        .isEqualTo(LAB.text("story.counted", "n1"));
   }
 
   @Test
@@ -78,8 +80,8 @@ class LossTest {
 
     story.heal("n1", "n2").heal("n2", "n1").tell("n1", "n2");
 
-    assertThat(StoryTextTest.told(story)).isEqualTo(LAB.text("story.replaced", "n2’s +1"));
-    assertThat(StoryTextTest.told(story.tell("n2", "n3")))
+    assertThat(UpdateSummaryTest.told(story)).isEqualTo(LAB.text("story.replaced", "n2’s +1"));
+    assertThat(UpdateSummaryTest.told(story.tell("n2", "n3")))
         .matches(LAB.pattern("story.lost.one", ANY));
   }
 }

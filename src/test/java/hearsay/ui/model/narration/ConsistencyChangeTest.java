@@ -9,6 +9,7 @@ import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.QuorumStory;
+import hearsay.ui.model.narration.claim.QuorumSummary;
 import org.junit.jupiter.api.Test;
 
 class ConsistencyChangeTest {

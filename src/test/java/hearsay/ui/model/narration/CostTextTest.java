@@ -14,6 +14,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.narration.spread.CostText;
 import java.io.IOException;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -112,20 +113,20 @@ class CostTextTest {
 
     story.lose(story.send("n1", "n2")).remove("n2");
 
-    assertThat(CostText.of(StoryTextTest.news(story), story.snapshot()).text()).isEmpty();
+    assertThat(CostText.of(UpdateSummaryTest.news(story), story.snapshot()).text()).isEmpty();
   }
 
   @Test
   void whatIsRepeatedLaterCostsNothing() {
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).tell("n1", "n2");
-    var cost = CostText.of(StoryTextTest.news(story), story.snapshot()).text();
+    var cost = CostText.of(UpdateSummaryTest.news(story), story.snapshot()).text();
     for (int i = 0; i < 15; i++) {
       story.happens(new JournalEvent.Paused()).happens(new JournalEvent.Resumed());
     }
 
     story.tell("n1", "n2");
 
-    assertThat(CostText.of(StoryTextTest.news(story), story.snapshot()).text())
+    assertThat(CostText.of(UpdateSummaryTest.news(story), story.snapshot()).text())
         .isEqualTo(cost)
         .containsPattern(LAB.pattern("cost", ANY, 1, ANY, 1, ANY, ANY));
   }

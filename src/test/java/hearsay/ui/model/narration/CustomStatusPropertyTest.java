@@ -15,6 +15,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.format.JournalTimes;
+import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.custom.CustomClaim;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.journal.event.Step;
-import hearsay.ui.model.narration.OperationClaim.Named;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.operations.OperationClaim;
+import hearsay.ui.model.narration.operations.OperationClaim.Named;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

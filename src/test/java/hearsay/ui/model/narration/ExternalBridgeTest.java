@@ -13,6 +13,8 @@ import hearsay.journal.Story;
 import hearsay.journal.analysis.LatestUpdates;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.ui.model.narration.counter.Convergence;
+import hearsay.ui.model.narration.spread.SpreadNarrator;
 import org.junit.jupiter.api.Test;
 
 /// The status of a partition that external nodes may bridge.

@@ -16,6 +16,8 @@ import hearsay.journal.analysis.EventText;
 import hearsay.journal.analysis.LatestUpdates;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.ui.model.narration.spread.CostText;
+import hearsay.ui.model.narration.spread.SpreadNarrator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

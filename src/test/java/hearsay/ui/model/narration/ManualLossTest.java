@@ -14,6 +14,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.story.Stories;
+import hearsay.ui.model.narration.manual.ManualClaim;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -31,9 +31,12 @@ import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import hearsay.story.Stories;
 import hearsay.ui.model.format.JournalTimes;
-import hearsay.ui.model.narration.OperationClaim.Holds;
-import hearsay.ui.model.narration.OperationClaim.Named;
-import hearsay.ui.model.narration.OperationClaim.Prospect;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.counter.Convergence;
+import hearsay.ui.model.narration.operations.OperationClaim;
+import hearsay.ui.model.narration.operations.OperationClaim.Holds;
+import hearsay.ui.model.narration.operations.OperationClaim.Prospect;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -134,7 +137,9 @@ class OperationStatusTest {
 
     var released = (OperationClaim.Released) status(journal).headline();
     assertThat(released.arrived().name()).contains("m1");
-    assertThat(released.released()).extracting(Named::brief).containsExactly("m2", "m3");
+    assertThat(released.released())
+        .extracting(it -> it.name().orElseThrow())
+        .containsExactly("m2", "m3");
     assertThat(statuses(journal))
         .anyMatch(
             it ->

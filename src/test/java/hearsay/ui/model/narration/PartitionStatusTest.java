@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
+import hearsay.ui.model.narration.claim.PartitionStatus;
+import hearsay.ui.model.narration.counter.Convergence;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -11,6 +11,8 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.QuorumStory;
+import hearsay.ui.model.narration.claim.QuorumSummary;
+import hearsay.ui.model.narration.claim.RequestSentences;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Set;

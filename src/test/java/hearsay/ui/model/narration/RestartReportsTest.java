@@ -14,6 +14,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.narration.counter.CounterClaim;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
+import hearsay.ui.model.narration.counter.Convergence;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

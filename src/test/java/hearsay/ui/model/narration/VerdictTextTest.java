@@ -17,6 +17,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.narration.claim.VerdictText;
+import hearsay.ui.model.narration.counter.Convergence;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;

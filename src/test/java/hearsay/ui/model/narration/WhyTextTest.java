@@ -21,6 +21,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.format.JournalTimes;
+import hearsay.ui.model.narration.counter.Convergence;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

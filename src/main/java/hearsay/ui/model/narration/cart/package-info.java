@@ -1,0 +1,2 @@
+/// Narrates carts and their merges.
+package hearsay.ui.model.narration.cart;

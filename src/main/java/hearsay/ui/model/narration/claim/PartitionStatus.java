@@ -1,0 +1,72 @@
+package hearsay.ui.model.narration.claim;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.journal.event.CartNames;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.ExpectedCart;
+import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.NodeSnapshot;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/// Describes a network partition by listing what each side shows.
+public final class PartitionStatus {
+  private static final Texts TEXTS = Texts.of(PartitionStatus.class);
+
+  /// The maximum number of partition sides listed in the status bar. If there are more sides, only
+  /// their number is shown.
+  private static final int MAX_LISTED_SIDES = 3;
+
+  private PartitionStatus() {}
+
+  /// Describes each side of a network partition. The cluster must have at least two sides.
+  public static String of(ClusterSnapshot snapshot) {
+    var sides = snapshot.groups();
+    var isUnknown = snapshot.external().mayBridge();
+    if (sides.size() > MAX_LISTED_SIDES) {
+      return TEXTS.get(
+          isUnknown ? "verdict.bridged.many" : "verdict.partitioned.many", sides.size());
+    }
+    var parts =
+        sides.stream()
+            .sorted(Comparator.comparingInt(Group::index))
+            .map(side -> describe(side, snapshot))
+            .toList();
+    return TEXTS.get(
+        isUnknown ? "verdict.bridged" : "verdict.partitioned", String.join(", ", parts));
+  }
+
+  private static String describe(Group side, ClusterSnapshot snapshot) {
+    var states =
+        side.members().stream()
+            .flatMap(name -> snapshot.node(name).stream())
+            .map(NodeSnapshot::state);
+    return switch (snapshot.rule().type()) {
+      case PN, VERSIONED, CUSTOM_COUNTER -> describeCounters(side, states);
+      case CART -> describeCarts(side, states);
+    };
+  }
+
+  private static String describeCounters(Group side, Stream<ReplicaState> states) {
+    var values = states.map(RuleValue::number).distinct().sorted().map(NodeNames::number).toList();
+    return values.size() == 1
+        ? TEXTS.get("verdict.side", side.letter(), values.getFirst())
+        : TEXTS.get("verdict.side.range", side.letter(), values.getFirst(), values.getLast());
+  }
+
+  private static String describeCarts(Group side, Stream<ReplicaState> states) {
+    var texts = Texts.of(PartitionStatus.class, "cart");
+    var carts =
+        states
+            .flatMap(state -> ExpectedCart.cartOf(state).stream())
+            .map(CartState::items)
+            .distinct()
+            .toList();
+    return carts.size() == 1
+        ? texts.get("side", side.letter(), CartNames.items(carts.getFirst()))
+        : texts.get("side.mixed", side.letter());
+  }
+}

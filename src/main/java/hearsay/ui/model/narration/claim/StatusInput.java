@@ -1,0 +1,54 @@
+package hearsay.ui.model.narration.claim;
+
+import hearsay.journal.analysis.LatestUpdates;
+import hearsay.journal.analysis.ManualStep;
+import hearsay.journal.analysis.RecentEvents;
+import hearsay.journal.analysis.Spread;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.List;
+import java.util.Optional;
+
+/// Everything that the `Status` is derived from: the journal up to the time shown, and the lesson.
+///
+/// @param arrival the delivery whose turn it is to be read
+/// @param step the latest step of manual delivery, whose delivery is then the `arrival`
+/// @param wallMillis the time shown, since the epoch
+/// @param askedAt the journal position at which the latest lesson question opened, or 0
+public record StatusInput(
+    ClusterSnapshot now,
+    RecentEvents recent,
+    List<Spread> updates,
+    Optional<LatestUpdates.ExternalUpdates> external,
+    Optional<Arrival> arrival,
+    Optional<ManualStep> step,
+    long wallMillis,
+    long askedAt,
+    Audience audience) {
+  /// Whether the paths that the latest updates took still exist, or an update is only in flight.
+  public boolean isSpreadCurrent() {
+    return recent.isUpdateNewer()
+        || (updates.size() == 1
+            && updates.getFirst().receipts().size() == 1
+            && updates.getFirst().cost().inFlight() > 0
+            && now.node(updates.getFirst().origin()).filter(node -> node.isDown()).isPresent());
+  }
+
+  /// The crash or failure that is the latest news.
+  public Optional<ClusterClaim.Down> down() {
+    var change = recent.nodeChange().orElse(null);
+    if (change instanceof JournalEvent.NodeCrashed(var node)) {
+      return Optional.of(new ClusterClaim.Down(node, false));
+    }
+    return change instanceof JournalEvent.NodeFailed(var node, _)
+        ? Optional.of(new ClusterClaim.Down(node, true))
+        : Optional.empty();
+  }
+
+  /// The restart that is the latest news.
+  public Optional<JournalEvent.NodeStarted> restart() {
+    return recent.nodeChange().orElse(null) instanceof JournalEvent.NodeStarted back
+        ? Optional.of(back)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,103 @@
+package hearsay.ui.model.narration.counter;
+
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Anomalies;
+import hearsay.journal.verdict.Explanation;
+import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.claim.Mentions;
+import hearsay.ui.model.narration.claim.RuleValue;
+import hearsay.ui.model.narration.claim.VerdictText;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The claim of a [Verdict]. Lost writes that were never confirmed break no promise, so they are
+/// left out of the verdict and the total.
+///
+/// @param unconfirmedLost those writes, by node
+/// @param concerned the nodes that the verdict or its details name
+public record Convergence(
+    Verdict verdict,
+    VerdictText wording,
+    Total total,
+    Map<String, Tally> unconfirmedLost,
+    List<String> concerned)
+    implements CounterClaim {
+
+  public static Convergence of(ClusterSnapshot now) {
+    var unconfirmed = Anomalies.unconfirmedLost(now);
+    var gone = PnOperations.sum(unconfirmed);
+    var total =
+        new Total(
+            now.operations().increments().subtract(BigInteger.valueOf(gone.increments())),
+            now.operations().decrements().subtract(BigInteger.valueOf(gone.decrements())),
+            unconfirmed.isEmpty() ? lost(now) : Map.of(),
+            now.external().isAllLocal());
+    var verdict = verdict(now, !unconfirmed.isEmpty());
+    var hasExternalNodes = now.nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
+    var joining =
+        verdict instanceof Verdict.Spreading && now.rule().hasAntiEntropy()
+            ? now.joining()
+            : List.<String>of();
+    var wording =
+        VerdictText.of(
+                verdict, total.increments(), total.decrements(), total.lost(), total.isAlone())
+            .withPartition(now)
+            .unlessOutranked(verdict, now)
+            .withRemovals(verdict, now.nodes().keySet())
+            .withJoining(joining)
+            .withMean(verdict, now)
+            .withDissent(hasExternalNodes ? Explanation.disagreementText(now) : "")
+            .withBug(now.environment().bug());
+    var concerned =
+        Stream.of(
+            Mentions.of(verdict, now),
+            total.nodes(),
+            joining.size() == 1 ? joining : List.<String>of(),
+            hasExternalNodes ? Mentions.listed(Explanation.dissenters(now)) : List.<String>of());
+    return new Convergence(verdict, wording, total, unconfirmed, Mentions.all(concerned));
+  }
+
+  @Override
+  public Kind kind() {
+    return wording.kind();
+  }
+
+  /// Returns the verdict, counting external nodes as converged if they agree with the local nodes.
+  private static Verdict verdict(ClusterSnapshot now, boolean isLossUnconfirmed) {
+    var own = Verdict.of(now);
+    if (own instanceof Verdict.HeldOnlyByCrashed(var held, _) && isLossUnconfirmed) {
+      return new Verdict.HeldOnlyByCrashed(held);
+    }
+    if (own instanceof Verdict.Converged
+        || (own instanceof Verdict.LostWithCrash && isLossUnconfirmed)) {
+      var running = now.running();
+      return new Verdict.Converged(
+          running.size() + Explanation.countAgreeingExternal(now),
+          RuleValue.number(running.getFirst().state()));
+    }
+    return own;
+  }
+
+  /// Each node's snapshot records its lost updates, which saves the search unless one was removed.
+  private static Map<String, Tally> lost(ClusterSnapshot now) {
+    if (now.operations().acknowledged().keySet().stream()
+        .anyMatch(actor -> !now.nodes().containsKey(actor.name()))) {
+      return Anomalies.lostUpdates(now);
+    }
+    var lost = new TreeMap<String, Tally>(NodeNames.ORDER);
+    for (var node : now.nodes().values()) {
+      if (!node.lost().equals(Tally.ZERO)) {
+        lost.put(node.name(), node.lost());
+      }
+    }
+    return lost;
+  }
+}

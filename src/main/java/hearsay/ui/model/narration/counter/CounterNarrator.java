@@ -1,0 +1,180 @@
+package hearsay.ui.model.narration.counter;
+
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.engine.node.InjectedBug;
+import hearsay.journal.description.Replicas;
+import hearsay.journal.event.JournalEvent.NodeStarted;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.DataNarrator;
+import hearsay.ui.model.narration.claim.RuleValue;
+import hearsay.ui.model.narration.claim.StatusInput;
+import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.narration.claim.UpdateSummary;
+import hearsay.ui.model.narration.manual.ManualAnomalies;
+import hearsay.ui.model.narration.spread.SpreadNarrator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds the [CounterClaim]s that hold at one moment.
+public final class CounterNarrator implements DataNarrator {
+  private static final Texts TEXTS = Texts.of(CounterNarrator.class);
+
+  /// The largest cluster whose nodes all have a + button in a window of the usual size.
+  private static final int MAX_WITH_BUTTONS = 12;
+
+  private final StatusInput situation;
+  private final ClusterSnapshot now;
+  private final Convergence convergence;
+  private final Optional<Claim> merged;
+
+  public CounterNarrator(StatusInput situation) {
+    this.situation = situation;
+    now = situation.now();
+    convergence = Convergence.of(now);
+    merged =
+        now.running().isEmpty()
+            ? Optional.empty()
+            : MergeText.headline(now)
+                .map(
+                    text ->
+                        new CounterClaim.Merged(
+                            RuleValue.number(now.running().getFirst().state()), text));
+  }
+
+  @Override
+  public Verdict verdict() {
+    return convergence.verdict();
+  }
+
+  @Override
+  public Optional<Claim> claim(Topic topic) {
+    return switch (topic) {
+      case STEP_ANOMALY -> situation.step().flatMap(step -> ManualAnomalies.ofCounter(step, now));
+      case INVITATION ->
+          Claim.when(
+              isUntouched(), new CounterClaim.Invitation(now.nodes().size() > MAX_WITH_BUTTONS));
+      case HEALED -> merged;
+      case VERDICT -> Optional.of(convergence);
+      case UNCONFIRMED_LOSS -> situation.down().flatMap(it -> unconfirmedLostWith(it.node()));
+      case MERGE -> merging();
+      case SPREAD -> SpreadNarrator.claim(situation, this::spread);
+      case NODE_CHANGE ->
+          situation.restart().map(it -> new ClusterClaim.Restarted(it.node(), restartText(it)));
+      case RECONNECTED -> Optional.of(new ClusterClaim.Reconnected());
+      case INTRODUCTION -> Claim.when(bug().isEmpty(), new CounterClaim.Replicated());
+      case DETAILS -> Optional.of(new CounterClaim.Explained(convergence));
+      case SETUP ->
+          now.rule().type().hasHistory()
+              ? bug()
+              : Optional.of(new CounterClaim.Setup(InjectedBug.NONE));
+      case DELIVERY -> delivered();
+      case LOSS -> Claim.when(!convergence.total().lost().isEmpty(), convergence.total());
+      default -> Optional.empty();
+    };
+  }
+
+  private boolean isUntouched() {
+    return now.operations().increments().add(now.operations().decrements()).signum() == 0
+        && now.running().stream().allMatch(node -> node.state().version().signum() == 0);
+  }
+
+  /// The arithmetic of the merge after a healed partition, or else that of a recent delivery.
+  private Optional<Claim> merging() {
+    var hasEntries = now.rule().type().hasHistory();
+    if (merged.isPresent() && situation.recent().nodeChange().isEmpty()) {
+      return hasEntries
+          ? Optional.of(MergeText.maxima(situation.recent().merges(), now))
+              .filter(terms -> !terms.isEmpty())
+              .map(CounterClaim.Maxima::new)
+          : delivered().or(() -> merged);
+    }
+    // The outcome of concurrent updates matters more than the last of their deliveries.
+    var isResult = hasEntries && situation.updates().size() > 1 && now.isAgreed();
+    return delivered().filter(_ -> !isResult || !situation.recent().isUpdateNewer());
+  }
+
+  private Optional<Claim> delivered() {
+    return situation
+        .arrival()
+        .flatMap(
+            it ->
+                MergeText.narrate(it.delivery(), it.message(), now)
+                    .map(text -> new CounterClaim.Arrival(it.delivery(), text)));
+  }
+
+  private UpdateSummary spread() {
+    return situation
+        .external()
+        .map(brought -> SpreadNarrator.of(brought, now))
+        .orElseGet(() -> SpreadNarrator.of(situation.updates(), now));
+  }
+
+  /// The unconfirmed writes that were lost, if the node that is down held any of them.
+  private Optional<Claim> unconfirmedLostWith(String down) {
+    var lost = convergence.unconfirmedLost();
+    return now.node(down)
+        .filter(_ -> !lost.isEmpty())
+        .filter(node -> !PnOperations.stored(now).covers(PnOperations.of(node.state())))
+        .map(_ -> new CounterClaim.UnconfirmedLost(lost));
+  }
+
+  /// The details of the verdict already include the bug and the total.
+  @Override
+  public List<Claim> totals(Claim line) {
+    return line instanceof CounterClaim.Explained
+        ? List.of()
+        : Stream.concat(bug().stream(), total().stream()).toList();
+  }
+
+  /// The correct value while the nodes differ. Under quorums it would count unconfirmed writes.
+  private Optional<Claim> total() {
+    var isDiffering =
+        convergence.verdict() instanceof Verdict.Spreading
+            || convergence.verdict() instanceof Verdict.Partitioned
+            || convergence.verdict() instanceof Verdict.Miscounted;
+    var total = convergence.total();
+    return isDiffering && (!now.consistency().waitsForWrites() || !total.lost().isEmpty())
+        ? Optional.of(total)
+        : Optional.empty();
+  }
+
+  private Optional<Claim> bug() {
+    var bug = now.environment().bug();
+    return bug == InjectedBug.NONE ? Optional.empty() : Optional.of(new CounterClaim.Setup(bug));
+  }
+
+  private Phrase restartText(NodeStarted back) {
+    var node = back.node();
+    if (now.environment().isLogged()) {
+      return TEXTS.phrase("back.log", node, back.state().version());
+    }
+    var willCatchUp =
+        !now.isManual() && now.rule().hasAntiEntropy() && isBehindItsPeers(node) ? 1 : 0;
+    if (!now.rule().type().hasHistory()) {
+      return TEXTS.phrase("back.empty", node, willCatchUp);
+    }
+    if (now.environment().isAmnesiac()) {
+      return TEXTS.phrase("back.amnesia", node);
+    }
+    var entry = Replicas.of(now).label(back.actor());
+    return entry.equals(node)
+        ? TEXTS.phrase("back.new", node, willCatchUp)
+        : TEXTS.phrase("back.entry", node, entry);
+  }
+
+  private boolean isBehindItsPeers(String node) {
+    var own = now.node(node).orElseThrow().state().version();
+    return now.groups().stream()
+        .map(Group::members)
+        .filter(members -> members.contains(node))
+        .flatMap(members -> members.stream().flatMap(name -> now.node(name).stream()))
+        .anyMatch(member -> member.state().version().compareTo(own) > 0);
+  }
+}

@@ -1,0 +1,188 @@
+package hearsay.ui.model.narration.counter;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CustomCounterState;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.node.peer.Reception;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.description.Entry;
+import hearsay.journal.description.Replicas;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.narration.claim.RuleValue;
+import hearsay.ui.model.narration.claim.UpdateSummary;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/// Spells out the arithmetic of a counter's merge, with the figures that the node cards show.
+public final class MergeText {
+  private static final Texts TEXTS = Texts.of(MergeText.class);
+
+  /// The maximum number of `max` terms in one line.
+  private static final int MAX_TERMS = 2;
+
+  private MergeText() {}
+
+  /// One term of a merge: a replica's `own` count for an entry, and the count that it `received`.
+  public record Maximum(Entry entry, boolean isDecrements, long own, long received) {
+    String text() {
+      // Digit grouping would make the comma between the arguments ambiguous.
+      var formula = "max(" + own + ", " + received + ") = " + Math.max(own, received);
+      return TEXTS.get(
+          isDecrements ? "merge.decrements" : "merge.increments", entry.label(), formula);
+    }
+  }
+
+  /// Finds the first few entries of the agreed state that the deliveries raised to their counts.
+  static List<Maximum> maxima(List<FrameDelivered> deliveries, ClusterSnapshot now) {
+    var agreed = PnOperations.of(now.running().getFirst().state());
+    return Replicas.of(now).entries(agreed).stream()
+        .flatMap(
+            entry ->
+                deliveries.stream()
+                    .filter(it -> tally(it.after(), entry).equals(tally(agreed, entry)))
+                    .flatMap(it -> terms(entry, tally(it.before(), entry), true).stream())
+                    .limit(1))
+        .limit(MAX_TERMS)
+        .toList();
+  }
+
+  private static Tally tally(ReplicaState state, Entry entry) {
+    return PnOperations.of(state).tally(entry.actor());
+  }
+
+  static String listed(List<Maximum> terms) {
+    return terms.stream().limit(MAX_TERMS).map(Maximum::text).collect(Collectors.joining("; "));
+  }
+
+  /// Returns the nodes whose entries [#listed] names.
+  static List<String> owners(List<Maximum> terms) {
+    return terms.stream().limit(MAX_TERMS).map(it -> it.entry().actor().name()).distinct().toList();
+  }
+
+  /// Returns the sum of the merged entries once the nodes agree after a healed partition. For a
+  /// versioned counter that has lost updates, names the version that won instead.
+  public static Optional<String> headline(ClusterSnapshot now) {
+    var merge = now.partitionMerge();
+    if (merge == null || now.groups().size() != 1 || !hasCorrectMerge(now) || !now.isAgreed()) {
+      return Optional.empty();
+    }
+    var state = now.running().getFirst().state();
+    return switch (state) {
+      case PnCounter counter ->
+          merge.contributions().isEmpty() ? Optional.empty() : Optional.of(merged(counter, now));
+      case VersionedCounter _ ->
+          Verdict.of(now) instanceof Verdict.AgreeButWrong
+              ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
+              : Optional.empty();
+      case CartState _, CustomCounterState _ -> Optional.empty();
+    };
+  }
+
+  private static String merged(PnCounter state, ClusterSnapshot now) {
+    var total = NodeNames.number(state.value());
+    var merged =
+        state.size() > Replicas.MAX_ROW_ENTRIES
+            ? TEXTS.get("merge.many", state.size(), total)
+            : sum(Replicas.of(now).entries(state), total);
+    var updates = now.operations();
+    var isComplete =
+        now.external().isAllLocal()
+            && state.value().equals(updates.value())
+            && state.version().equals(updates.increments().add(updates.decrements()));
+    var hasUnconfirmed =
+        now.requests().unknown() + now.requests().pending() > 0
+            && !PnOperations.of(now.confirmedState()).covers(state);
+    return isComplete
+        ? TEXTS.get(hasUnconfirmed ? "merge.unconfirmed" : "merge.complete", merged)
+        : merged;
+  }
+
+  /// Explains what a delivered message did to its receiver. The result is empty if nothing was
+  /// merged, as with a digest, or if an injected bug has replaced the merge rule.
+  static Optional<UpdateSummary> narrate(
+      FrameDelivered delivery, Message message, ClusterSnapshot now) {
+    if (!hasCorrectMerge(now)) {
+      return Optional.empty();
+    }
+    var receiver = UpdateSummary.names(List.of(delivery.link().to()), now);
+    var isChange = delivery.reception() == Reception.CHANGED;
+    if (isChange && !delivery.before().rule().type().hasHistory()) {
+      return Optional.of(
+          UpdateSummary.sentence(
+              "merge.overwrite", receiver, pair(delivery.before()), pair(delivery.after())));
+    }
+    var before = PnOperations.of(delivery.before());
+    var carried = PnOperations.carried(message);
+    var isPlainMerge = isChange || delivery.reception() == Reception.KNEW;
+    if (carried.isEmpty() || !isPlainMerge || !before.merge(carried).equals(delivery.after())) {
+      return Optional.empty();
+    }
+    var terms = new ArrayList<Maximum>();
+    for (var entry : Replicas.of(now).entries(carried)) {
+      terms.addAll(terms(entry, before.tally(entry.actor()), isChange));
+    }
+    var listed = listed(terms);
+    var all =
+        terms.size() > MAX_TERMS
+            ? TEXTS.get("merge.more", listed, terms.size() - MAX_TERMS)
+            : listed;
+    return terms.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            UpdateSummary.sentence(
+                isChange ? "merge.changed" : "merge.redundant",
+                receiver,
+                new UpdateSummary(all, owners(terms))));
+  }
+
+  private static boolean hasCorrectMerge(ClusterSnapshot now) {
+    return !now.environment().bug().affectsMerge() && !now.isTraced();
+  }
+
+  /// Increments and decrements are merged separately, so each gets its own term.
+  private static List<Maximum> terms(Entry sent, Tally own, boolean isChangesOnly) {
+    var floor = isChangesOnly ? own : Tally.ZERO;
+    var terms = new ArrayList<Maximum>();
+    if (sent.increments() > floor.increments()) {
+      terms.add(new Maximum(sent, false, own.increments(), sent.increments()));
+    }
+    if (sent.decrements() > floor.decrements()) {
+      terms.add(new Maximum(sent, true, own.decrements(), sent.decrements()));
+    }
+    return terms;
+  }
+
+  private static String pair(ReplicaState state) {
+    return TEXTS.get(
+        "merge.pair", state.version().toString(), NodeNames.number(RuleValue.number(state)));
+  }
+
+  private static String sum(List<Entry> entries, String total) {
+    var figures =
+        entries.stream()
+            .flatMapToLong(entry -> LongStream.of(entry.increments(), -entry.decrements()))
+            .filter(figure -> figure != 0)
+            .mapToObj(BigInteger::valueOf)
+            .toList();
+    if (figures.size() < 2) {
+      return TEXTS.get("merge.single", total);
+    }
+    var sum = new StringBuilder(NodeNames.number(figures.getFirst()));
+    for (var figure : figures.subList(1, figures.size())) {
+      sum.append(figure.signum() < 0 ? " − " : " + ").append(NodeNames.number(figure.abs()));
+    }
+    return TEXTS.get("merge.sum", sum + " = " + total);
+  }
+}

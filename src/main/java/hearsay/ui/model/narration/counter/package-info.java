@@ -1,0 +1,2 @@
+/// Narrates the counters that merge their states.
+package hearsay.ui.model.narration.counter;

@@ -1,0 +1,2 @@
+/// Narrates the user's steps in manual mode.
+package hearsay.ui.model.narration.manual;

@@ -1,0 +1,2 @@
+/// Narrates the operation-based counter.
+package hearsay.ui.model.narration.operations;
