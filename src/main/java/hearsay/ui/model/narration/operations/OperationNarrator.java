@@ -120,8 +120,8 @@ public record OperationNarrator(StatusInput situation, OperationFacts facts, Dat
     var released = delivered().filter(it -> it.kind() == Kind.BUFFERING);
     if (released.isPresent()) {
       return Optional.of(released.get());
-    } else if (ordering().orElse(null) instanceof OperationClaim headline) {
-      return Optional.of(new OperationClaim.Reason(headline));
+    } else if (ordering().isPresent()) {
+      return ordering().map(OperationClaim.Reason::new);
     } else if (verdict() instanceof Verdict.Miscounted) {
       var isRestart = situation.restart().isPresent();
       return facts.standing().findFirst().filter(_ -> !isRestart).map(OperationClaim.Reason::new);
