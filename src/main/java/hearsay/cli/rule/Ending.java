@@ -12,7 +12,6 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStep;
-import hearsay.verify.rule.StoryClocks;
 import hearsay.verify.rule.Value;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -21,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /// What `rule play` prints about the end of a story.
 ///
@@ -79,17 +79,27 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
     if (!node.isRunning()) {
       return Node.of(node.name(), null, null, null);
     }
-    var shown =
-        switch (node.state()) {
-          case CartState cart -> new Value.Items(cart.items());
-          case CounterState counter -> new Value.Total(counter.value());
-        };
-    return Node.of(node.name(), shown, null, report);
+    return Node.of(node.name(), shown(node), null, report);
   }
 
-  void print(PrintWriter out, @Nullable StoryClocks clocks) {
+  static Value shown(NodeSnapshot node) {
+    return switch (node.state()) {
+      case CartState cart -> new Value.Items(cart.items());
+      case CounterState counter -> new Value.Total(counter.value());
+    };
+  }
+
+  static void put(ObjectNode json, String field, @Nullable Value value) {
+    switch (value) {
+      case null -> json.putNull(field);
+      case Value.Items items -> items.keywords().forEach(json.putArray(field)::add);
+      case Value.Total(var total) -> json.put(field, total);
+    }
+  }
+
+  void print(PrintWriter out, @Nullable ClockTable clocks) {
     if (clocks != null) {
-      ClockTable.lines(clocks).forEach(out::println);
+      clocks.lines().forEach(out::println);
       out.println();
     }
     for (var node : nodes) {
@@ -106,16 +116,10 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
     }
   }
 
-  void printJson(PrintWriter out, @Nullable StoryClocks clocks) {
+  void printJson(PrintWriter out, @Nullable ClockTable clocks) {
     var root = Json.object();
     var values = root.putObject("nodes");
-    for (var node : nodes) {
-      switch (node.shown()) {
-        case null -> values.putNull(node.name());
-        case Value.Items items -> items.keywords().forEach(values.putArray(node.name())::add);
-        case Value.Total(var total) -> values.put(node.name(), total);
-      }
-    }
+    nodes.forEach(node -> put(values, node.name(), node.shown()));
     if (hasBuffers) {
       var buffers = root.putObject("buffered");
       nodes.stream()
@@ -128,7 +132,7 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
           it -> results.addObject().put("node", it.node()).put("value", it.value().orElse(null)));
     }
     if (clocks != null) {
-      ClockTable.addTo(root, clocks);
+      clocks.addTo(root);
     }
     ConsoleWriter.printJson(out, root);
   }

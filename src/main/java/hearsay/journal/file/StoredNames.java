@@ -247,7 +247,7 @@ public final class StoredNames {
   // Steps
   static {
     subtype(JournalEvent.Stepped.class, "Stepped", "step begin");
-    subtype(JournalEvent.EventNamed.class, "EventNamed", "position name");
+    subtype(JournalEvent.EventNamed.class, "EventNamed", "target name");
     subtype(Step.Local.class, "Local", "node name");
     subtype(Step.Operate.class, "Operate", "node operation clockMillis");
     subtype(Step.Together.class, "Together", "operations clockMillis");
@@ -325,10 +325,7 @@ public final class StoredNames {
 
   // Enums
   static {
-    members(
-        Rule.class,
-        "PN PART0 LWW SIBLINGS OR_SET CUSTOM_COUNTER CUSTOM_CART OPERATIONS_ARRIVAL OPERATIONS_FIFO"
-            + " OPERATIONS_CAUSAL");
+    MEMBERS.put(Rule.class, Stream.of(Rule.values()).map(Rule::recordedName).toList());
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
     members(
         MessageKind.class,

@@ -34,7 +34,6 @@ public final class DeliveryReport {
   private final BroadcastLedger ledger;
   private final Function<String, ActorId> replicas;
   private final Function<PnCounter, String> vectors;
-  private final List<Integer> released = new ArrayList<>();
 
   public DeliveryReport(Broadcasts end) {
     order = end.order();
@@ -52,7 +51,7 @@ public final class DeliveryReport {
       var before = now.state(step.node()).applied();
       now = now.then(step);
       var after = now.state(step.node()).applied();
-      released.add(Math.max(0, after.size() - before.size() - 1));
+
       if (step instanceof ModelStep.Apply) {
         var name =
             step.sent().isPresent() ? ModelStep.messageName(step.sent().getAsInt()) : "" + step;
@@ -71,11 +70,6 @@ public final class DeliveryReport {
     }
     ledger = made;
     vectors = vector -> text(vector, story.nodes());
-  }
-
-  /// Returns how many operations the model's step with this index delivered from a buffer.
-  public int released(int step) {
-    return released.get(step);
   }
 
   /// Returns the messages in a node's buffer, oldest arrival first.

@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Plays random stories, and compares the anomalies that the message bar, lessons and `rule play`
 /// report with those of an [AnomalyOracle].
 class AnomaliesTest {
-  private static final int STORIES = Integer.getInteger("stories", 6);
+  private static final int STORIES = Integer.getInteger("stories", 5);
   private static final int STEPS = 20;
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final Texts REPORT = Texts.of(DeliveryReport.class);

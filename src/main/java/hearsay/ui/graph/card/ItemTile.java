@@ -55,7 +55,7 @@ final class ItemTile extends Pane {
       add.requestFocus();
     }
     add.setVisible(isRunning);
-    remove.setVisible(isRunning && slot.isInCart());
+    remove.setVisible(isRunning && slot.isRemovable());
     add.setDisable(isReadOnly);
     remove.setDisable(isReadOnly);
     var look = new Look(slot, box.width(), box.height(), em);
@@ -77,7 +77,7 @@ final class ItemTile extends Pane {
     add.resizeRelocate(left, top, size, size);
     if (isStacked) {
       remove.resizeRelocate(left, box.height() - inset - size, size, size);
-    } else if (slot.isInCart()) {
+    } else if (slot.isRemovable()) {
       left -= size + 1;
       remove.resizeRelocate(left, top, size, size);
     }
@@ -120,7 +120,7 @@ final class ItemTile extends Pane {
     }
     for (var i = 0; i < dotLines; i++) {
       var more = i == dotLines - 1 && dots.size() > dotLines ? "…" : "";
-      var dot = addLine(dots.get(i).text() + more, true, box, y + i * line, line);
+      var dot = addLine(dots.get(i).figure() + more, true, box, y + i * line, line);
       StateCell.colour(dot, dots.get(i).colour());
       dot.getStyleClass().add("item-dot");
     }
