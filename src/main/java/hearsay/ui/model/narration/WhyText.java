@@ -8,13 +8,20 @@ import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.event.StoredText;
-import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.format.JournalTimes;
+import hearsay.ui.model.narration.cart.CartWhy;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.Mentions;
+import hearsay.ui.model.narration.claim.QuorumSummary;
+import hearsay.ui.model.narration.custom.CustomWhy;
+import hearsay.ui.model.narration.manual.ManualClaim;
+import hearsay.ui.model.narration.operations.OperationClaim;
+import hearsay.ui.model.narration.operations.OperationFacts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -117,17 +124,17 @@ public record WhyText(List<String> lines, List<String> nodes) {
       lines.add(MANUAL.get("why.manual"));
     }
     var why = new WhyText(lines, nodes(verdict, examples, snapshot));
-    return snapshot.broadcasts().map(why::withOperations).orElse(why);
+    return OperationFacts.of(snapshot).map(why::withOperations).orElse(why);
   }
 
   /// Puts duplicates, losses and buffered operations first, and the order's guarantee last.
-  private WhyText withOperations(Broadcasts broadcasts) {
-    var claims = new OperationFacts(broadcasts).standing().limit(MAX_OPERATIONS).toList();
+  private WhyText withOperations(OperationFacts facts) {
+    var claims = facts.standing().limit(MAX_OPERATIONS).toList();
     var all = new ArrayList<String>();
     claims.forEach(
         it -> all.add(new ManualClaim.Account(List.of(it, new OperationClaim.Reason(it))).text()));
     all.addAll(lines);
-    all.add(OperationClaim.principle(broadcasts.order()));
+    all.add(OperationClaim.principle(facts.broadcasts().order()));
     return new WhyText(
         all, Mentions.all(Stream.concat(claims.stream().map(Claim::nodes), Stream.of(nodes))));
   }
@@ -199,12 +206,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
               isEnough ? "why.heal" : "why.heal.only",
               NodeNames.links(cut.heal().stream().map(snapshot::withDisplayNames).toList())));
     }
-    var down =
-        snapshot.nodes().values().stream()
-            .filter(NodeSnapshot::isDown)
-            .map(NodeSnapshot::name)
-            .sorted(NodeNames.ORDER)
-            .toList();
+    var down = snapshot.down().stream().map(NodeSnapshot::name).toList();
     var key = bug == InjectedBug.SILENCE ? "why.down.silent" : "why.down";
     return down.isEmpty() ? Optional.empty() : Optional.of(TEXTS.get(key, NodeNames.list(down)));
   }

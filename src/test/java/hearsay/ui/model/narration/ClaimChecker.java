@@ -12,7 +12,16 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
-import hearsay.ui.model.narration.VerdictText.Tone;
+import hearsay.ui.model.narration.cart.CartClaim;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.VerdictText.Tone;
+import hearsay.ui.model.narration.counter.Convergence;
+import hearsay.ui.model.narration.counter.CounterClaim;
+import hearsay.ui.model.narration.counter.MergeText;
+import hearsay.ui.model.narration.custom.CustomClaim;
+import hearsay.ui.model.narration.manual.ManualClaim;
+import hearsay.ui.model.narration.operations.OperationClaim;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,6 +91,7 @@ final class ClaimChecker {
                 case CartClaim it -> throw new AssertionError("not a cart: " + it);
                 case OperationClaim it -> throw new AssertionError("sends states: " + it);
                 case CustomClaim it -> throw new AssertionError("not a custom rule: " + it);
+                default -> throw new AssertionError("unknown: " + claim);
               }
             });
     if (status.text().tone() == Tone.GOOD) {

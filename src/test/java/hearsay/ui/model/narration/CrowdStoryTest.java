@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
+import hearsay.ui.model.narration.spread.SpreadNarrator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,6 @@ class CrowdStoryTest {
   }
 
   private static String told(Story story) {
-    return UpdateSummary.of(List.of(), story.snapshot()).text();
+    return SpreadNarrator.of(List.of(), story.snapshot()).text();
   }
 }

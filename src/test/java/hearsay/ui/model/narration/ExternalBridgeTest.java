@@ -13,6 +13,8 @@ import hearsay.journal.Story;
 import hearsay.journal.analysis.LatestUpdates;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.ui.model.narration.counter.Convergence;
+import hearsay.ui.model.narration.spread.SpreadNarrator;
 import org.junit.jupiter.api.Test;
 
 /// The status of a partition that external nodes may bridge.
@@ -53,7 +55,7 @@ class ExternalBridgeTest {
     var journal = story.spread(1);
     var news = LatestUpdates.before(journal, journal.end()).spreads();
 
-    assertThat(UpdateSummary.of(news, story.snapshot()).text())
+    assertThat(SpreadNarrator.of(news, story.snapshot()).text())
         .isEqualTo(LAB.text("story.tells.one", "n1", "guest"));
   }
 
