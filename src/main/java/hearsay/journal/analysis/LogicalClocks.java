@@ -23,12 +23,7 @@ public final class LogicalClocks {
   private final Map<String, Integer> indexes = new LinkedHashMap<>();
   private final Map<String, Timestamp> latest = new HashMap<>();
 
-  /// Counts a local event or a send.
-  public Tick tick(String node) {
-    return tick(node, List.of());
-  }
-
-  /// Counts an event that receives messages, given the times that these clocks gave their sends.
+  /// Counts an event, given the times that these clocks gave the sends of what it receives.
   public Tick tick(String node, List<Timestamp> received) {
     int own = index(node);
     var counts = Arrays.copyOf(now(node).counts, indexes.size());

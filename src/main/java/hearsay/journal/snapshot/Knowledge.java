@@ -96,9 +96,7 @@ public record Knowledge(ClusterSnapshot snapshot) {
   /// Counts the updates that a node has applied. An operation that it applied twice counts twice,
   /// as in the vector on its card.
   ///
-  /// For an event, pass the node of the snapshot just after the event. An arrival that releases
-  /// buffered operations is one journal entry; step back through it with [UpdateCounts#without]. A
-  /// call takes at most one pass over the snapshot's recent acknowledgements.
+  /// For an event, pass the node of the snapshot just after the event. A call takes at most one pass over the snapshot's recent acknowledgements.
   public Optional<UpdateCounts> version(NodeSnapshot node) {
     if (node.isExternal() || node.isTraced()) {
       return Optional.empty();

@@ -30,11 +30,4 @@ public record UpdateCounts(Map<String, Long> counts) {
   public List<Long> vector(List<String> nodes) {
     return nodes.stream().map(this::count).toList();
   }
-
-  /// Returns the vector before the last update of `author` was applied.
-  public UpdateCounts without(String author) {
-    var fewer = new HashMap<>(counts);
-    fewer.computeIfPresent(author, (_, count) -> count - 1);
-    return new UpdateCounts(fewer);
-  }
 }
