@@ -1,5 +1,6 @@
 package hearsay.cli.window;
 
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.option.PointInTimeConverter;
@@ -45,6 +46,8 @@ import picocli.CommandLine.Spec;
 public final class ExportCommand implements Callable<Integer> {
   private static final String STANDARD_OUTPUT = "-";
 
+  private static final int MAX_SCALE = 8;
+
   @Spec private CommandSpec spec;
 
   @Parameters(paramLabel = "FILE", descriptionKey = "session")
@@ -65,6 +68,9 @@ public final class ExportCommand implements Callable<Integer> {
   @Option(names = "--labels", paramLabel = "LABELS")
   private @Nullable EventLabels labels;
 
+  @Option(names = "--blank")
+  private boolean isBlank;
+
   @Option(names = "--at", paramLabel = "TIME", converter = PointInTimeConverter.class)
   private @Nullable PointInTime at;
 
@@ -80,11 +86,14 @@ public final class ExportCommand implements Callable<Integer> {
   @Option(names = "--dark")
   private boolean isDark;
 
-  @Option(names = "--width", paramLabel = "PIXELS", defaultValue = "1280")
-  private int width;
+  @Option(names = "--width", paramLabel = "PIXELS")
+  private @Nullable Integer width;
 
-  @Option(names = "--height", paramLabel = "PIXELS", defaultValue = "800")
-  private int height;
+  @Option(names = "--height", paramLabel = "PIXELS")
+  private @Nullable Integer height;
+
+  @Option(names = "--scale", paramLabel = "FACTOR")
+  private double scale = 1;
 
   @Override
   public Integer call() throws IOException {
@@ -153,7 +162,10 @@ public final class ExportCommand implements Callable<Integer> {
     if (rule != null && !isStory()) {
       throw Usage.error(spec, "export.rule");
     }
-    if (labels != null) {
+    if (!(scale >= 1 && scale <= MAX_SCALE) || (scale != 1 && format != ExportFormat.PNG)) {
+      throw Usage.error(spec, "export.scale", MAX_SCALE);
+    }
+    if (labels != null || isBlank) {
       var hasView = spec.commandLine().getParseResult().hasMatchedOption("--view");
       if (!format.isPicture() || (hasView && view != PictureExport.View.DIAGRAM)) {
         throw Usage.error(spec, "export.labels");
@@ -162,11 +174,16 @@ public final class ExportCommand implements Callable<Integer> {
     }
     if (format.isPicture()) {
       try {
-        new PictureExport.Options(width, height, isDark, 0, 0, 0);
+        new PictureExport.Options(side(width), side(height), isDark, 0, 0, 0);
       } catch (IllegalArgumentException e) {
         throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
       }
     }
+  }
+
+  /// Returns 0 for a side that is left to the content, and -1 for an explicit 0, which is invalid.
+  private static int side(@Nullable Integer pixels) {
+    return pixels == null ? 0 : pixels == 0 ? -1 : pixels;
   }
 
   private void checkTarget(Path target) throws IOException {
@@ -251,15 +268,16 @@ public final class ExportCommand implements Callable<Integer> {
     var last = positionOr(to, journal, Math.max(first, journal.end()));
     var options =
         new PictureExport.Options(
-            width,
-            height,
+            side(width),
+            side(height),
+            scale,
             isDark,
             positionOr(at, journal, last),
             at == null ? 0 : at.wallMillisIn(journal),
             first,
             last,
             OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(
-                labels == null ? EventLabels.NONE : labels),
+                Labelling.of(labels == null ? EventLabels.NONE : labels, isBlank)),
             isPlain ? null : baseName());
     var note = PictureExport.write(session, format.picture(), view, options, target, part -> {});
     if (!note.isEmpty()) {

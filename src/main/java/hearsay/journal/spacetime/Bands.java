@@ -1,5 +1,9 @@
 package hearsay.journal.spacetime;
 
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.NavigableMap;
+import hearsay.base.text.Detail;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -24,8 +28,16 @@ public final class Bands {
   /// The maximum number of bands kept; the oldest bands are dropped first.
   private static final int MAX_BANDS = 2_000;
 
+  private static final Detail CUT = Detail.of("cut");
+
   private final LongFunction<List<Group>> groupsAt;
   private final List<Interval> bands = new ArrayList<>();
+
+  /// The positions of losses on a cut link, and those of the cuts. A link loses its messages just
+  /// before the journal records that it is cut, so the latest losses may not have their cut yet.
+  private final NavigableMap<Long, Long> cuts = new TreeMap<>();
+
+  private final List<Long> losses = new ArrayList<>();
 
   /// The journal position at which the current batch of link changes began, or -1 between batches.
   private long changeFrom = -1;
@@ -59,6 +71,7 @@ public final class Bands {
     if (changeFrom >= 0 && isSeparateChange(entry)) {
       completeChange();
     }
+    followLosses(entry);
     switch (entry.event()) {
       case JournalEvent.Paused _ ->
           begin(Interval.Kind.PAUSE, entry.position(), entry.atNanos(), PartitionSummary.NONE);
@@ -80,13 +93,33 @@ public final class Bands {
     }
   }
 
+  private void followLosses(JournalEntry entry) {
+    if (entry.event() instanceof JournalEvent.FrameLost lost && lost.reason().equals(CUT)) {
+      losses.add(entry.position());
+    } else if (entry.event() instanceof JournalEvent.LinkFaultsChanged(_, var faults)) {
+      if (faults.isSevered()) {
+        losses.forEach(loss -> cuts.put(loss, changeFrom < 0 ? entry.position() : changeFrom));
+      }
+      losses.clear();
+    } else if (entry.event() instanceof JournalEvent.Stepped || NodeMark.isMark(entry.event())) {
+      losses.clear();
+    }
+  }
+
+  /// Returns the position of the cut that caused the loss at a position, if a cut did.
+  public OptionalLong cutThatLost(long position) {
+    var cut = cuts.get(position);
+    return cut == null ? OptionalLong.empty() : OptionalLong.of(cut);
+  }
+
   boolean beginsChange(JournalEntry entry) {
     return entry.event() instanceof JournalEvent.LinkFaultsChanged
         && (changeFrom < 0 || isSeparateChange(entry));
   }
 
   private boolean isSeparateChange(JournalEntry entry) {
-    return entry.wallMillis() - changeMillis > CHANGE_MILLIS
+    return entry.event() instanceof JournalEvent.Stepped
+        || entry.wallMillis() - changeMillis > CHANGE_MILLIS
         || entry.atNanos() - changeNanos > CHANGE_NANOS;
   }
 
@@ -148,5 +181,6 @@ public final class Bands {
 
   void forgetBefore(long position) {
     bands.removeIf(band -> band.toPosition() < position);
+    cuts.headMap(position).clear();
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.journal.spacetime;
 
+import java.util.function.UnaryOperator;
 import hearsay.base.text.Texts;
 
 /// A period during which a node or the cluster is in one state, such as crashed or paused.
@@ -35,12 +36,12 @@ public record Interval(
     return new Interval(kind, fromPosition, fromNanos, position, nanos, sides);
   }
 
-  public String text() {
-    return kind == Kind.PAUSE ? TEXTS.get("paused") : sides.text();
+  public String text(UnaryOperator<String> titles) {
+    return kind == Kind.PAUSE ? TEXTS.get("paused") : sides.text(titles);
   }
 
   /// Returns a short label for a band that is too narrow for the full text.
-  public String shortText() {
-    return sides.letters().isEmpty() ? text() : sides.letters();
+  public String shortText(UnaryOperator<String> titles) {
+    return kind == Kind.PAUSE ? text(titles) : sides.shortText(titles);
   }
 }

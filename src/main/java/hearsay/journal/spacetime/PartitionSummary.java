@@ -1,5 +1,7 @@
 package hearsay.journal.spacetime;
 
+import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Group;
@@ -7,52 +9,50 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A summary of a network partition. The diagram starts a new band when the summary changes.
-///
-/// @param letters the labels of the partition sides; empty if there are too many sides
-/// @param receivers in a one-way partition, the sides that still receive messages; otherwise empty
-/// @param senders in a one-way partition, the sides whose messages still reach `receivers`
-record PartitionSummary(int count, String letters, List<String> receivers, List<String> senders) {
-  static final PartitionSummary NONE = new PartitionSummary(0, "", List.of(), List.of());
+/// The sides of a network partition. The diagram starts a new band when they change.
+record PartitionSummary(List<Group> sides) {
+  static final PartitionSummary NONE = new PartitionSummary(List.of());
 
   private static final Texts TEXTS = Texts.of(PartitionSummary.class);
 
-  private static final int MAX_LETTERS = 5;
+  /// The most sides, and the most nodes of a side, that are named.
+  private static final int MAX_NAMED = 5;
 
   static PartitionSummary of(List<Group> groups) {
-    if (groups.size() < 2) {
-      return NONE;
-    }
-    if (groups.size() > MAX_LETTERS) {
-      return new PartitionSummary(groups.size(), "", List.of(), List.of());
-    }
-    var letters = groups.stream().map(Group::letter).collect(Collectors.joining(" | "));
-    var receiving = groups.stream().filter(group -> !group.reachableFrom().isEmpty()).toList();
-    var sending = receiving.isEmpty() ? Set.<Integer>of() : receiving.getFirst().reachableFrom();
-    return new PartitionSummary(
-        groups.size(),
-        letters,
-        receiving.stream()
-            .filter(group -> group.reachableFrom().containsAll(sending))
-            .map(Group::letter)
-            .toList(),
-        sending.stream().sorted().map(index -> Group.letter(index)).toList());
+    return groups.size() < 2 ? NONE : new PartitionSummary(List.copyOf(groups));
   }
 
-  String text() {
-    if (count == 0) {
-      return "";
+  /// Names the sides by their nodes, as in "n1 n4 | n2 n3", or counts them if there are many.
+  String shortText(UnaryOperator<String> titles) {
+    return sides.size() > MAX_NAMED
+        ? TEXTS.get("partition.many", sides.size())
+        : String.join(" | ", names(_ -> true, titles));
+  }
+
+  String text(UnaryOperator<String> titles) {
+    if (sides.isEmpty() || sides.size() > MAX_NAMED) {
+      return shortText(titles);
     }
-    if (letters.isEmpty()) {
-      return TEXTS.get("partition.many", count);
+    var sending =
+        sides.stream().map(Group::reachableFrom).filter(it -> !it.isEmpty()).findFirst().orElse(null);
+    if (sending == null) {
+      return TEXTS.get("partition", shortText(titles));
     }
-    return receivers.isEmpty()
-        ? TEXTS.get("partition", letters)
-        : TEXTS.get(
-            "partition.one_way",
-            letters,
-            NodeNames.joinWithAnd(receivers),
-            NodeNames.joinWithAnd(senders),
-            receivers.size());
+    var receivers = names(side -> side.reachableFrom().containsAll(sending), titles);
+    return TEXTS.get(
+        "partition.one_way",
+        shortText(titles),
+        NodeNames.joinWithAnd(receivers),
+        NodeNames.joinWithAnd(names(side -> sending.contains(side.index()), titles)),
+        receivers.size());
+  }
+
+  private List<String> names(Predicate<Group> chosen, UnaryOperator<String> titles) {
+    return sides.stream().filter(chosen).map(side -> name(side, titles)).toList();
+  }
+
+  private static String name(Group side, UnaryOperator<String> titles) {
+    var nodes = NodeNames.sorted(side.members()).stream().map(titles).toList();
+    return nodes.size() > MAX_NAMED ? NodeNames.joinTruncated(nodes, 3) : String.join(" ", nodes);
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.ui.draw;
 
+import javafx.scene.Parent;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Group;
@@ -116,6 +117,17 @@ public final class PixelLayer extends Region {
       tiles.forEach(tile -> tile.show(whole));
     }
     isBaseNew = false;
+  }
+
+  /// Paints all layers at or below a node again, at another output scale.
+  public static void rescaleAll(Node node, double scale) {
+    if (node instanceof PixelLayer layer && !layer.tiles.isEmpty()) {
+      layer.fit(layer.getWidth(), layer.getHeight(), scale);
+      layer.drawBase(layer.basePainter);
+      layer.draw(layer.painter);
+    } else if (node instanceof Parent parent) {
+      parent.getChildrenUnmodifiable().forEach(child -> rescaleAll(child, scale));
+    }
   }
 
   void drawOn(Surface other) {

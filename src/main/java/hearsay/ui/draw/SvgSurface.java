@@ -1,5 +1,6 @@
 package hearsay.ui.draw;
 
+import java.util.regex.Pattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -9,6 +10,10 @@ import java.util.function.Supplier;
 public final class SvgSurface implements Surface {
   private static final int REGULAR = 400;
   private static final int BOLD = 700;
+
+  /// The text that pdfLaTeX prints as it is, without any package.
+  private static final Pattern SAFE_IN_LATEX =
+      Pattern.compile("(?!.*(--|''|,,))[A-Za-z0-9äöüÄÖÜßçÇğĞıİşŞ ()\\[\\]+=/*@.,:;!?'’…–-]*");
 
   private final StringBuilder out = new StringBuilder();
 
@@ -147,7 +152,11 @@ public final class SvgSurface implements Surface {
 
   /// @param weight the font weight from 100 to 900, where 400 is regular
   void text(String text, double x, double y, Anchor anchor, double size, int weight, int argb) {
-    out.append("<text");
+    var line = text.replace('−', '-');
+    // Inkscape hands text to LaTeX as source code. It also evaluates requiredFeatures, which
+    // browsers ignore, so it takes the outline of a text that LaTeX would refuse or misprint.
+    var isSafe = SAFE_IN_LATEX.matcher(line).matches();
+    out.append(isSafe ? "<text" : "<switch><text requiredFeatures=\"urn:hearsay:literal-text\"");
     number("x", x).number("y", y).number("font-size", size);
     if (weight != REGULAR) {
       number("font-weight", weight);
@@ -156,7 +165,11 @@ public final class SvgSurface implements Surface {
       attribute("text-anchor", anchor.name().toLowerCase(Locale.ROOT));
     }
     paint("fill", argb);
-    out.append('>').append(escaped(text)).append("</text>\n");
+    out.append('>').append(escaped(line)).append("</text>\n");
+    if (!isSafe) {
+      path(TextOutline.path(line, x, y, anchor, size, weight > REGULAR)).paint("fill", argb).end();
+      out.append("</switch>\n");
+    }
   }
 
   @Override

@@ -1,5 +1,9 @@
 package hearsay.ui.spacetime;
 
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.CheckMenuItem;
+import javafx.beans.property.BooleanProperty;
+import java.util.EnumSet;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
@@ -109,7 +113,7 @@ final class DiagramControls extends HBox {
     refresh(SelectionState.Highlight.NONE);
   }
 
-  static MenuButton labelMenu(ObservableValue<EventLabels> labels, Consumer<EventLabels> choose) {
+  static MenuButton labelMenu(ObservableValue<EventLabels> labels, Consumer<EventLabels> choose, BooleanProperty isBlank) {
     var menu = new MenuButton();
     menu.setId("diagramLabels");
     menu.setMinWidth(Region.USE_PREF_SIZE);
@@ -119,14 +123,29 @@ final class DiagramControls extends HBox {
         () -> labels.getValue() == EventLabels.NONE ? TEXTS.get("labels") : name(labels.getValue()),
         labels);
     var group = new ToggleGroup();
-    for (var choice : EventLabels.values()) {
+    for (var choice : EnumSet.complementOf(EnumSet.of(EventLabels.BOXES))) {
       var item = new RadioMenuItem();
       item.setToggleGroup(group);
       LocalizedBindings.bind(item.textProperty(), () -> name(choice));
-      item.setOnAction(_ -> choose.accept(choice));
+      item.setOnAction(
+          _ -> {
+            var staysBlank = isBlank.get() && choice != EventLabels.NONE;
+            choose.accept(choice);
+            isBlank.set(staysBlank);
+          });
       labels.subscribe(chosen -> item.setSelected(chosen == choice));
       menu.getItems().add(item);
     }
+    var boxes = new CheckMenuItem();
+    LocalizedBindings.bind(boxes.textProperty(), () -> name(EventLabels.BOXES));
+    boxes.selectedProperty().bindBidirectional(isBlank);
+    boxes.setOnAction(
+        _ -> {
+          if (labels.getValue() == EventLabels.NONE || labels.getValue() == EventLabels.BOXES) {
+            choose.accept(isBlank.get() ? EventLabels.BOXES : EventLabels.NONE);
+          }
+        });
+    menu.getItems().addAll(new SeparatorMenuItem(), boxes);
     return menu;
   }
 

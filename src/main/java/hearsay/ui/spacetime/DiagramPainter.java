@@ -62,7 +62,7 @@ public final class DiagramPainter {
     var dot = 0.5 * strokes.markRadius();
     frame.waits().forEach(it -> arrows.line(it.course(), 0.8 * dot, strokes.color(it), 1.5 * dot));
     frame.looseEnds().forEach(this::looseEnd);
-    frame.leaders().forEach(leader -> arrows.line(leader, 1, colors.muted(), 2));
+    frame.leaders().forEach(leader -> arrows.line(leader, 1, colors.ink(), 0));
     frame.events().forEach(this::event);
     frame.marks().forEach(this::mark);
     swatches();
@@ -241,7 +241,7 @@ public final class DiagramPainter {
     if (isRinged && (mark == null || mark.step() == null)) {
       surface.ring(shape.x(), shape.y(), strokes.markRadius() + 3.5, 2, colors.ink());
     }
-    if (mark == null) {
+    if (frame.marks().stream().noneMatch(it -> it.mark().equals(mark))) {
       surface.disc(shape.x(), shape.y(), strokes.eventRadius(), strokes.color(shape));
     }
   }
@@ -301,33 +301,27 @@ public final class DiagramPainter {
 
   private void label(DiagramLabel label) {
     if (label.role() == DiagramLabel.Role.BOX) {
-      var y = (label.top() + label.bottom()) / 2;
-      var half = (label.bottom() - label.top()) / 2;
-      surface.box(label.x(), y, label.width() / 2, half, 3, 0, colors.surface());
-      surface.box(label.x(), y, label.width() / 2, half, 3, 1.2, colors.ink());
+      var at = label.centre();
+      surface.box(at.x(), at.y(), label.width() / 2, label.height() / 2, 3, 0, colors.surface());
+      surface.box(at.x(), at.y(), label.width() / 2, label.height() / 2, 3, 1.2, colors.ink());
       return;
     }
-    // Clear the background: an arrow of the same colour could hide the minus sign of −1.
-    if (label.role() == DiagramLabel.Role.ACCENT || label.isOfEvent()) {
-      var height = 0.85 * label.size();
-      surface.fill(
-          label.left(),
-          label.y() + 1 - height,
-          label.width(),
-          height,
-          Argb.faded(colors.diagramBackground(), 0.8));
-    }
-    surface.text(
-        label.text(),
-        label.x(),
-        label.y(),
-        label.anchor(),
-        label.size(),
-        label.isBold(),
+    var color =
         switch (label.role()) {
-          case PLAIN, ACCENT, PARTITION, EVENT, BOX -> colors.ink();
+          case PLAIN, ACCENT, PARTITION, MESSAGE, EVENT, BOX -> colors.ink();
           case MUTED -> colors.muted();
           case CUT -> colors.cutText();
-        });
+        };
+    var y = label.y();
+    for (var line : label.text().lines().toList()) {
+      // Clear the background: an arrow of the same colour could hide the minus sign of −1.
+      if (label.role() == DiagramLabel.Role.ACCENT || label.isOfEvent()) {
+        var height = 0.85 * label.size();
+        var veil = Argb.faded(colors.diagramBackground(), 0.8);
+        surface.fill(label.left(), y + 1 - height, label.width(), height, veil);
+      }
+      surface.text(line, label.x(), y, label.anchor(), label.size(), label.isBold(), color);
+      y += DiagramLabel.LINE_EM * label.size();
+    }
   }
 }

@@ -1,5 +1,7 @@
 package hearsay.ui.spacetime;
 
+import hearsay.ui.spacetime.layout.LabelPlan;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
@@ -33,9 +35,19 @@ final class DiagramViewModel {
 
   private static final double MAX_SPACING = 40;
 
+  /// The ratio of diagram height to font size, used to enlarge the text of a tall diagram.
+  private static final double LINES_OF_TEXT = 38;
+
+  static final double LARGEST_EM = 24;
+
+  /// How much smaller than other text the labels may become before the diagram scrolls.
+  private static final double CROWDED_TEXT = 0.75;
+
+  private static final double SMALLEST_EM = 12;
+
   private Viewport viewport = new Viewport(Axis.ORDER, 0, DefaultSpan.STEPS, true);
   private FrameFilter filter = FrameFilter.UPDATES;
-  private EventLabels labels = EventLabels.NONE;
+  private Labelling labels = Labelling.NONE;
   private double spacing = 1;
 
   private double scroll;
@@ -47,6 +59,7 @@ final class DiagramViewModel {
   private boolean isHovered;
 
   private long laidOutEnd;
+  private double laidOutEm;
 
   /// The axis coordinate of the last event that passes the message filter.
   private double latestAt;
@@ -70,7 +83,7 @@ final class DiagramViewModel {
     return filter;
   }
 
-  void setLabels(EventLabels chosen) {
+  void setLabels(Labelling chosen) {
     isDirty = true;
     labels = chosen;
   }
@@ -91,20 +104,22 @@ final class DiagramViewModel {
 
   /// Lays out the diagram, or returns the previous layout if it can be reused.
   ///
-  /// @param em the font size in pixels
+  /// @param smallestEm the least usual font size in pixels
   /// @param outputScale physical pixels per logical pixel
   DiagramFrame frame(
       DiagramIndex newIndex,
       DiagramMoment moment,
       double width,
       double height,
-      double em,
+      double smallestEm,
       double outputScale) {
     var last = frame;
     if (last != null
         && index == newIndex
         && canReuse(newIndex, last, moment)
-        && last.plot().equals(DiagramLayout.plot(newIndex, width, height, em))) {
+        && last.plot().width() == width
+        && last.plot().height() == height
+        && laidOutEm == smallestEm) {
       reusedPulses++;
       return last;
     }
@@ -117,6 +132,7 @@ final class DiagramViewModel {
     boolean isNewTrace = traced >= 0 && traced != shownMoment.traced();
     shownMoment = moment;
     laidOutEnd = newIndex.end();
+    laidOutEm = smallestEm;
     if (index != newIndex) {
       index = newIndex;
       // Reset the zoom for a new run.
@@ -131,8 +147,15 @@ final class DiagramViewModel {
               : Math.max(viewport.span(), DefaultSpan.of(Axis.ORDER, newIndex));
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
     }
-    var plot = DiagramLayout.plot(newIndex, width, height, em);
     autoScroll(newIndex, moment);
+    var plan = new LabelPlan(newIndex, filter, labels, moment.focus().lines(), viewport);
+    var em = fontSize(plan, width, height, smallestEm);
+    if (!isUserAdjusted && !plan.spacing().isEven()) {
+      var span = plan.spanWithin(viewport, width / em);
+      viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
+      autoScroll(newIndex, moment);
+    }
+    var plot = DiagramLayout.plot(newIndex, width, height, em);
     if (isNewTrace && newIndex.coordinate(viewport.axis(), filter, traced) < viewport.from()) {
       show(traced);
     }
@@ -142,6 +165,18 @@ final class DiagramViewModel {
     spacing = Math.max(spacing, made.lanes().minSpacing());
     frame = made;
     return made;
+  }
+
+  /// Returns the font size in pixels, which is as large as the labels in view allow.
+  private double fontSize(LabelPlan plan, double width, double height, double smallest) {
+    if (plan.spacing().isEven()) {
+      var step = viewport.axis() == Axis.ORDER ? width / viewport.span() : 0;
+      var roomy = 2 * Math.floor(Math.min(step / 2, height / (4 * nodes().size() + 4)) / 2);
+      return Math.max(smallest, Math.min(Math.max(roomy, height / LINES_OF_TEXT), LARGEST_EM));
+    }
+    var fitting = Math.floor(Math.min(width / plan.width(viewport), height / plan.height(0)));
+    var least = Math.max(CROWDED_TEXT * smallest, Math.min(smallest, SMALLEST_EM));
+    return Math.clamp(fitting, least, Math.max(smallest, LARGEST_EM));
   }
 
   private boolean canReuse(DiagramIndex source, DiagramFrame last, DiagramMoment moment) {
@@ -312,7 +347,7 @@ final class DiagramViewModel {
   }
 
   List<DiagramControls.Sign> legend() {
-    return index == null ? List.of() : DiagramControls.signs(filter, index);
+    return index == null ? List.of() : DiagramControls.signs(filter, index).stream().limit(labels.isBlank() ? 1 : Long.MAX_VALUE).toList();
   }
 
   /// Returns all nodes, including those whose lines are hidden.

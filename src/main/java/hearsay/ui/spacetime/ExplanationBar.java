@@ -10,6 +10,7 @@ import javafx.scene.layout.VBox;
 final class ExplanationBar extends VBox {
   private final Label headline = new Label();
   private final Label detail = new Label();
+  private double shownWidth;
 
   ExplanationBar() {
     getStyleClass().add("diagram-explanation");
@@ -17,10 +18,7 @@ final class ExplanationBar extends VBox {
     headline.getStyleClass().add("headline");
     detail.setId("clockDetail");
     detail.setWrapText(true);
-    // A height that changed with the text would move the events away from the pointer.
     detail.setAlignment(Pos.TOP_LEFT);
-    detail.minHeightProperty().bind(detail.fontProperty().map(font -> 2.6 * font.getSize()));
-    detail.prefHeightProperty().bind(detail.minHeightProperty());
     setMinHeight(USE_PREF_SIZE);
     getChildren().addAll(headline, detail);
     Visibility.set(this, false);
@@ -28,7 +26,13 @@ final class ExplanationBar extends VBox {
 
   /// Shows or hides the text. `size` is its font size in pixels.
   void show(Optional<ClockExplanation> explanation, double size) {
-    setStyle("-fx-font-size: " + Math.round(size) + "px;");
+    var style = "-fx-font-size: " + Math.round(size) + "px;";
+    // The text may make the bar taller, but a height that went back and forth with it would move
+    // the events away from the pointer.
+    var isSameRoom = isVisible() && style.equals(getStyle()) && getWidth() == shownWidth;
+    detail.setMinHeight(Math.max(2.6 * size, isSameRoom ? detail.getHeight() : 0));
+    shownWidth = getWidth();
+    setStyle(style);
     Visibility.set(this, explanation.isPresent());
     headline.setText(explanation.map(ClockExplanation::headline).orElse(""));
     detail.setText(explanation.map(ClockExplanation::detail).orElse(""));

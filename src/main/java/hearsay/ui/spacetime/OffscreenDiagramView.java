@@ -1,5 +1,9 @@
 package hearsay.ui.spacetime;
 
+import javafx.geometry.Rectangle2D;
+import hearsay.ui.spacetime.layout.DiagramLabel;
+import hearsay.ui.spacetime.layout.LabelPlan;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
@@ -28,11 +32,24 @@ import javafx.scene.layout.Region;
 public final class OffscreenDiagramView {
   private static final Texts TEXTS = Texts.of(OffscreenDiagramView.class);
 
-  public record DisplayOptions(Axis axis, FrameFilter filter, Measure measure, EventLabels labels) {
-    public static final DisplayOptions DEFAULT =
-        new DisplayOptions(Axis.ORDER, FrameFilter.UPDATES, Measure.NONE, EventLabels.NONE);
+  /// The font size of a figure that chooses its own size, and the limits in a given size, in pixels.
+  private static final double USUAL_EM = 20;
 
-    public DisplayOptions withLabels(EventLabels chosen) {
+  private static final double SMALLEST_LABELLED_EM = 5;
+  private static final double SMALLEST_EM = 12;
+  private static final double LARGEST_EM = 24;
+
+  /// The limits of the size that a figure chooses, in pixels. A long run gets the usual width.
+  private static final double LEAST_WIDTH = 760;
+
+  public static final double USUAL_WIDTH = 1_280;
+  private static final double LARGEST_SIDE = 7_500;
+
+  public record DisplayOptions(Axis axis, FrameFilter filter, Measure measure, Labelling labels) {
+    public static final DisplayOptions DEFAULT =
+        new DisplayOptions(Axis.ORDER, FrameFilter.UPDATES, Measure.NONE, Labelling.NONE);
+
+    public DisplayOptions withLabels(Labelling chosen) {
       return new DisplayOptions(axis, filter, measure, chosen);
     }
   }
@@ -46,11 +63,12 @@ public final class OffscreenDiagramView {
   private final long from;
   private final double width;
   private final double height;
+  private final double em;
   private final Palette colors;
   private final DiagramPane pane = new DiagramPane();
 
   /// Creates a diagram of the journal positions `from` (inclusive) to `to` (exclusive), with the
-  /// given size in pixels.
+  /// given size in pixels. A side of 0 becomes as long as the content needs.
   public OffscreenDiagramView(
       Journal journal,
       RowOrder lines,
@@ -66,17 +84,33 @@ public final class OffscreenDiagramView {
     this.bookmarks = List.copyOf(bookmarks);
     this.look = look;
     this.from = from;
-    this.width = width;
-    this.height = height;
     index = DiagramReader.readAll(journal, to);
     // Otherwise messages still in flight at the end would look like updates in earlier images.
     index.classifyInFlight(journal.snapshotAt(index.end()));
     var first = index.coordinate(look.axis(), look.filter(), from);
     // A waiting message ends half a step after the last event, whose label also needs room.
-    var isRoomy =
-        look.axis() == Axis.ORDER && (index.isManual() || look.labels() != EventLabels.NONE);
-    var last = index.coordinate(look.axis(), look.filter(), to - 1) + (isRoomy ? 0.5 : 0);
-    viewport = new Viewport(look.axis(), 0, 1, false).fitted(first, last);
+    var lead = look.axis() == Axis.ORDER ? 0.5 : 0;
+    var last = index.coordinate(look.axis(), look.filter(), to - 1) + lead;
+    var padded = new Viewport(look.axis(), 0, 1, false).fitted(first, last);
+    var plan = new LabelPlan(index, look.filter(), look.labels(), lines, padded);
+    if (plan.spacing().isEven()) {
+      var rows = 5 + 1.4 * journal.latest().nodes().size();
+      viewport = padded;
+      this.width = width > 0 ? width : USUAL_WIDTH;
+      this.height = height > 0 ? height : Math.min(Math.max(640, 14 * rows), LARGEST_SIDE);
+      em = Math.clamp(this.height / Math.max(20, rows), SMALLEST_EM, LARGEST_EM);
+    } else {
+      viewport = new Viewport(Axis.ORDER, first - 0.25, last - first + 0.5, false);
+      var ems = plan.width(viewport);
+      var fitting =
+          Math.min(
+              (width > 0 ? width : LARGEST_SIDE) / ems,
+              (height > 0 ? height : LARGEST_SIDE) / plan.height(ems));
+      var smallest = plan.isLabelled() ? SMALLEST_LABELLED_EM : SMALLEST_EM;
+      em = Math.clamp(Math.floor(fitting), smallest, width > 0 ? LARGEST_EM : USUAL_EM);
+      this.width = width > 0 ? width : Math.clamp(Math.ceil(ems * em), LEAST_WIDTH, LARGEST_SIDE);
+      this.height = height > 0 ? height : Math.ceil(plan.height(this.width / em) * em);
+    }
     colors = Palette.of(isDark);
     LocalizedBindings.bind(pane.accessibleTextProperty(), () -> TEXTS.get("picture"));
   }
@@ -95,7 +129,7 @@ public final class OffscreenDiagramView {
         new LayoutRequest(
             width,
             height,
-            em(),
+            em,
             viewport,
             look.filter(),
             new LaneOptions(lines, 0, 0), // fit all lines, since an image cannot scroll
@@ -111,12 +145,13 @@ public final class OffscreenDiagramView {
             look.labels()));
   }
 
-  private double em() {
-    var usual = height / Math.max(20, 5 + 1.4 * journal.latest().nodes().size());
-    if (look.axis() == Axis.ORDER && (index.isManual() || look.labels() != EventLabels.NONE)) {
-      return DiagramLayout.fontSize(index, viewport, width, height, 14);
-    }
-    return Math.clamp(usual, 12, 24);
+  /// Returns the part of the diagram that is left without the empty room above and below it.
+  public Rectangle2D content() {
+    var frame = frame(index.end());
+    var top = frame.labels().stream().mapToDouble(DiagramLabel::top).min().orElse(0);
+    var bottom = frame.labels().stream().mapToDouble(DiagramLabel::bottom).max().orElse(height);
+    var y = Math.max(0, Math.floor(top - em));
+    return new Rectangle2D(0, y, width, Math.min(height, Math.ceil(bottom + em)) - y);
   }
 
   public Region region() {

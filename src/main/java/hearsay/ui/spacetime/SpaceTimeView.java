@@ -1,5 +1,8 @@
 package hearsay.ui.spacetime;
 
+import hearsay.ui.spacetime.layout.Labelling;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.BooleanProperty;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.EventText;
@@ -48,12 +51,7 @@ public final class SpaceTimeView extends StackPane {
   /// seeking redraw the diagram immediately.
   private static final long REDRAW_NANOS = 95_000_000;
 
-  /// The ratio of diagram height to font size, used to enlarge the text of a tall diagram.
-  private static final double LINES_OF_TEXT = 38;
-
   private static final double CRAMPED_HEIGHT = 260;
-
-  private static final double LARGEST_TEXT = 24;
 
   private final SelectionState selectionState;
   private final Timeline timeline;
@@ -64,6 +62,7 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramPane diagram = new DiagramPane();
   private final OpenQuestion question;
   private final ObservableValue<EventLabels> labels;
+  private final BooleanProperty isBlank = new SimpleBooleanProperty();
   private final ExplanationBar explanation = new ExplanationBar();
   private final DiagramControls controls;
   private final DiagramTooltip tip = new DiagramTooltip();
@@ -101,10 +100,14 @@ public final class SpaceTimeView extends StackPane {
         description);
     LocalizedBindings.onLanguageChange(this, viewModel::invalidate);
     var ruler = new DiagramRuler(timeline, selectionState, viewModel);
-    var labelMenu = DiagramControls.labelMenu(labels, chosenLabels::set);
+    var labelMenu = DiagramControls.labelMenu(labels, chosenLabels::set, isBlank);
     labelMenu.disableProperty().bind(question.openProperty());
     controls = new DiagramControls(viewModel, selectionState, labelMenu, ruler::zoomToMeasurement);
-    labels.subscribe(viewModel::setLabels);
+    // A lesson that chooses the labels also decides whether they are blank.
+    labels.subscribe(kind -> isBlank.set(kind == EventLabels.BOXES));
+    question.openProperty().subscribe(() -> isBlank.set(labels.getValue() == EventLabels.BOXES));
+    labels.subscribe(kind -> viewModel.setLabels(Labelling.of(kind, isBlank.get())));
+    isBlank.subscribe(blank -> viewModel.setLabels(Labelling.of(labels.getValue(), blank)));
     diagram.setId("diagram");
 
     diagram.setFocusTraversable(true);
@@ -170,13 +173,14 @@ public final class SpaceTimeView extends StackPane {
                 selectionState.rowOrderProperty().get()),
             timeline.bookmarks());
     var scale = getScene().getWindow().getOutputScaleX();
+    var em = TextSize.of(appearance).smallest();
     var frame =
-        viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(index), scale);
+        viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
     var whole = timeline.isRecording() && index.end() == journal.end() ? index : null;
     if (whole != null && whole != recording && DefaultSpan.isTooWide(whole, viewModel.filter())) {
       viewModel.fit();
       frame =
-          viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em(index), scale);
+          viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
     }
     recording = whole;
     var isDark = appearance.darkProperty().get();
@@ -184,8 +188,8 @@ public final class SpaceTimeView extends StackPane {
     description.set(
         frame.bracket() == null ? selectionText() : frame.bracket().labels().getFirst());
     explanation.show(
-        explain(index, moment.focus()).filter(_ -> !isCramped()),
-        Math.max(TextSize.of(appearance).smallest(), Math.min(getHeight() / 32, LARGEST_TEXT)));
+        explain(index, moment.focus()).filter(_ -> !isCramped() && !isBlank.get()),
+        Math.max(em, Math.min(getHeight() / 32, DiagramViewModel.LARGEST_EM)));
     controls.refresh(selectionState.highlightProperty().get());
   }
 
@@ -204,14 +208,6 @@ public final class SpaceTimeView extends StackPane {
       case Selection.Node(var name) -> name;
       case Selection.None _, Selection.Frame _, Selection.Direction _ -> "";
     };
-  }
-
-  private double em(DiagramIndex index) {
-    var height = diagram.getHeight();
-    var usual =
-        Math.max(
-            TextSize.of(appearance).smallest(), Math.min(height / LINES_OF_TEXT, LARGEST_TEXT));
-    return DiagramLayout.fontSize(index, viewModel.viewport(), diagram.getWidth(), height, usual);
   }
 
   private boolean isShowing() {

@@ -37,7 +37,7 @@ class BandsTest {
 
     assertThat(bands.bands()).hasSize(1);
     assertThat(bands.bands().getFirst().fromPosition()).isEqualTo(10);
-    assertThat(bands.bands().getFirst().text()).isEqualTo(EVENTS.text("partition", "A | B"));
+    assertThat(bands.bands().getFirst().text(name -> name)).isEqualTo(EVENTS.text("partition", "n1 | n2"));
     assertThat(bands.bands().getFirst().isOpen()).isTrue();
   }
 
@@ -70,19 +70,19 @@ class BandsTest {
     var deaf = new Group(0, Set.of("n1"), Set.of());
     var hearing = new Group(1, Set.of("n2"), Set.of(0));
 
-    assertThat(PartitionSummary.of(List.of(deaf, hearing)).text())
-        .isEqualTo(EVENTS.text("partition.one_way", "A | B", "B", "A", 1));
+    assertThat(PartitionSummary.of(List.of(deaf, hearing)).text(name -> name))
+        .isEqualTo(EVENTS.text("partition.one_way", "n1 | n2", "n2", "n1", 1));
     assertThat(
             PartitionSummary.of(List.of(deaf, hearing, new Group(2, Set.of("n3"), Set.of(0))))
-                .text())
+                .text(name -> name))
         .isEqualTo(
             EVENTS.text(
                 "partition.one_way",
-                "A | B | C",
-                NodeNames.joinWithAnd(List.of("B", "C")),
-                "A",
+                "n1 | n2 | n3",
+                NodeNames.joinWithAnd(List.of("n2", "n3")),
+                "n1",
                 2));
-    assertThat(PartitionSummary.of(List.of(deaf)).text()).isEmpty();
+    assertThat(PartitionSummary.of(List.of(deaf)).text(name -> name)).isEmpty();
   }
 
   @Test
@@ -96,6 +96,6 @@ class BandsTest {
         .containsExactly(
             new Interval(
                 Interval.Kind.PAUSE, 3, 100_000_000, 5, 900_000_000, PartitionSummary.NONE));
-    assertThat(bands.bands().getFirst().text()).isEqualTo(EVENTS.text("paused"));
+    assertThat(bands.bands().getFirst().text(name -> name)).isEqualTo(EVENTS.text("paused"));
   }
 }

@@ -3,8 +3,8 @@ package hearsay.journal.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.base.text.Detail;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -56,7 +56,7 @@ class SilencesTest {
             SelectionState.Highlight.NONE,
             Measure.NONE,
             List.of(),
-            EventLabels.NONE));
+            Labelling.NONE));
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.EVENTS;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.cluster.Clusters;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
@@ -44,7 +45,7 @@ class BufferDiagramTest {
   }
 
   private static DiagramFrame frame(Journal journal, Axis axis) {
-    var look = new DisplayOptions(axis, FrameFilter.UPDATES, Measure.NONE, EventLabels.NONE);
+    var look = new DisplayOptions(axis, FrameFilter.UPDATES, Measure.NONE, Labelling.NONE);
     long end = journal.end();
     return new OffscreenDiagramView(
             journal, RowOrder.DEFAULT, List.of(), 0, end, look, false, 1_280, 640)

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime;
 
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
@@ -24,10 +25,14 @@ final class Figures {
   }
 
   static DiagramFrame frame(Session session, EventLabels labels) {
+    return frame(session, labels, false);
+  }
+
+  static DiagramFrame frame(Session session, EventLabels labels, boolean isBlank) {
     var journal = session.journal();
-    var look = DisplayOptions.DEFAULT.withLabels(labels);
+    var look = DisplayOptions.DEFAULT.withLabels(Labelling.of(labels, isBlank).forPrint(false));
     return new OffscreenDiagramView(
-            journal, session.rows(), session.bookmarks(), 0, journal.end(), look, false, 1_280, 640)
+            journal, session.rows(), List.of(), 0, journal.end(), look, false, 0, 0)
         .frame(journal.end());
   }
 

@@ -23,34 +23,47 @@ final class OffscreenDiagram {
   OffscreenDiagram(Session session, PictureExport.Options options) {
     journal = session.journal();
     var all = new VBox();
-    caption = OffscreenGraph.addCaption(all, session, options);
+    // A caption has the verdict and the times, and even a title may give the answer away.
+    var look = options.look();
+    caption = look.labels().isBlank() ? null : OffscreenGraph.addCaption(all, session, options);
     if (caption != null) {
       var index = DiagramReader.readAll(journal, journal.end());
-      all.getChildren().add(OffscreenDiagramView.legend(options.look().filter(), index));
+      all.getChildren().add(OffscreenDiagramView.legend(look.filter(), index));
       all.getChildren()
           .addAll(
               OffscreenGraph.label("picture-verdict", verdict.map(VerdictText::text)),
               OffscreenGraph.label("picture-detail", verdict.map(VerdictText::detail)));
     }
     // Apply CSS first: it loads the diagram's fonts and determines the remaining height.
-    scene = OffscreenGraph.scene(all, options);
+    var measuring = OffscreenGraph.scene(all, options.isDark(), 1, 1);
     all.applyCss();
-    var room = options.height() - (caption == null ? 0 : Math.ceil(all.prefHeight(-1)));
+    var margins = caption == null ? 0 : Math.ceil(all.prefHeight(-1));
+    // The importer invents times for a trace that has none.
+    var labels = look.labels().forPrint(caption == null && journal.latest().isTraced());
     picture =
         new OffscreenDiagramView(
-            session.journal(),
+            journal,
             session.rows(),
             session.bookmarks(),
             options.from(),
             options.to(),
-            options.look(),
+            look.withLabels(labels),
             options.isDark(),
             options.width(),
-            Math.max(1, room));
-    all.getChildren().add(caption == null ? 0 : 1, picture.region());
+            options.height() > 0 ? Math.max(1, options.height() - margins) : 0);
+    var region = picture.region();
+    all.getChildren().add(caption == null ? 0 : 1, region);
+    var height = region.getMinHeight() + margins;
     if (caption == null) {
-      all.setAccessibleText(picture.region().getAccessibleText());
+      all.setAccessibleText(region.getAccessibleText());
     }
+    if (caption == null && options.height() == 0) {
+      var content = picture.content();
+      region.setTranslateY(-content.getMinY());
+      height = content.getHeight();
+    }
+    measuring.setRoot(new VBox());
+    scene = OffscreenGraph.scene(all, options.isDark(), region.getMinWidth(), height);
   }
 
   /// Shows the diagram as it was just before a journal position.

@@ -1,5 +1,6 @@
 package hearsay.ui.export.picture;
 
+import hearsay.ui.spacetime.OffscreenDiagramView;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import hearsay.cluster.settings.ClusterSettings;
@@ -29,6 +30,8 @@ final class OffscreenGraph {
 
   private static final int PASSES = 3;
 
+  private static final double HEIGHT = 800;
+
   private final LabViewModel model;
   private final Scene scene;
   private final @Nullable PictureCaption caption;
@@ -42,11 +45,11 @@ final class OffscreenGraph {
     var picture = withNarration(model);
     caption = addCaption(picture, session, options);
     if (caption != null) {
-      // The graph's own legend is hidden when cards need the space, so add a separate one.
-      picture.getStyleClass().add("with-legend");
+      // The graph's own legend gives way to cards, so the style sheet hides it in every picture.
       picture.getChildren().add(Legend.row(session.journal().latest()));
     }
-    scene = scene(picture, options);
+    var width = options.width() > 0 ? options.width() : OffscreenDiagramView.USUAL_WIDTH;
+    scene = scene(picture, options.isDark(), width, options.height() > 0 ? options.height() : HEIGHT);
   }
 
   /// Adds a caption at the top and returns it. Returns null if the options have no title.
@@ -81,15 +84,15 @@ final class OffscreenGraph {
   }
 
   /// Creates a scene whose theme is independent of the window's.
-  static Scene scene(Parent root, PictureExport.Options options) {
+  static Scene scene(Parent root, boolean isDark, double width, double height) {
     BundledFonts.install();
     root.getStyleClass().add("picture");
-    var scene = new Scene(root, options.width(), options.height());
+    var scene = new Scene(root, width, height);
     scene.setUserAgentStylesheet(
-        options.isDark()
+        isDark
             ? new PrimerDark().getUserAgentStylesheet()
             : new PrimerLight().getUserAgentStylesheet());
-    if (options.isDark()) {
+    if (isDark) {
       root.getStyleClass().add("dark");
     }
     for (var sheet : SHEETS) {

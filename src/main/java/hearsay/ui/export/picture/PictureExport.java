@@ -2,6 +2,11 @@ package hearsay.ui.export.picture;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.ui.draw.PixelLayer;
+import javafx.scene.transform.Scale;
+import javafx.scene.SnapshotParameters;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.image.Image;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.Session;
@@ -44,8 +49,9 @@ public final class PictureExport {
 
   /// The appearance and content of an export. Positions are clamped to the journal.
   ///
-  /// @param width 100 to 8,000 pixels
-  /// @param height 100 to 8,000 pixels
+  /// @param width 100 to 8,000 pixels, or 0 to suit the content
+  /// @param height likewise
+  /// @param scale the number of a PNG's pixels along one such pixel
   /// @param at the journal position of a still image, exclusive
   /// @param atMillis the still image's time since the epoch, which positions the messages in
   ///   flight; 0 to use the time of the journal entry
@@ -55,6 +61,7 @@ public final class PictureExport {
   public record Options(
       double width,
       double height,
+      double scale,
       boolean isDark,
       long at,
       long atMillis,
@@ -77,6 +84,7 @@ public final class PictureExport {
       this(
           width,
           height,
+          1,
           isDark,
           at,
           0,
@@ -87,7 +95,7 @@ public final class PictureExport {
     }
 
     private static boolean isSide(double length) {
-      return length >= SMALLEST && length <= LARGEST;
+      return length == 0 || (length >= SMALLEST && length <= LARGEST);
     }
   }
 
@@ -117,7 +125,7 @@ public final class PictureExport {
                     .getBytes(StandardCharsets.UTF_8);
             case PNG ->
                 PngWriter.bytes(
-                    FxThread.get(() -> scene(session, view, kept.options()).snapshot(null)));
+                    FxThread.get(() -> image(scene(session, view, kept.options()), options.scale())));
             case GIF, APNG -> AnimationExport.of(session, format, view, kept.options(), progress);
           };
       AtomicFile.write(out, file -> file.write(bytes));
@@ -126,6 +134,18 @@ public final class PictureExport {
     }
     progress.accept(1);
     return kept.note();
+  }
+
+  private static Image image(Scene scene, double scale) {
+    var size = new Rectangle2D(0, 0, Math.ceil(scene.getWidth() * scale), Math.ceil(scene.getHeight() * scale));
+    if (size.getWidth() * size.getHeight() > LARGEST * LARGEST) {
+      throw new FxThread.Failure(TEXTS.get("memory"));
+    }
+    PixelLayer.rescaleAll(scene.getRoot(), scale);
+    var parameters = new SnapshotParameters();
+    parameters.setTransform(new Scale(scale, scale));
+    parameters.setViewport(size);
+    return scene.getRoot().snapshot(parameters, null);
   }
 
   private static Scene scene(Session session, View view, Options options) {
@@ -142,6 +162,7 @@ public final class PictureExport {
           new Options(
               wished.width(),
               wished.height(),
+ wished.scale(),
               wished.isDark(),
               Math.clamp(wished.at(), begin, end),
               wished.atMillis(),

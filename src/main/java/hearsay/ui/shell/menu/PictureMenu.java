@@ -35,10 +35,8 @@ record PictureMenu(
 
   private static final double HEIGHT = 720;
 
-  /// The height per node in an exported space–time diagram, in pixels.
-  private static final double HEIGHT_PER_NODE = 19;
-
-  private static final double MAX_HEIGHT = 3_000;
+  /// The scale of a PNG of the diagram, which keeps it sharp on a slide or on paper.
+  private static final double DIAGRAM_SCALE = 2;
 
   private static final int ANIMATION_SECONDS = 10;
 
@@ -111,12 +109,11 @@ record PictureMenu(
     var from = Math.min(range.from(), range.to());
     var title = files.includeCaption().get() ? sessions.pictureTitle() : null;
     var session = files.sessionForExport(owner, format == Format.GIF || format == Format.APNG);
-    var lines = view == View.DIAGRAM ? session.journal().latest().nodes().size() : 0;
-    var height = Math.clamp(HEIGHT_PER_NODE * (lines + 8), HEIGHT, MAX_HEIGHT);
     var options =
         new Options(
-            WIDTH,
-            height,
+            view == View.GRAPH ? WIDTH : 0,
+            view == View.GRAPH ? HEIGHT : 0,
+ view == View.GRAPH ? 1 : DIAGRAM_SCALE,
             isDark,
             shown,
             moments.wallMillis(),

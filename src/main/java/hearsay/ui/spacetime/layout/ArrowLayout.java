@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
@@ -151,19 +152,25 @@ final class ArrowLayout {
   }
 
   private double endX(Arrow arrow) {
-    var at =
-        viewport.axis() == Axis.ORDER
-            ? index.firstOrder(request.filter(), arrow.endPosition())
-            : index.coordinate(
-                viewport.axis(), request.filter(), arrow.endPosition(), arrow.endNanos());
-    if (arrow.outcome() == Arrow.Outcome.UNKNOWN && viewport.axis() == Axis.ORDER) {
-      at = Math.min(at, sentAt(arrow) + UNKNOWN_STEPS);
-    }
+    var filter = request.filter();
     return plot.x(
         viewport,
         viewport.axis() == Axis.ORDER
-            ? Math.max(at, sentAt(arrow) + DiagramIndex.PARTIAL_STEP)
-            : at);
+            ? endOrder(index, filter, arrow)
+            : index.coordinate(viewport.axis(), filter, arrow.endPosition(), arrow.endNanos()));
+  }
+
+  /// Returns the coordinate on the event-order axis at which a message has its outcome.
+  static double endOrder(DiagramIndex index, FrameFilter filter, Arrow arrow) {
+    var sent = index.startOrder(filter, arrow);
+    var at = index.firstOrder(filter, arrow.endPosition());
+    var cut = index.bands().cutThatLost(arrow.endPosition());
+    if (cut.isPresent()) {
+      at = index.firstOrder(filter, cut.getAsLong()) + DiagramIndex.PARTIAL_STEP;
+    } else if (arrow.outcome() == Arrow.Outcome.UNKNOWN) {
+      at = Math.min(at, sent + UNKNOWN_STEPS);
+    }
+    return Math.max(at, sent + DiagramIndex.PARTIAL_STEP);
   }
 
   /// Returns the axis coordinate at which the arrow starts.
@@ -222,11 +229,20 @@ final class ArrowLayout {
         new ArrowShape(
             arrow,
             course,
-            arrow.outcome(),
+            request.labels().isBlank() ? neutral(arrow.outcome()) : arrow.outcome(),
             hasStart && hasFrom,
             hasEnd && isEndSeen,
             highlight.of(arrow),
             isSelected(arrow)));
+  }
+
+  /// Returns an outcome whose style does not tell what the receiver made of the message.
+  private static Arrow.Outcome neutral(Arrow.Outcome outcome) {
+    return switch (outcome) {
+      case CHANGED, BUFFERED, REDUNDANT, REFUSED -> Arrow.Outcome.CHANGED;
+      case IN_FLIGHT, STALE -> Arrow.Outcome.IN_FLIGHT;
+      case LOST, UNKNOWN -> outcome;
+    };
   }
 
   /// Whether an arrow can end on the given row. Arrows never end on hidden rows. An arrow with one

@@ -7,6 +7,9 @@ import java.util.function.Supplier;
 
 /// Bends arrows around other events and away from each other, because an arrow through an event
 /// would suggest a cause. Each arrow takes the plainest course that is free, or else the least bad.
+///
+/// It works on a sheet with the proportions of the [LabelPlan], which is then stretched over the
+/// plot. So a course does not depend on the diagram's size, or on the steps that follow it.
 final class ArrowRouter {
   /// The least distance between arrows that run side by side, and between an arrow and the edge of
   /// an event, in ems.
@@ -17,6 +20,9 @@ final class ArrowRouter {
 
   /// The cost of a pixel of missing distance to an event, relative to a pixel of shared course.
   private static final double TOUCH_COST = 200;
+
+  /// The cost of a pixel that runs through a label.
+  private static final double LABEL_COST = 0.1;
 
   private static final double[] BOWS = {0.12, -0.12, 0.24, -0.24};
 
@@ -30,12 +36,34 @@ final class ArrowRouter {
   private static final double CHANNEL_PITCH_EM = 2.5;
 
   /// The most courses to try in one picture. Beyond it, arrows stay straight.
-  private static final int MAX_TRIES = 3_000;
+  private static final int MAX_TRIES = 6_000;
 
   /// The most places to try for crossing the lines between sender and receiver.
   private static final int CROSSINGS = 7;
 
+  /// The courses to try for an arrow that only crosses a label.
+  private static final int TRIES_AROUND_LABELS = 50;
+
+  /// The font size of the sheet, in its own pixels.
+  static final double EM = 16;
+
+  /// Where the sheet lies on the plot: the place of its origin, and the size of one of its pixels.
+  record Sheet(Point origin, double scaleX, double scaleY) {
+    Point toPlot(Point point) {
+      return new Point(origin.x() + point.x() * scaleX, origin.y() + point.y() * scaleY);
+    }
+
+    /// Rounds the result, because a rounding error could decide between two equal courses.
+    Point fromPlot(Point point) {
+      return new Point(
+          Math.rint((point.x() - origin.x()) / scaleX * 7) / 7,
+          Math.rint((point.y() - origin.y()) / scaleY * 7) / 7);
+    }
+  }
+
+  private final Sheet sheet;
   private final Plot plot;
+  private final List<DiagramLabel> labels;
   private final double pitch;
   private final double step;
   private final double clearance;
@@ -44,18 +72,29 @@ final class ArrowRouter {
   private final List<Point> tips = new ArrayList<>();
   private int tries;
 
-  /// @param step the horizontal distance between consecutive events, in pixels
-  /// @param events the centres of all events and markers
-  ArrowRouter(Plot plot, double pitch, double step, List<Point> events) {
+  /// @param plot the part of the sheet in which arrows are compared
+  /// @param step the horizontal distance between consecutive events on the sheet
+  /// @param events the centres of all events and markers on the sheet
+  ArrowRouter(Sheet sheet, Plot plot, double pitch, double step, List<Point> events, List<DiagramLabel> labels) {
+    this.sheet = sheet;
     this.plot = plot;
     this.pitch = pitch;
     this.step = step;
     this.events = events;
+    this.labels = labels;
     clearance = StrokeStyles.markRadius(plot.em(), pitch) + GAP_EM * plot.em();
   }
 
-  /// Returns the course of an arrow. One that ends in the air may also end higher or lower.
+  /// Returns the course of an arrow on the plot. One that ends in the air may end higher or lower.
   Polyline route(Point from, Point to, boolean endsInAir) {
+    var course = search(sheet.fromPlot(from), sheet.fromPlot(to), endsInAir);
+    var points = new ArrayList<>(course.points().stream().map(sheet::toPlot).toList());
+    points.set(0, from);
+    points.set(points.size() - 1, new Point(to.x(), endsInAir ? points.getLast().y() : to.y()));
+    return new Polyline(points);
+  }
+
+  private Polyline search(Point from, Point to, boolean endsInAir) {
     var near = new ArrayList<Point>();
     for (var it : events) {
       var isBetween = it.x() > from.x() - clearance && it.x() < to.x() + clearance;
@@ -76,13 +115,16 @@ final class ArrowRouter {
         .forEach(end -> addCurves(candidates, from, end));
     var best = Polyline.of(from, to);
     var lowest = Double.MAX_VALUE;
-    for (int i = 0; i < candidates.size() && lowest > 0 && tries < MAX_TRIES; i++) {
+    int most = candidates.size();
+    for (int i = 0; i < most && lowest > 0 && tries < MAX_TRIES; i++) {
       tries++;
       var line = candidates.get(i).get();
       var cost = cost(line, near, lowest) + (endsInAir ? tipCost(line.end()) : 0);
-      if (cost < lowest) {
-        lowest = cost;
+      var total = cost < lowest ? cost + labelCost(line) : cost;
+      if (total < lowest) {
+        lowest = total;
         best = line;
+        most = cost == 0 ? Math.min(candidates.size(), TRIES_AROUND_LABELS) : candidates.size();
       }
     }
     routed.add(new Profile(best, plot));
@@ -90,6 +132,11 @@ final class ArrowRouter {
       tips.add(best.end());
     }
     return best;
+  }
+
+  private double labelCost(Polyline line) {
+    var profile = new Profile(line, plot);
+    return LABEL_COST * labels.stream().mapToDouble(it -> profile.lengthWithin(it, 1)).sum();
   }
 
   private double tipCost(Point tip) {

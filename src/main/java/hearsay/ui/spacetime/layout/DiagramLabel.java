@@ -2,7 +2,8 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.ui.draw.Surface;
 
-/// A text label in the diagram, with its baseline at `y` and its font size in pixels.
+/// A text or an empty box in the diagram. `y` is the baseline of its first line, and `size` is its
+/// font size. All lengths are in pixels.
 public record DiagramLabel(
     double x,
     double y,
@@ -10,13 +11,17 @@ public record DiagramLabel(
     String text,
     Role role,
     double size,
-    boolean isBold) {
+    boolean isBold,
+    double width,
+    double height) {
   public enum Role {
     PLAIN,
     MUTED,
     ACCENT,
     CUT,
     PARTITION,
+    /// A message's name.
+    MESSAGE,
     /// An event's state or logical time.
     EVENT,
     /// An empty box in the place that the text would take.
@@ -26,32 +31,42 @@ public record DiagramLabel(
   /// The estimated average character width, in ems.
   private static final double CHARACTER_EM = 0.58;
 
-  public double width() {
-    return width(text, size);
+  /// The height of a line, and the part of it above the baseline, in ems.
+  public static final double LINE_EM = 1.26;
+
+  private static final double ASCENT_EM = 0.98;
+
+  /// Creates a label that is as large as its text.
+  public DiagramLabel(
+      double x, double y, Surface.Anchor anchor, String text, Role role, double size, boolean isBold) {
+    this(x, y, anchor, text, role, size, isBold, width(text, size), Math.max(1, text.lines().count()) * LINE_EM * size);
   }
 
   static double width(String text, double size) {
+    double widest = 0;
     double ems = 0;
     for (int i = 0; i < text.length(); i++) {
       ems +=
           switch (text.charAt(i)) {
+            case '\n' -> -ems;
             case ' ', ',', '.', ':' -> 0.3;
             case '(', ')' -> 0.42;
             case 'm', 'w', 'M', 'W' -> 0.9;
             case '0', '1', '2', '3', '4', '5', '6', '7', '8', '9', '+', '−' -> 0.66;
-            default -> CHARACTER_EM;
+            default -> Character.isUpperCase(text.charAt(i)) ? 0.72 : CHARACTER_EM;
           };
+      widest = Math.max(widest, ems);
     }
-    return ems * size;
+    return widest * size;
   }
 
   /// Returns the upper edge of the room that the label takes, which a box fills.
   public double top() {
-    return y - 0.98 * size;
+    return y - ASCENT_EM * size;
   }
 
   public double bottom() {
-    return y + 0.28 * size;
+    return top() + height;
   }
 
   public double left() {
@@ -62,8 +77,28 @@ public record DiagramLabel(
     };
   }
 
+  public Point centre() {
+    return new Point(left() + width / 2, top() + height / 2);
+  }
+
+  /// Returns the point of the label that is nearest to another.
+  public Point nearest(Point point) {
+    return new Point(
+        Math.clamp(point.x(), left(), left() + width), Math.clamp(point.y(), top(), bottom()));
+  }
+
+  DiagramLabel sized(double newWidth, double newHeight) {
+    return new DiagramLabel(x, y, anchor, text, role, size, isBold, newWidth, newHeight);
+  }
+
+  DiagramLabel centredOn(double atX, double atY) {
+    var baseline = atY - height / 2 + ASCENT_EM * size;
+    return new DiagramLabel(
+        atX, baseline, Surface.Anchor.MIDDLE, text, role, size, isBold, width, height);
+  }
+
   DiagramLabel muted() {
-    return new DiagramLabel(x, y, anchor, text, role == Role.BOX ? role : Role.MUTED, size, false);
+    return role == Role.BOX ? this : new DiagramLabel(x, y, anchor, text, Role.MUTED, size, false);
   }
 
   /// Whether the label comes within `reach` pixels of the point.
@@ -79,7 +114,7 @@ public record DiagramLabel(
   }
 
   boolean overlaps(DiagramLabel other) {
-    var isTall = isOfEvent() || other.isOfEvent();
+    var isTall = isOfEvent() || other.isOfEvent() || role == Role.MESSAGE;
     return (isTall
             ? top() < other.bottom() && other.top() < bottom()
             : Math.abs(y - other.y) < 0.9 * Math.max(size, other.size))

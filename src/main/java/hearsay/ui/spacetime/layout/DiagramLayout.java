@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventLabels;
@@ -45,7 +46,11 @@ public final class DiagramLayout {
   /// The least distance between events at which a bend helps, in pixels.
   private static final double MIN_BENDING_STEP = 16;
 
-  private static final double LARGEST_EM = 24;
+  /// The font size in pixels below which crowded labels are dropped instead of shrunk.
+  private static final double SMALLEST_LABEL = 12;
+
+  /// The number of lines that must stay in view for mere captions to be worth scrolling.
+  private static final int MIN_SCROLLED_LINES = 3;
 
   /// The bookmarks that a recorded story has after each step. The events already show the steps.
   private static final Pattern STORY_STEP = Pattern.compile("[nm][0-9]+[-+>:]\\S+");
@@ -53,6 +58,8 @@ public final class DiagramLayout {
   private final DiagramIndex index;
   private final LayoutRequest request;
   private final Viewport viewport;
+  private final Labelling labelling;
+  private final LabelPlan plan;
   private final Plot plot;
   private final Lanes lanes;
   private final DiagramHighlight highlight;
@@ -67,11 +74,15 @@ public final class DiagramLayout {
     this.request = request;
     viewport = request.viewport();
     var nodes = index.lifetimes().nodes();
-    plot = plot(index, request.width(), request.height(), request.em());
     var order = request.lanes().order();
+    labelling = request.labels();
+    plan = new LabelPlan(index, request.filter(), labelling, order, viewport);
+    plot = plot(index, request.width(), request.height(), request.em()).spaced(plan.spacing());
+    var pitch = plan.spacing().isEven() ? 0 : plan.pitch(plot.width() / plot.em()) * plot.em();
+    var mayScroll = labelling.kind() != EventLabels.NONE || plot.height() > MIN_SCROLLED_LINES * pitch;
     var externalCount =
         (int) order.shown(nodes).stream().filter(index.lifetimes()::isExternal).count();
-    lanes = Lanes.of(nodes, externalCount, plot, request.lanes());
+    lanes = Lanes.of(nodes, externalCount, plot, request.lanes(), mayScroll ? pitch : 0);
     highlight = new DiagramHighlight(countedHighlight());
     first = index.firstAt(viewport.axis(), request.filter(), viewport.from());
     last = index.firstAt(viewport.axis(), request.filter(), Math.nextUp(viewport.to())) - 1;
@@ -89,21 +100,17 @@ public final class DiagramLayout {
     return request.highlight();
   }
 
-  /// Returns the font size in pixels: at least `usual`, and larger for few nodes and events.
-  public static double fontSize(
-      DiagramIndex index, Viewport viewport, double width, double height, double usual) {
-    var step = viewport.axis() == Axis.ORDER ? width / viewport.span() : 0;
-    var roomy = Math.min(0.5 * step, height / (4 * index.lifetimes().size() + 4));
-    return Math.max(usual, Math.min(2 * Math.floor(roomy / 2), LARGEST_EM));
+  public static Plot plot(DiagramIndex index, double width, double height, double em) {
+    return Plot.of(width, height, em, longestName(index));
   }
 
-  public static Plot plot(DiagramIndex index, double width, double height, double em) {
+  static int longestName(DiagramIndex index) {
     var titles = index.lifetimes().nodes().stream().map(index::title);
-    return Plot.of(width, height, em, titles.mapToInt(String::length).max().orElse(2));
+    return titles.mapToInt(String::length).max().orElse(2);
   }
 
   public static DiagramFrame frame(DiagramIndex index, LayoutRequest request) {
-    return new DiagramLayout(index, request).frame();
+    return new DiagramLayout(index, request.in(index)).frame();
   }
 
   private DiagramFrame frame() {
@@ -118,13 +125,10 @@ public final class DiagramLayout {
     events.forEach(shape -> points.add(new Point(shape.x(), shape.y())));
     marks.forEach(shape -> points.add(new Point(shape.x(), shape.y())));
     var isOrder = viewport.axis() == Axis.ORDER;
-    var step = plot.span() / (isOrder ? viewport.span() : Math.max(1, 2 * events.size()));
-    var canBend = isDetailed && isOrder && step >= MIN_BENDING_STEP;
-    arrows.layOut(canBend ? new ArrowRouter(plot, lanes.pitch(), step, points) : null);
+    arrows.layOut(isDetailed && isOrder ? router(points) : null);
     // The order is all that counts in a manual run.
-    var isTimeless = isOrder && index.isManual();
+    var isTimeless = labelling.hidesTimes() || (isOrder && index.isManual());
     var scale = isTimeless ? new TimeScale(List.of(), "") : TimeScale.of(index, request, plot);
-    var ticks = scale.ticks();
     var flags = flags();
     var bands = bands();
     var isCursorIdle = request.position() >= index.end() && (isTimeless || request.hasClocks());
@@ -136,23 +140,18 @@ public final class DiagramLayout {
     words.times(scale, tick -> x(tick.at()));
     words.bracket(bracket);
     words.flags(flags);
-    words.gaps(gaps);
-    var waits = arrows.density() == null ? waits(arrows.nowX()) : List.<WaitShape>of();
-    var beside =
-        new EventLabelLayout(
-            words, plot, lanes.pitch(), step, points, isDetailed ? arrows.shapes() : List.of());
-    waits.forEach(wait -> beside.avoid(wait.course()));
-    int dropped = label(events, beside);
-    beside.captions(events, request.labels() == EventLabels.NONE);
-    beside.names(lanes);
-    words.marks(
-        marks.stream()
-            .filter(it -> !(isDetailed && it.mark().isEvent()) && !isOpening(it))
-            .toList());
+    words.gaps(isTimeless ? List.of() : gaps);
+    var hasWaits = arrows.density() == null && !labelling.isBlank();
+    var waits = hasWaits ? waits(arrows.nowX()) : List.<WaitShape>of();
+    var beside = new EventLabelLayout(words, plan.slots(), plot, lanes, labelSize(), points);
+    waits.forEach(wait -> beside.avoid(wait.course(), ""));
+    var otherMarks = label(events, marks, isDetailed, beside);
     words.bands(bands);
+    name(isDetailed ? arrows.shapes() : List.of(), beside);
+    words.marks(otherMarks);
     words.densityCaption(arrows.density());
     words.hops(arrows.shapes());
-    remarks(!isDetailed || dropped > 0).forEach(words::remark);
+    remarks(!isDetailed || beside.hasDropped()).forEach(words::remark);
     var veil =
         request.isPast() && cursor <= plot.right() ? Math.max(cursor, plot.left()) : Double.NaN;
     return new DiagramFrame(
@@ -166,7 +165,7 @@ public final class DiagramLayout {
         marks,
         events,
         arrows.density(),
-        ticks.stream().map(tick -> x(tick.at())).toList(),
+        scale.ticks().stream().map(tick -> x(tick.at())).toList(),
         flags.stream().map(Flag::x).toList(),
         isVisible(cursor) ? cursor : Double.NaN,
         veil,
@@ -176,9 +175,41 @@ public final class DiagramLayout {
         waits);
   }
 
-  /// Whether the marker is the start of one of the first nodes, which needs no label.
-  private boolean isOpening(MarkShape shape) {
-    return index.coordinate(Axis.ORDER, request.filter(), shape.mark().position()) == 0;
+  /// Returns the router for the event-order axis, or null if events are too close for bends.
+  private @Nullable ArrowRouter router(List<Point> visible) {
+    var spacing = plot.spacing();
+    if (spacing.isEven()) {
+      var step = plot.span() / viewport.span();
+      var sheet = new ArrowRouter.Sheet(new Point(0, 0), 1, 1);
+      return step < MIN_BENDING_STEP
+          ? null
+          : new ArrowRouter(sheet, plot, lanes.pitch(), step, visible, List.of());
+    }
+    var em = ArrowRouter.EM;
+    var pitch = Math.rint((plan.pitch(0) + 1) * em);
+    var origin = new Point(x(spacing.places().firstKey()), lanes.y(lanes.pinned()));
+    var scale = plot.span() / spacing.ems(viewport) / em;
+    var points = new ArrayList<Point>();
+    var labels = new ArrayList<DiagramLabel>();
+    var sheet = new ArrowRouter.Sheet(origin, scale, lanes.pitch() / pitch);
+    for (var site : plan.sites()) {
+      var row = lanes.row(site.key().node());
+      points.add(sheet.fromPlot(new Point(x(site.key().order()), lanes.y(row))));
+      site.slots().forEach(slot -> labels.add(plan.slots().label(slot, points.getLast(), em, 0)));
+    }
+    var area = new Plot(0, 0, em, 0, 0, spacing.places().lastEntry().getValue() * em, 0, spacing);
+    return new ArrowRouter(sheet, area, pitch, 2 * spacing.step() * em, points, labels);
+  }
+
+  /// Returns the font size of the labels, which shrinks if the user leaves them too little room.
+  private double labelSize() {
+    var fitting = Math.min(plot.em(), (lanes.pitch() + 2) / plan.slots().pitch(0));
+    if (!plot.spacing().isEven()) {
+      fitting = Math.min(fitting, plot.span() / plot.spacing().ems(viewport) + 1e-6);
+    } else if (labelling.kind() != EventLabels.NONE) {
+      fitting = 0;
+    }
+    return Math.max(Math.floor(fitting), Math.min(SMALLEST_LABEL, plot.em()));
   }
 
   private List<EventShape> events() {
@@ -193,7 +224,7 @@ public final class DiagramLayout {
               ? x(event.key().order())
               : x(event.first(), index.nanos(event.first())) + shift(event.mark());
       var row = lanes.row(event.node());
-      if (isVisible(x) && lanes.isVisible(row) && event.first() >= index.begin()) {
+      if (isVisible(x) && lanes.isVisible(row) && event.first() >= index.begin() && plan.shows(event)) {
         var emphasis = highlight.of(event.node(), event.position());
         shapes.add(new EventShape(event, x, lanes.y(row), emphasis, event.includes(selected)));
       }
@@ -201,15 +232,37 @@ public final class DiagramLayout {
     return shapes;
   }
 
-  /// Gives the events the chosen labels, and returns the number of those that did not fit.
-  private int label(List<EventShape> events, EventLabelLayout layout) {
-    var kind = request.labels();
-    if (kind == EventLabels.NONE
-        || (request.hasClocks() && index.clocks(request.filter()).isEmpty())) {
-      return 0;
+  /// Fills the slots of events and markers, and returns the markers that have none.
+  private List<MarkShape> label(
+      List<EventShape> events, List<MarkShape> marks, boolean isDetailed, EventLabelLayout layout) {
+    var others = new ArrayList<>(marks);
+    others.removeIf(shape -> !plan.hasCaption(shape.mark()));
+    for (var shape : events) {
+      others.removeIf(other -> other.mark().equals(shape.event().mark()));
+      for (var slot : plan.slots().of(shape.event())) {
+        if (!slot.isCaption() || shape.emphasis() != Emphasis.FADED) {
+          layout.fill(slot, new Point(shape.x(), shape.y()));
+        }
+      }
     }
-    var text = new LabelText(index, request.filter(), kind);
-    return layout.events(events, kind, event -> String.join(" ", text.of(event)));
+    if (!isDetailed || plot.spacing().isEven()) {
+      return others;
+    }
+    others.forEach(it -> layout.fill(plan.slots().of(it.mark()), new Point(it.x(), it.y())));
+    return List.of();
+  }
+
+  private void name(List<ArrowShape> arrows, EventLabelLayout layout) {
+    var kind = labelling.isBlank() ? EventLabels.NONE : labelling.kind();
+    var texts = new LabelText(index, request.filter(), kind);
+    arrows.forEach(shape -> layout.avoid(shape.course(), texts.of(shape.arrow())));
+    // Short arrows have the fewest places for their names.
+    for (var shape : arrows.stream().sorted(Comparator.comparingDouble(it -> it.course().length())).toList()) {
+      var name = texts.of(shape.arrow());
+      if (!name.isEmpty() && shape.emphasis() != Emphasis.FADED) {
+        layout.name(shape, name);
+      }
+    }
   }
 
   /// Returns what a reader needs to know to recount the labels.
@@ -219,7 +272,7 @@ public final class DiagramLayout {
       return List.of(TEXTS.get("labels.too_many", DiagramClocks.MAX_NODES));
     }
     var remarks = new ArrayList<String>();
-    if (request.labels() != EventLabels.NONE && areLabelsMissing) {
+    if (labelling.kind() != EventLabels.NONE && areLabelsMissing) {
       remarks.add(TEXTS.get("labels.missing"));
     }
     if (request.hasClocks()
@@ -229,13 +282,14 @@ public final class DiagramLayout {
     if (request.hasClocks() && index.hidesDeliveries(request.filter())) {
       remarks.add(TEXTS.get("labels.hidden"));
     }
-    if (request.hasClocks() && !index.waits().isEmpty()) {
+    if (request.hasClocks() && !index.waits().isEmpty() && !labelling.isBlank()) {
       remarks.add(TEXTS.get("labels.buffer"));
     }
-    if (request.labels() == EventLabels.VECTOR && index.hasOperations()) {
+    if (labelling.kind() == EventLabels.VECTOR && index.hasOperations()) {
       remarks.add(TEXTS.get("labels.operations"));
     }
-    if (request.labels() == EventLabels.VECTOR && !nodes.equals(lanes.nodes())) {
+    var hasVectors = labelling.kind() == EventLabels.VECTOR || labelling.kind() == EventLabels.VERSION;
+    if (hasVectors && !nodes.equals(lanes.nodes())) {
       var titles = nodes.stream().map(index::title).toList();
       remarks.add(TEXTS.get("labels.order", Timestamp.text(titles)));
     }
@@ -282,7 +336,7 @@ public final class DiagramLayout {
       var toX = end == null ? Math.max(nowX, from.x() + plot.em()) : x(end);
       var height =
           (1.5 + 0.7 * (wait.level() % 3)) * StrokeStyles.markRadius(plot.em(), lanes.pitch());
-      var y = from.y() + (2 * row + 1 < lanes.nodes().size() ? -height : height);
+      var y = from.y() + plan.slots().outwards(arrival.node()) * height;
       var turn = Math.min(height, (toX - from.x()) / 2);
       var to = new Point(toX, end != null && end.isEvent() ? from.y() : y);
       var course =
@@ -374,8 +428,8 @@ public final class DiagramLayout {
         placed.add(
             new LabelledBand(
                 new BandShape(band.kind(), clampToPlot(from), clampToPlot(to)),
-                band.text(),
-                band.shortText()));
+                band.text(index::title),
+                band.shortText(index::title)));
       }
     }
     return placed;
@@ -404,7 +458,7 @@ public final class DiagramLayout {
         mark -> {
           var x = x(mark);
           var row = lanes.row(mark.node());
-          if (isVisible(x) && lanes.isVisible(row) && shapes.size() < plot.span()) {
+          if (isVisible(x) && lanes.isVisible(row) && shapes.size() < plot.span() && !labelling.hides(mark)) {
             var isSelected = mark.position() == selected;
             shapes.add(new MarkShape(mark, x, lanes.y(row), highlight.of(mark), isSelected));
           }

@@ -83,15 +83,18 @@ final class LabelLayout {
         return false;
       }
     }
-    return !candidate.text().isEmpty() && candidate.left() + candidate.width() <= plot.width();
+    return candidate.width() > 0 && candidate.left() + candidate.width() <= plot.width();
   }
 
-  /// Adds a remark on the labels at the right of the caption row.
+  /// Adds a remark on the labels above the lines or else below them, as large as the room allows.
   void remark(String text) {
-    var size = Math.max(Math.floor(0.7 * em), Math.min(em, 12));
-    for (var x = plot.right(); x - DiagramLabel.width(text, size) > 0; x -= 2 * em) {
-      if (tryPlace(x, CAPTION_EM * em, Anchor.END, text, Role.MUTED, size, false)) {
-        return;
+    for (var size = em; size >= 0.5 * em; size -= 0.125 * em) {
+      for (var y : List.of(CAPTION_EM * em, plot.height() - 0.45 * em)) {
+        for (var x = plot.right(); x - DiagramLabel.width(text, size) > 0; x -= 2 * em) {
+          if (tryPlace(x, y, Anchor.END, text, Role.PLAIN, size, false)) {
+            return;
+          }
+        }
       }
     }
   }
@@ -149,7 +152,7 @@ final class LabelLayout {
       var isPartition = band.shape().kind() == Interval.Kind.PARTITION;
       var role = isPartition ? Role.PARTITION : Role.MUTED;
       var room = band.shape().x2() - band.shape().x1();
-      var text = 0.75 * DiagramLabel.width(band.text(), em) < room ? band.text() : band.shortText();
+      var text = DiagramLabel.width(band.text(), em) < room ? band.text() : band.shortText();
       // Keep the label of a band at the right edge inside the diagram.
       var width = DiagramLabel.width(text, em);
       var x = Math.min(band.shape().x1() + 0.4 * em, plot.width() - width - 1);
@@ -259,13 +262,7 @@ final class LabelLayout {
         || (kind == NodeMark.Kind.STARTED && isAtEdge(shape))) {
       return;
     }
-    var role =
-        switch (kind) {
-          case OPERATION, SEND, CLOCK_CHANGED -> Role.ACCENT;
-          case READ_STARTED, CONFIRMED, BUFFERED, DELIVERED, RELEASED -> Role.PLAIN;
-          case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
-          case STARTED, REMOVED -> Role.MUTED;
-        };
+    var role = role(shape.mark());
     if (!isAction(kind)) {
       tryPlace(beside(shape, role));
       return;
@@ -284,6 +281,15 @@ final class LabelLayout {
         && !tryPlace(shape.x() + 0.4 * em, above, Anchor.START, text, role, em, true)) {
       tryPlace(shape.x() - 0.5 * em, shape.y() + 1.2 * em, Anchor.END, text, role, em, true);
     }
+  }
+
+  static Role role(NodeMark mark) {
+    return switch (mark.kind()) {
+      case OPERATION, SEND, CLOCK_CHANGED -> Role.ACCENT;
+      case READ_STARTED, CONFIRMED, BUFFERED, DELIVERED, RELEASED -> Role.PLAIN;
+      case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
+      case STARTED, REMOVED -> Role.MUTED;
+    };
   }
 
   private boolean isAtEdge(MarkShape shape) {

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
@@ -29,15 +30,18 @@ public record LayoutRequest(
     SelectionState.Highlight highlight,
     Measure measure,
     List<Bookmark> bookmarks,
-    EventLabels labels) {
+    Labelling labels) {
   public LayoutRequest {
     bookmarks = List.copyOf(bookmarks);
   }
 
   /// Whether the labels are logical times, or boxes for them.
   boolean hasClocks() {
-    return labels == EventLabels.LAMPORT
-        || labels == EventLabels.VECTOR
-        || labels == EventLabels.BOXES;
+    return labels.hasClocks();
+  }
+
+  /// Returns the request with the kind of label that its boxes stand for in a run.
+  LayoutRequest in(DiagramIndex index) {
+    return new LayoutRequest(width, height, em, viewport, filter, lanes, position, nanos, wallMillis, originMillis, isPast, selection, highlight, labels.isBlank() ? Measure.NONE : measure, labels.isBlank() ? List.of() : bookmarks, labels.in(index));
   }
 }

@@ -43,12 +43,14 @@ final class Profile {
     return total;
   }
 
-  /// Returns the length of the arrow inside a rectangle.
-  double lengthWithin(double left, double top, double right, double bottom) {
+  /// Returns the length of the arrow inside a label that is enlarged by `margin` on every side.
+  double lengthWithin(DiagramLabel label, double margin) {
+    var left = label.left() - margin;
+    var right = label.left() + label.width() + margin;
     double total = 0;
     int end = Math.min(ys.length - 1, (int) (right / COLUMN_WIDTH) - first);
     for (int i = Math.max(0, (int) (left / COLUMN_WIDTH) - first); i <= end; i++) {
-      total += ys[i] >= top && ys[i] <= bottom ? lengths[i] : 0;
+      total += ys[i] >= label.top() - margin && ys[i] <= label.bottom() + margin ? lengths[i] : 0;
     }
     return total;
   }

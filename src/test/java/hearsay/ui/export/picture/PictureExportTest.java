@@ -225,6 +225,7 @@ class PictureExportTest {
         new Options(
             900,
             600,
+            1,
             false,
             end,
             0,

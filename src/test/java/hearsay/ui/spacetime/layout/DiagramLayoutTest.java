@@ -13,7 +13,6 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.RowOrder;
 import hearsay.journal.Story;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -75,7 +74,7 @@ class DiagramLayoutTest {
         SelectionState.Highlight.NONE,
         Measure.NONE,
         List.of(),
-        EventLabels.NONE);
+        Labelling.NONE);
   }
 
   @ParameterizedTest

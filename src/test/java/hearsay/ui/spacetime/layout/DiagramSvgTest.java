@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.draw.Palette;
@@ -136,11 +135,11 @@ class DiagramSvgTest {
   void framesWithoutNewsAreDrawnWhereTheyAreWanted() {
     var all =
         new OffscreenDiagramView.DisplayOptions(
-            Axis.TIME, FrameFilter.ALL, Measure.NONE, EventLabels.NONE);
+            Axis.TIME, FrameFilter.ALL, Measure.NONE, Labelling.NONE);
 
     var updates =
         new OffscreenDiagramView.DisplayOptions(
-            Axis.TIME, FrameFilter.UPDATES, Measure.NONE, EventLabels.NONE);
+            Axis.TIME, FrameFilter.UPDATES, Measure.NONE, Labelling.NONE);
 
     assertThat(svg(5, 200, all).length()).isGreaterThan(svg(5, 200, updates).length());
   }

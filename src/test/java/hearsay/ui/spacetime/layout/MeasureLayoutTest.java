@@ -5,7 +5,6 @@ import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.analysis.EventDistance;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.spacetime.Axis;
@@ -54,7 +53,7 @@ class MeasureLayoutTest {
             SelectionState.Highlight.NONE,
             new Measure.Between(distance),
             List.of(),
-            EventLabels.NONE);
+            Labelling.NONE);
 
     var labels = DiagramLayout.frame(index, request).bracket().labels();
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -54,7 +53,7 @@ class TimeScaleTest {
             SelectionState.Highlight.NONE,
             Measure.NONE,
             List.of(),
-            EventLabels.NONE);
+            Labelling.NONE);
     return TimeScale.of(index, wishes, DiagramLayout.plot(index, 800, 200, 12));
   }
 

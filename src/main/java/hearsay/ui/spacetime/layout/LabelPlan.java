@@ -1,0 +1,201 @@
+package hearsay.ui.spacetime.layout;
+
+import hearsay.journal.RowOrder;
+import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.FrameFilter;
+import hearsay.journal.spacetime.LabelText;
+import hearsay.journal.spacetime.NodeMark;
+import hearsay.ui.spacetime.layout.LabelSlots.Slot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Gives every event the room that its labels need, in ems and regardless of the diagram's size.
+/// An event is placed as far left as the earlier ones allow, so later steps never move it.
+public final class LabelPlan {
+  /// The most events and nodes that are planned. Beyond them, events are spaced evenly.
+  private static final int MAX_STEPS = 160;
+
+  private static final int MAX_NODES = 12;
+
+  /// The least distance between consecutive events, in a manual and in an automatic run.
+  private static final double MANUAL_STEP = 1.8;
+
+  private static final double AUTOMATIC_STEP = 1.1;
+
+  /// The least distance between the labels of two events on one line.
+  private static final double GAP = 0.7;
+
+  /// The room between the labels of two lines that a printed figure keeps for messages.
+  private static final double CORRIDOR = 1;
+
+  /// An event or another marker, with its labels.
+  record Site(DiagramEvent.Key key, List<Slot> slots) {
+    double reach(int direction) {
+      return slots.stream().mapToDouble(it -> it.reach(direction)).reduce(0.4, Math::max);
+    }
+  }
+
+  /// A message or band, which must be long enough for its text.
+  private record Stretch(double from, double to, double ems) {}
+
+  private final DiagramIndex index;
+  private final FrameFilter filter;
+  private final Labelling labelling;
+  private final List<String> rows;
+  private final LabelSlots slots;
+  private final List<Site> sites = new ArrayList<>();
+  private final Spacing spacing;
+
+  /// Plans the events up to the right edge of a viewport, or the whole of a short run.
+  public LabelPlan(
+      DiagramIndex index, FrameFilter filter, Labelling wanted, RowOrder order, Viewport viewport) {
+    this.index = index;
+    this.filter = filter;
+    labelling = wanted.in(index);
+    rows = order.shown(index.lifetimes().nodes());
+    var start = order(index.begin() - 1);
+    var end = order(index.end());
+    var right = order(index.firstAt(viewport.axis(), filter, viewport.to()));
+    var to = Math.min(end, Math.max(right + 1, start + MAX_STEPS));
+    var from = Math.max(Math.max(0, start), to - MAX_STEPS);
+    var isWanted = isLabelled() || labelling.isForPrint();
+    var events = isWanted ? DiagramEvent.between(index, filter, from, to + 0.5) : List.<DiagramEvent>of();
+    slots = new LabelSlots(new LabelText(index, filter, labelling.kind()), labelling, rows, events);
+    var fits = rows.size() <= MAX_NODES && Math.min(viewport.span(), end - start) <= MAX_STEPS;
+    spacing = isWanted && fits && viewport.axis() == Axis.ORDER ? space(events, from, to) : Spacing.EVEN;
+  }
+
+  private double order(long position) {
+    return index.coordinate(Axis.ORDER, filter, position);
+  }
+
+  /// Whether events have labels, or messages have names.
+  public boolean isLabelled() {
+    return index.isManual() || labelling.kind() != EventLabels.NONE;
+  }
+
+  /// Whether the event is drawn. Clocks count deliveries from a buffer, but under other labels they
+  /// are the answer, so a question has one box for each arrival.
+  boolean shows(DiagramEvent event) {
+    var isDelivery = event.mark() != null && event.mark().isFollowUp();
+    return !(isDelivery && labelling.isBlank() && !labelling.hasClocks());
+  }
+
+  /// Whether the marker has a caption. The start of one of the first nodes needs none.
+  boolean hasCaption(NodeMark mark) {
+    return order(mark.position()) > 0 && !labelling.hides(mark);
+  }
+
+  private Spacing space(List<DiagramEvent> events, double from, double to) {
+    var hidden = new HashSet<Double>();
+    var keys = new HashSet<DiagramEvent.Key>();
+    for (var event : events) {
+      keys.add(event.key());
+      if (!shows(event)) {
+        hidden.add(event.key().order());
+      } else if (rows.contains(event.node())) {
+        sites.add(new Site(event.key(), slots.of(event)));
+      }
+    }
+    index.marks(
+        index.firstAt(Axis.ORDER, filter, from),
+        index.firstAt(Axis.ORDER, filter, to + 1) - 1,
+        mark -> {
+          var key = new DiagramEvent.Key(index.order(filter, mark), mark.node());
+          if (hasCaption(mark) && rows.contains(mark.node()) && keys.add(key)) {
+            sites.add(new Site(key, List.of(slots.of(mark))));
+          }
+        });
+    return space(stretches(events, to + 0.5), hidden, from, to + 0.5);
+  }
+
+  private List<Stretch> stretches(List<DiagramEvent> events, double end) {
+    var stretches = new ArrayList<Stretch>();
+    for (var event : events) {
+      for (var arrow : event.sent()) {
+        if (!arrow.label().isEmpty()) {
+          var to = arrow.isInFlight() ? end : ArrowLayout.endOrder(index, filter, arrow);
+          stretches.add(
+              new Stretch(event.key().order(), to, DiagramLabel.width(arrow.label(), 0.5) + 2));
+        }
+      }
+    }
+    for (var band : index.bands().bands()) {
+      var to = band.isOpen() ? end : order(band.toPosition());
+      var ems = DiagramLabel.width(band.shortText(index::title), 1) + 1;
+      stretches.add(new Stretch(order(band.fromPosition()), to, ems));
+    }
+    return stretches;
+  }
+
+  private Spacing space(List<Stretch> stretches, Set<Double> hidden, double from, double end) {
+    var made = new Spacing(new TreeMap<>(), index.isManual() ? MANUAL_STEP : AUTOMATIC_STEP);
+    var columns = new TreeMap<Double, List<Site>>();
+    for (var order = from; order < end; order++) {
+      columns.put(order, new ArrayList<>());
+    }
+    columns.put(end, new ArrayList<>());
+    sites.forEach(it -> columns.computeIfAbsent(it.key().order(), _ -> new ArrayList<>()).add(it));
+    var taken = new HashMap<String, Double>();
+    made.places().put(from, 0.0);
+    for (var column : columns.tailMap(from, false).entrySet()) {
+      double order = column.getKey();
+      var x = hidden.contains(order) ? made.places().lastEntry().getValue() : made.at(order);
+      for (var site : column.getValue()) {
+        x = Math.max(x, taken.getOrDefault(site.key().node(), 0.0) + GAP + site.reach(-1));
+      }
+      for (var stretch : stretches) {
+        if (stretch.to() <= order && stretch.to() > made.places().lastKey()) {
+          x = Math.max(x, made.at(stretch.from()) + stretch.ems());
+        }
+      }
+      for (var site : column.getValue()) {
+        taken.put(site.key().node(), x + site.reach(1));
+      }
+      made.places().put(order, order < end ? x : taken.values().stream().reduce(x, Math::max));
+    }
+    return made;
+  }
+
+  LabelSlots slots() {
+    return slots;
+  }
+
+  List<Site> sites() {
+    return sites;
+  }
+
+  public Spacing spacing() {
+    return spacing;
+  }
+
+  /// Returns the width of the diagram that the viewport needs.
+  public double width(Viewport viewport) {
+    return spacing.ems(viewport) + Plot.margins(DiagramLayout.longestName(index));
+  }
+
+  /// Returns the distance between lines that a diagram of this width needs.
+  double pitch(double width) {
+    return slots.pitch(width) + (labelling.isForPrint() ? CORRIDOR : 0);
+  }
+
+  /// Returns the height that a diagram of this width needs.
+  public double height(double width) {
+    return rows.size() * pitch(width) + Plot.CAPTION_EM + Plot.TIMES_EM;
+  }
+
+  /// Returns the largest span up to that of the viewport whose labels fit in this width.
+  public double spanWithin(Viewport viewport, double width) {
+    var margins = Plot.margins(DiagramLayout.longestName(index));
+    return width(viewport) <= width && viewport.span() >= order(index.end())
+        ? viewport.span()
+        : spacing.spanWithin(viewport.span(), width - margins);
+  }
+}

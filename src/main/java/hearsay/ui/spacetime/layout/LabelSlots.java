@@ -1,0 +1,161 @@
+package hearsay.ui.spacetime.layout;
+
+import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.LabelText;
+import hearsay.journal.spacetime.NodeMark;
+import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.spacetime.layout.DiagramLabel.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Decides what is written at each event, and where. The label takes the side of the line that the
+/// event's arrows leave free, and the caption takes the other. All sizes are in ems.
+final class LabelSlots {
+  /// The distance of a slot from its line, and the larger one that clears the waits in buffers.
+  private static final double NEAR = 0.55;
+
+  private static final double PAST_WAITS = 1.05;
+
+  private static final double CAPTION_SIZE = 0.9;
+
+  /// The height of a line of handwriting, and its width relative to print.
+  private static final double HAND_HEIGHT = 2.2;
+
+  private static final double HAND_WIDTH = 1.3;
+
+  /// The least height of a box as a fraction of the figure's width: 7 mm of 15 cm.
+  private static final double PRINTED_HEIGHT = 0.047;
+
+  /// The height up to which a solution keeps the room of its question's boxes.
+  private static final double TALLEST_UNUSED = 3.5;
+
+  /// The room for a text or box beside an event.
+  ///
+  /// @param side -1 above the line, and 1 below
+  /// @param lean -1 if the slot ends at its event, 1 if it starts there, and 0 if it is centred
+  record Slot(String text, Role role, boolean isBold, double width, int side, int lean) {
+    boolean isCaption() {
+      return role != Role.EVENT && role != Role.BOX;
+    }
+
+    Slot on(int newSide, int newLean) {
+      return new Slot(text, role, isBold, width, newSide, newLean);
+    }
+
+    /// Returns how far the slot extends to the left (-1) or right (1) of its event.
+    double reach(int direction) {
+      return width * (1 + direction * lean) / 2;
+    }
+  }
+
+  private final LabelText texts;
+  private final Labelling labelling;
+  private final List<String> rows;
+  private final double distance;
+
+  /// All boxes have the size of the largest answer, so that none hints at its own.
+  private final double boxWidth;
+
+  private final int lines;
+
+  LabelSlots(LabelText texts, Labelling labelling, List<String> rows, List<DiagramEvent> events) {
+    this.texts = texts;
+    this.labelling = labelling;
+    this.rows = rows;
+    distance = labelling.isBlank() || texts.index().waits().isEmpty() ? NEAR : PAST_WAITS;
+    var all = events.stream().map(texts::of).toList();
+    var widest = all.stream().flatMap(List::stream).mapToDouble(it -> DiagramLabel.width(it, 1));
+    var width = Math.max(DiagramLabel.width("00", 1), widest.max().orElse(0));
+    boxWidth = Math.ceil(labelling.isForPrint() ? HAND_WIDTH * width + 0.5 : width);
+    lines = Math.max(1, all.stream().mapToInt(List::size).max().orElse(1));
+  }
+
+  /// Returns the height of the tallest slot in a figure that is `width` wide.
+  private double height(double width) {
+    if (!labelling.isForPrint() || labelling.kind() == EventLabels.NONE) {
+      return lines * DiagramLabel.LINE_EM;
+    }
+    var printed = PRINTED_HEIGHT * width;
+    return Math.max(
+        HAND_HEIGHT + (lines - 1) * HAND_WIDTH * DiagramLabel.LINE_EM,
+        labelling.isBlank() ? printed : Math.min(printed, TALLEST_UNUSED));
+  }
+
+  /// Returns the distance between lines at which no slots of two lines can touch.
+  double pitch(double width) {
+    return 2 * ((labelling.isForPrint() ? PAST_WAITS : distance) + height(width)) + 0.4;
+  }
+
+  /// Returns the side that faces away from the middle of the diagram, where fewer arrows are.
+  int outwards(String node) {
+    return 2 * rows.indexOf(node) + 1 < rows.size() ? -1 : 1;
+  }
+
+  List<Slot> of(DiagramEvent event) {
+    int outwards = outwards(event.node());
+    int side = lean(event, outwards) != 0 && lean(event, -outwards) == 0 ? -outwards : outwards;
+    var slots = new ArrayList<Slot>();
+    var text = String.join("\n", texts.of(event));
+    if (labelling.isBlank()) {
+      slots.add(new Slot("", Role.BOX, false, boxWidth, side, lean(event, side)));
+    } else if (!text.isEmpty()) {
+      var width = labelling.isForPrint() ? boxWidth : DiagramLabel.width(text, 1);
+      slots.add(new Slot(text, Role.EVENT, lines == 1, width, side, lean(event, side)));
+    }
+    var caption = caption(event);
+    if (!caption.isEmpty()) {
+      int free = slots.isEmpty() ? side : -side;
+      var role = event.mark() == null ? Role.PLAIN : LabelLayout.role(event.mark());
+      slots.add(caption(caption, role).on(free, lean(event, free)));
+    }
+    return slots;
+  }
+
+  /// Returns the slot of a marker that is not part of an event.
+  Slot of(NodeMark mark) {
+    return caption(mark.text(), LabelLayout.role(mark)).on(outwards(mark.node()), 0);
+  }
+
+  private Slot caption(String text, Role role) {
+    var isAlone = labelling.kind() == EventLabels.NONE;
+    var width = DiagramLabel.width(text, isAlone ? 1 : CAPTION_SIZE) + 0.4;
+    return new Slot(text, role, isAlone && role == Role.ACCENT, width, -1, 0);
+  }
+
+  /// Returns the event's name and what happened there, such as an update or a trace's text.
+  private String caption(DiagramEvent event) {
+    var mark = event.mark();
+    var text = mark == null || labelling.hides(mark) ? "" : mark.text();
+    if (text.isEmpty() && !event.received().isEmpty() && !labelling.isBlank()) {
+      text = event.received().getFirst().arrivalText();
+    } else if (event.sent().stream().map(it -> it.name()).anyMatch(text::equals)) {
+      text = "";
+    }
+    return String.join(": ", Stream.of("", text).filter(it -> !it.isEmpty()).toList());
+  }
+
+  /// Messages arrive from the left and leave to the right, so a slot leans the other way.
+  private int lean(DiagramEvent event, int side) {
+    int row = rows.indexOf(event.node());
+    var receives =
+        event.received().stream().anyMatch(it -> side * (rows.indexOf(it.link().from()) - row) > 0);
+    var sends =
+        event.sent().stream().anyMatch(it -> side * (rows.indexOf(it.link().to()) - row) > 0);
+    return Boolean.compare(receives, sends);
+  }
+
+  /// Fills a slot of the event at a point.
+  ///
+  /// @param em the font size in pixels
+  /// @param figureWidth the width of the figure in ems
+  DiagramLabel label(Slot slot, Point event, double em, double figureWidth) {
+    var size = slot.isCaption() && labelling.kind() != EventLabels.NONE ? CAPTION_SIZE * em : em;
+    var text = new DiagramLabel(0, 0, Anchor.MIDDLE, slot.text(), slot.role(), size, slot.isBold());
+    var label =
+        slot.role() == Role.BOX ? text.sized(slot.width() * em, height(figureWidth) * em) : text;
+    var x = event.x() + slot.lean() * (label.width() / 2 + (slot.isCaption() ? 0.2 * em : 0));
+    return label.centredOn(x, event.y() + slot.side() * (distance * em + label.height() / 2));
+  }
+}
