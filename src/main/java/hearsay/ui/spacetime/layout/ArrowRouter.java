@@ -82,7 +82,7 @@ final class ArrowRouter {
     this.step = step;
     this.events = events;
     this.labels = labels;
-    clearance = StrokeStyles.markRadius(plot.em(), pitch) + GAP_EM * plot.em();
+    clearance = StrokeStyles.markRadius(plot.em(), pitch) + (plot.spacing().isEven() ? 1 : 2) * GAP_EM * plot.em();
   }
 
   /// Returns the course of an arrow on the plot. One that ends in the air may end higher or lower.

@@ -23,7 +23,7 @@ final class LabelSlots {
   /// The height of a line of handwriting, and its width relative to print.
   private static final double HAND_HEIGHT = 2.2;
 
-  private static final double HAND_WIDTH = 1.3;
+  private static final double HAND_WIDTH = 1.2;
 
   /// The least height of a box as a fraction of the figure's width: 7 mm of 15 cm.
   private static final double PRINTED_HEIGHT = 0.047;
@@ -68,7 +68,7 @@ final class LabelSlots {
     var all = events.stream().map(texts::of).toList();
     var widest = all.stream().flatMap(List::stream).mapToDouble(it -> DiagramLabel.width(it, 1));
     var width = Math.max(DiagramLabel.width("00", 1), widest.max().orElse(0));
-    boxWidth = Math.ceil(labelling.isForPrint() ? HAND_WIDTH * width + 0.5 : width);
+    boxWidth = labelling.isForPrint() ? HAND_WIDTH * width + 0.8 : width;
     lines = Math.max(1, all.stream().mapToInt(List::size).max().orElse(1));
   }
 
@@ -107,7 +107,8 @@ final class LabelSlots {
     var caption = caption(event);
     if (!caption.isEmpty()) {
       int free = slots.isEmpty() ? side : -side;
-      var role = event.mark() == null ? Role.PLAIN : LabelLayout.role(event.mark());
+      var mark = event.mark();
+      var role = mark == null || mark.isEvent() ? Role.ACCENT : LabelLayout.role(mark);
       slots.add(caption(caption, role).on(free, lean(event, free)));
     }
     return slots;
@@ -133,7 +134,7 @@ final class LabelSlots {
     } else if (event.sent().stream().map(it -> it.name()).anyMatch(text::equals)) {
       text = "";
     }
-    return String.join(": ", Stream.of("", text).filter(it -> !it.isEmpty()).toList());
+    return String.join(": ", Stream.of(event.name(), text).filter(it -> !it.isEmpty()).toList());
   }
 
   /// Messages arrive from the left and leave to the right, so a slot leans the other way.
