@@ -24,7 +24,8 @@ class BlankFigureTest {
   private static String svg(DiagramFrame frame) {
     var svg = new SvgSurface(frame.plot().width(), frame.plot().height(), "");
     DiagramPainter.paint(svg, frame, Palette.of(false));
-    return svg.document();
+    // The messages of a broadcast are sent, and therefore drawn, in any order.
+    return String.join("\n", svg.document().lines().sorted().toList());
   }
 
   private static List<DiagramLabel> boxes(Session session, EventLabels kind) {

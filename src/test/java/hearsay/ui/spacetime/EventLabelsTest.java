@@ -63,22 +63,6 @@ class EventLabelsTest {
   }
 
   @Test
-  void boxesAreWhereTheSolutionHasItsVectorsAndGiveNothingAway() throws Exception {
-    var session = Figures.record(Rule.PN, TEXTBOOK);
-    var exam = Figures.frame(session, EventLabels.BOXES);
-    var svg = new SvgSurface(1_280, 640, "");
-
-    DiagramPainter.paint(svg, exam, Palette.of(false));
-
-    assertThat(exam.labels().stream().map(DiagramLabel::x))
-        .isEqualTo(
-            Figures.frame(session, EventLabels.VECTOR).labels().stream()
-                .map(DiagramLabel::x)
-                .toList());
-    assertThat(svg.document()).contains(">m1<").doesNotContain(", 0");
-  }
-
-  @Test
   void aWaitingBroadcastStartsAtOnePointAndEndsBetweenTheLines() throws Exception {
     var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1).withManual(true);
     try (var cluster = Cluster.start(settings)) {

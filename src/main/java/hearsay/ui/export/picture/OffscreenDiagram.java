@@ -1,5 +1,6 @@
 package hearsay.ui.export.picture;
 
+import java.util.function.DoubleFunction;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.DiagramReader;
@@ -40,7 +41,8 @@ final class OffscreenDiagram {
     var margins = caption == null ? 0 : Math.ceil(all.prefHeight(-1));
     // The importer invents times for a trace that has none.
     var labels = look.labels().forPrint(caption == null && journal.latest().isTraced());
-    picture =
+    var room = options.height() > 0 ? Math.max(1, options.height() - margins) : 0;
+    DoubleFunction<OffscreenDiagramView> ofWidth = width ->
         new OffscreenDiagramView(
             journal,
             session.rows(),
@@ -49,8 +51,11 @@ final class OffscreenDiagram {
             options.to(),
             look.withLabels(labels),
             options.isDark(),
-            options.width(),
-            options.height() > 0 ? Math.max(1, options.height() - margins) : 0);
+            width,
+            room);
+    var natural = ofWidth.apply(options.width());
+    var isTooNarrow = caption != null && options.width() == 0 && natural.region().getMinWidth() < OffscreenDiagramView.USUAL_WIDTH;
+    picture = isTooNarrow ? ofWidth.apply(OffscreenDiagramView.USUAL_WIDTH) : natural;
     var region = picture.region();
     all.getChildren().add(caption == null ? 0 : 1, region);
     var height = region.getMinHeight() + margins;

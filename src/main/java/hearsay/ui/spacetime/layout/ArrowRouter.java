@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +17,7 @@ final class ArrowRouter {
   private static final double GAP_EM = 0.3;
 
   /// How far two arrows may run together where they start or cross, in ems.
-  private static final double SHARED_EM = 2.2;
+  private static final double SHARED_EM = 1.9;
 
   /// The cost of a pixel of missing distance to an event, relative to a pixel of shared course.
   private static final double TOUCH_COST = 200;
@@ -24,7 +25,7 @@ final class ArrowRouter {
   /// The cost of a pixel that runs through a label.
   private static final double LABEL_COST = 0.1;
 
-  private static final double[] BOWS = {0.12, -0.12, 0.24, -0.24};
+  private static final double[] BOWS = {0.12, -0.12, 0.24, -0.24, 0.36, -0.36};
 
   /// Positions between two lines, as fractions of their distance.
   private static final double[] CHANNELS = {0.5, 0.36, 0.64, 0.24, 0.76, 0.43, 0.57, 0.17, 0.83};
@@ -63,25 +64,23 @@ final class ArrowRouter {
 
   private final Sheet sheet;
   private final Plot plot;
-  private final List<DiagramLabel> labels;
   private final double pitch;
   private final double step;
   private final double clearance;
-  private final List<Point> events;
+  private final Map<Point, List<DiagramLabel>> events;
   private final List<Profile> routed = new ArrayList<>();
   private final List<Point> tips = new ArrayList<>();
   private int tries;
 
   /// @param plot the part of the sheet in which arrows are compared
   /// @param step the horizontal distance between consecutive events on the sheet
-  /// @param events the centres of all events and markers on the sheet
-  ArrowRouter(Sheet sheet, Plot plot, double pitch, double step, List<Point> events, List<DiagramLabel> labels) {
+  /// @param events the centres of all events and markers on the sheet, with their labels
+  ArrowRouter(Sheet sheet, Plot plot, double pitch, double step, Map<Point, List<DiagramLabel>> events) {
     this.sheet = sheet;
     this.plot = plot;
     this.pitch = pitch;
     this.step = step;
     this.events = events;
-    this.labels = labels;
     clearance = StrokeStyles.markRadius(plot.em(), pitch) + (plot.spacing().isEven() ? 1 : 2) * GAP_EM * plot.em();
   }
 
@@ -96,7 +95,9 @@ final class ArrowRouter {
 
   private Polyline search(Point from, Point to, boolean endsInAir) {
     var near = new ArrayList<Point>();
-    for (var it : events) {
+    var labels = new ArrayList<DiagramLabel>();
+    for (var it : events.keySet()) {
+      labels.addAll(it.x() <= to.x() ? events.getOrDefault(it, List.of()) : List.of());
       var isBetween = it.x() > from.x() - clearance && it.x() < to.x() + clearance;
       if (isBetween && it.distanceTo(from) > 1 && it.distanceTo(to) > 1) {
         near.add(it);
@@ -120,7 +121,7 @@ final class ArrowRouter {
       tries++;
       var line = candidates.get(i).get();
       var cost = cost(line, near, lowest) + (endsInAir ? tipCost(line.end()) : 0);
-      var total = cost < lowest ? cost + labelCost(line) : cost;
+      var total = cost < lowest ? cost + labelCost(line, labels) : cost;
       if (total < lowest) {
         lowest = total;
         best = line;
@@ -134,7 +135,7 @@ final class ArrowRouter {
     return best;
   }
 
-  private double labelCost(Polyline line) {
+  private double labelCost(Polyline line, List<DiagramLabel> labels) {
     var profile = new Profile(line, plot);
     return LABEL_COST * labels.stream().mapToDouble(it -> profile.lengthWithin(it, 1)).sum();
   }

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import java.util.LinkedHashMap;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
@@ -178,27 +179,27 @@ public final class DiagramLayout {
   /// Returns the router for the event-order axis, or null if events are too close for bends.
   private @Nullable ArrowRouter router(List<Point> visible) {
     var spacing = plot.spacing();
+    var events = new LinkedHashMap<Point, List<DiagramLabel>>();
     if (spacing.isEven()) {
+      visible.forEach(point -> events.put(point, List.of()));
       var step = plot.span() / viewport.span();
       var sheet = new ArrowRouter.Sheet(new Point(0, 0), 1, 1);
       return step < MIN_BENDING_STEP
           ? null
-          : new ArrowRouter(sheet, plot, lanes.pitch(), step, visible, List.of());
+          : new ArrowRouter(sheet, plot, lanes.pitch(), step, events);
     }
     var em = ArrowRouter.EM;
     var pitch = Math.rint((plan.pitch(0) + 1) * em);
     var origin = new Point(x(spacing.places().firstKey()), lanes.y(lanes.pinned()));
     var scale = plot.span() / spacing.ems(viewport) / em;
-    var points = new ArrayList<Point>();
-    var labels = new ArrayList<DiagramLabel>();
     var sheet = new ArrowRouter.Sheet(origin, scale, lanes.pitch() / pitch);
     for (var site : plan.sites()) {
       var row = lanes.row(site.key().node());
-      points.add(sheet.fromPlot(new Point(x(site.key().order()), lanes.y(row))));
-      site.slots().forEach(slot -> labels.add(plan.slots().label(slot, points.getLast(), em, 0)));
+      var at = sheet.fromPlot(new Point(x(site.key().order()), lanes.y(row)));
+      events.put(at, site.slots().stream().map(it -> plan.slots().label(it, at, em, 0)).toList());
     }
     var area = new Plot(0, 0, em, 0, 0, spacing.places().lastEntry().getValue() * em, 0, spacing);
-    return new ArrowRouter(sheet, area, pitch, 2 * spacing.step() * em, points, labels);
+    return new ArrowRouter(sheet, area, pitch, 2 * spacing.step() * em, events);
   }
 
   /// Returns the font size of the labels, which shrinks if the user leaves them too little room.

@@ -64,7 +64,13 @@ final class EventLabelLayout {
 
   /// Fills a slot or, if that is taken, one that is mirrored or leans another way.
   void fill(Slot slot, Point event) {
-    for (int lean : new int[] {slot.lean(), -1, 1}) {
+    // At the edge of a diagram that scrolls, another slot would be that of a neighbour.
+    var own = slots.label(slot, event, size, plot.width() / size);
+    var isCutOff = own.left() < 0 || own.left() + own.width() > plot.width();
+    if (isCutOff && slots.mayScroll() && placed.tryPlaceCutOff(own)) {
+      return;
+    }
+    for (int lean : new int[] {placed.isAtCursor(event.x()) ? -1 : slot.lean(), -1, 1}) {
       for (int side : new int[] {slot.side(), -slot.side()}) {
         var label = slots.label(slot.on(side, lean), event, size, plot.width() / size);
         if (isClear(label) && placed.tryPlace(label)) {

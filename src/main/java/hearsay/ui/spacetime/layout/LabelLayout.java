@@ -77,13 +77,19 @@ final class LabelLayout {
     return isFree(candidate) && placed.add(candidate);
   }
 
+  /// Adds a label that may be cut off at the diagram's edge, unless it overlaps another.
+  boolean tryPlaceCutOff(DiagramLabel candidate) {
+    return placed.stream().noneMatch(candidate::overlaps) && placed.add(candidate);
+  }
+
   boolean isFree(DiagramLabel candidate) {
-    for (var other : placed) {
-      if (candidate.overlaps(other)) {
-        return false;
-      }
-    }
-    return candidate.width() > 0 && candidate.left() + candidate.width() <= plot.width();
+    return candidate.width() > 0
+        && candidate.left() + candidate.width() <= plot.width()
+        && placed.stream().noneMatch(candidate::overlaps);
+  }
+
+  boolean isAtCursor(double x) {
+    return Math.abs(x - cursorX) < 0.4 * em;
   }
 
   /// Adds a remark on the labels above the lines or else below them, as large as the room allows.
@@ -186,8 +192,7 @@ final class LabelLayout {
       var middle = (gap.shape().x1() + gap.shape().x2()) / 2;
       for (var text : List.of(TEXTS.get("silence", gap.text()), gap.text())) {
         var candidate = minorLabel(middle, CAPTION_EM * em, Anchor.MIDDLE, text);
-        if (candidate.width() <= room + em && placed.stream().noneMatch(candidate::overlaps)) {
-          placed.add(candidate);
+        if (candidate.width() <= room + em && tryPlaceCutOff(candidate)) {
           break;
         }
       }
@@ -269,7 +274,7 @@ final class LabelLayout {
     }
     var text = shape.mark().text();
     var above = shape.y() - 0.5 * em;
-    var isCrossed = Math.abs(shape.x() - cursorX) < 0.4 * em;
+    var isCrossed = isAtCursor(shape.x());
     var isMeasured = Math.min(Math.abs(shape.x() - legs[0]), Math.abs(shape.x() - legs[1])) < 1;
     var end = isCrossed ? cursorX - 0.3 * em : shape.x() + (isMeasured ? -0.3 : 0.15) * em;
     if (shape.mark().note() != null // centre the annotations of imported traces

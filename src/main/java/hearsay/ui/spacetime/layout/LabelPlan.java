@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.event.Link;
 import hearsay.journal.RowOrder;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
@@ -32,6 +33,9 @@ public final class LabelPlan {
   /// The least distance between the labels of two events on one line.
   private static final double GAP = 0.7;
 
+  /// How far a message ends beyond the labels of the lines that it crosses.
+  private static final double PASSING = 3;
+
   /// The room between the labels of two lines that a printed figure keeps for messages.
   private static final double CORRIDOR = 1;
 
@@ -43,7 +47,9 @@ public final class LabelPlan {
   }
 
   /// A message or band, which must be long enough for its text.
-  private record Stretch(double from, double to, double ems) {}
+  ///
+  /// @param crossed the nodes whose labels a message must be able to pass
+  private record Stretch(double from, double to, double ems, List<String> crossed) {}
 
   private final DiagramIndex index;
   private final FrameFilter filter;
@@ -122,17 +128,23 @@ public final class LabelPlan {
       for (var arrow : event.sent()) {
         if (!arrow.label().isEmpty()) {
           var to = arrow.isInFlight() ? end : ArrowLayout.endOrder(index, filter, arrow);
-          stretches.add(
-              new Stretch(event.key().order(), to, DiagramLabel.width(arrow.label(), 0.5) + 2));
+          var ems = DiagramLabel.width(arrow.label(), 0.5) + 2;
+          stretches.add(new Stretch(event.key().order(), to, ems, between(arrow.link())));
         }
       }
     }
     for (var band : index.bands().bands()) {
       var to = band.isOpen() ? end : order(band.toPosition());
       var ems = DiagramLabel.width(band.shortText(index::title), 1) + 1;
-      stretches.add(new Stretch(order(band.fromPosition()), to, ems));
+      stretches.add(new Stretch(order(band.fromPosition()), to, ems, List.of()));
     }
     return stretches;
+  }
+
+  private List<String> between(Link link) {
+    int one = rows.indexOf(link.from());
+    int other = rows.indexOf(link.to());
+    return one == other ? List.of() : rows.subList(Math.min(one, other) + 1, Math.max(one, other));
   }
 
   private Spacing space(List<Stretch> stretches, Set<Double> hidden, double from, double end) {
@@ -151,10 +163,15 @@ public final class LabelPlan {
       for (var site : column.getValue()) {
         x = Math.max(x, taken.getOrDefault(site.key().node(), 0.0) + GAP + site.reach(-1));
       }
-      for (var stretch : stretches) {
-        if (stretch.to() <= order && stretch.to() > made.places().lastKey()) {
+      double before = made.places().lastKey();
+      var ending = stretches.stream().filter(it -> it.to() > before && it.to() <= order).toList();
+      for (var stretch : ending) {
+          var passed = stretch.crossed().stream().mapToDouble(it -> taken.getOrDefault(it, 0.0));
           x = Math.max(x, made.at(stretch.from()) + stretch.ems());
-        }
+          x = Math.max(x, passed.max().orElse(0) + PASSING);
+      }
+      for (var node : ending.stream().flatMap(it -> it.crossed().stream()).toList()) {
+        taken.put(node, x - PASSING / 2);
       }
       for (var site : column.getValue()) {
         taken.put(site.key().node(), x + site.reach(1));

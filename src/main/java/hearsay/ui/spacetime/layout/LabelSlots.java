@@ -88,6 +88,10 @@ final class LabelSlots {
     return 2 * ((labelling.isForPrint() ? PAST_WAITS : distance) + height(width)) + 0.4;
   }
 
+  boolean mayScroll() {
+    return !labelling.isForPrint();
+  }
+
   /// Returns the side that faces away from the middle of the diagram, where fewer arrows are.
   int outwards(String node) {
     return 2 * rows.indexOf(node) + 1 < rows.size() ? -1 : 1;
@@ -109,20 +113,20 @@ final class LabelSlots {
       int free = slots.isEmpty() ? side : -side;
       var mark = event.mark();
       var role = mark == null || mark.isEvent() ? Role.ACCENT : LabelLayout.role(mark);
-      slots.add(caption(caption, role).on(free, lean(event, free)));
+      slots.add(caption(caption, role, !event.name().isEmpty()).on(free, lean(event, free)));
     }
     return slots;
   }
 
   /// Returns the slot of a marker that is not part of an event.
   Slot of(NodeMark mark) {
-    return caption(mark.text(), LabelLayout.role(mark)).on(outwards(mark.node()), 0);
+    return caption(mark.text(), LabelLayout.role(mark), false).on(outwards(mark.node()), 0);
   }
 
-  private Slot caption(String text, Role role) {
+  private Slot caption(String text, Role role, boolean isName) {
     var isAlone = labelling.kind() == EventLabels.NONE;
     var width = DiagramLabel.width(text, isAlone ? 1 : CAPTION_SIZE) + 0.4;
-    return new Slot(text, role, isAlone && role == Role.ACCENT, width, -1, 0);
+    return new Slot(text, role, isName || (isAlone && role == Role.ACCENT), width, -1, 0);
   }
 
   /// Returns the event's name and what happened there, such as an update or a trace's text.
