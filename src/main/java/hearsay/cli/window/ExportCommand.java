@@ -1,6 +1,5 @@
 package hearsay.cli.window;
 
-import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.OutputExtension;
 import hearsay.cli.option.PointInTimeConverter;
@@ -25,6 +24,7 @@ import hearsay.ui.export.page.PageExport;
 import hearsay.ui.export.picture.PictureExport;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.spacetime.OffscreenDiagramView;
+import hearsay.ui.spacetime.layout.Labelling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,5 @@
 package hearsay.journal.spacetime;
 
-import java.util.OptionalLong;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import hearsay.base.text.Detail;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -10,6 +7,9 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /// The pauses and network partitions in a journal, drawn as bands across all nodes.

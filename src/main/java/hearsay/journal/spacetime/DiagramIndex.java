@@ -2,6 +2,7 @@ package hearsay.journal.spacetime;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -140,6 +141,11 @@ public final class DiagramIndex {
   /// Whether the nodes broadcast operations instead of states.
   public boolean hasOperations() {
     return hasOperations;
+  }
+
+  /// Returns the vectors to show unless the user chooses: operations have their own.
+  public EventLabels usualVectors() {
+    return hasOperations ? EventLabels.VERSION : EventLabels.VECTOR;
   }
 
   public BufferWaits waits() {

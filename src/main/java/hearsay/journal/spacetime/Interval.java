@@ -1,7 +1,7 @@
 package hearsay.journal.spacetime;
 
-import java.util.function.UnaryOperator;
 import hearsay.base.text.Texts;
+import java.util.function.UnaryOperator;
 
 /// A period during which a node or the cluster is in one state, such as crashed or paused.
 /// `toPosition` is [#OPEN] until the period ends.

@@ -1,13 +1,11 @@
 package hearsay.journal.spacetime;
 
-import java.util.function.UnaryOperator;
-import java.util.function.Predicate;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Group;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// The sides of a network partition. The diagram starts a new band when they change.
 record PartitionSummary(List<Group> sides) {
@@ -34,7 +32,11 @@ record PartitionSummary(List<Group> sides) {
       return shortText(titles);
     }
     var sending =
-        sides.stream().map(Group::reachableFrom).filter(it -> !it.isEmpty()).findFirst().orElse(null);
+        sides.stream()
+            .map(Group::reachableFrom)
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(null);
     if (sending == null) {
       return TEXTS.get("partition", shortText(titles));
     }

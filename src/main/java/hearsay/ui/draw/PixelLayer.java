@@ -1,10 +1,10 @@
 package hearsay.ui.draw;
 
-import javafx.scene.Parent;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Group;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 

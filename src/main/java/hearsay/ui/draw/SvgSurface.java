@@ -1,9 +1,9 @@
 package hearsay.ui.draw;
 
-import java.util.regex.Pattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// A [Surface] that writes SVG 1.1 without scripts or style sheets. Text is escaped, and numbers
 /// are independent of the locale. Not thread-safe.

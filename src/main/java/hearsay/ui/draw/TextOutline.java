@@ -14,19 +14,29 @@ import javafx.scene.text.Text;
 final class TextOutline {
   private TextOutline() {}
 
-  static String path(String line, double x, double y, Surface.Anchor anchor, double size, boolean isBold) {
+  static String path(
+      String line, double x, double y, Surface.Anchor anchor, double size, boolean isBold) {
     var text = new Text(x, y, line);
     text.setFont(Font.font("Inter", isBold ? FontWeight.BOLD : FontWeight.NORMAL, size));
     var width = text.getLayoutBounds().getWidth();
-    text.setX(x - (anchor == Surface.Anchor.START ? 0 : anchor == Surface.Anchor.END ? width : width / 2));
+    text.setX(
+        x
+            - (anchor == Surface.Anchor.START
+                ? 0
+                : anchor == Surface.Anchor.END ? width : width / 2));
     var data = new StringBuilder();
     for (var element : ((Path) Shape.union(text, new Path())).getElements()) {
       data.append(
           switch (element) {
             case MoveTo to -> "M" + at(to.getX(), to.getY());
             case LineTo to -> "L" + at(to.getX(), to.getY());
-            case QuadCurveTo to -> "Q" + at(to.getControlX(), to.getControlY()) + at(to.getX(), to.getY());
-            case CubicCurveTo to -> "C" + at(to.getControlX1(), to.getControlY1()) + at(to.getControlX2(), to.getControlY2()) + at(to.getX(), to.getY());
+            case QuadCurveTo to ->
+                "Q" + at(to.getControlX(), to.getControlY()) + at(to.getX(), to.getY());
+            case CubicCurveTo to ->
+                "C"
+                    + at(to.getControlX1(), to.getControlY1())
+                    + at(to.getControlX2(), to.getControlY2())
+                    + at(to.getX(), to.getY());
             default -> "Z";
           });
     }

@@ -1,9 +1,5 @@
 package hearsay.ui.spacetime;
 
-import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.CheckMenuItem;
-import javafx.beans.property.BooleanProperty;
-import java.util.EnumSet;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
@@ -15,19 +11,23 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
@@ -113,7 +113,8 @@ final class DiagramControls extends HBox {
     refresh(SelectionState.Highlight.NONE);
   }
 
-  static MenuButton labelMenu(ObservableValue<EventLabels> labels, Consumer<EventLabels> choose, BooleanProperty isBlank) {
+  static MenuButton labelMenu(
+      ObservableValue<EventLabels> labels, Consumer<EventLabels> choose, BooleanProperty isBlank) {
     var menu = new MenuButton();
     menu.setId("diagramLabels");
     menu.setMinWidth(Region.USE_PREF_SIZE);

@@ -1,8 +1,5 @@
 package hearsay.ui.spacetime;
 
-import hearsay.ui.spacetime.layout.LabelPlan;
-import hearsay.ui.spacetime.layout.Labelling;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
@@ -13,6 +10,8 @@ import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramHits;
 import hearsay.ui.spacetime.layout.DiagramLayout;
 import hearsay.ui.spacetime.layout.DiagramMoment;
+import hearsay.ui.spacetime.layout.LabelPlan;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Viewport;
@@ -347,7 +346,11 @@ final class DiagramViewModel {
   }
 
   List<DiagramControls.Sign> legend() {
-    return index == null ? List.of() : DiagramControls.signs(filter, index).stream().limit(labels.isBlank() ? 1 : Long.MAX_VALUE).toList();
+    return index == null
+        ? List.of()
+        : DiagramControls.signs(filter, index).stream()
+            .limit(labels.isBlank() ? 1 : Long.MAX_VALUE)
+            .toList();
   }
 
   /// Returns all nodes, including those whose lines are hidden.

@@ -1,14 +1,9 @@
 package hearsay.ui.spacetime;
 
-import javafx.geometry.Rectangle2D;
-import hearsay.ui.spacetime.layout.DiagramLabel;
-import hearsay.ui.spacetime.layout.LabelPlan;
-import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
@@ -19,11 +14,15 @@ import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.layout.DiagramFrame;
+import hearsay.ui.spacetime.layout.DiagramLabel;
 import hearsay.ui.spacetime.layout.DiagramLayout;
+import hearsay.ui.spacetime.layout.LabelPlan;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Viewport;
 import java.util.List;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
@@ -32,7 +31,8 @@ import javafx.scene.layout.Region;
 public final class OffscreenDiagramView {
   private static final Texts TEXTS = Texts.of(OffscreenDiagramView.class);
 
-  /// The font size of a figure that chooses its own size, and the limits in a given size, in pixels.
+  /// The font size of a figure that chooses its own size, and the limits in a given size, in
+  /// pixels.
   private static final double USUAL_EM = 20;
 
   private static final double SMALLEST_LABELLED_EM = 5;

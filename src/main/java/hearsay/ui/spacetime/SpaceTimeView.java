@@ -1,8 +1,5 @@
 package hearsay.ui.spacetime;
 
-import hearsay.ui.spacetime.layout.Labelling;
-import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.property.BooleanProperty;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.EventText;
@@ -22,12 +19,14 @@ import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.spacetime.layout.DefaultSpan;
 import hearsay.ui.spacetime.layout.DiagramHits;
-import hearsay.ui.spacetime.layout.DiagramLayout;
 import hearsay.ui.spacetime.layout.DiagramMoment;
+import hearsay.ui.spacetime.layout.Labelling;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
@@ -174,13 +173,11 @@ public final class SpaceTimeView extends StackPane {
             timeline.bookmarks());
     var scale = getScene().getWindow().getOutputScaleX();
     var em = TextSize.of(appearance).smallest();
-    var frame =
-        viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
+    var frame = viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
     var whole = timeline.isRecording() && index.end() == journal.end() ? index : null;
     if (whole != null && whole != recording && DefaultSpan.isTooWide(whole, viewModel.filter())) {
       viewModel.fit();
-      frame =
-          viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
+      frame = viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
     }
     recording = whole;
     var isDark = appearance.darkProperty().get();

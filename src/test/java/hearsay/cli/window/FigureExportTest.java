@@ -74,7 +74,8 @@ class FigureExportTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--scale 0", "--scale NaN", "--scale 9", "--width 0", "--blank --view graph"})
+  @ValueSource(
+      strings = {"--scale 0", "--scale NaN", "--scale 9", "--width 0", "--blank --view graph"})
   void anImpossibleFigureIsBadUsage(String options) {
     assertThat(run(LAMPORT, "png", options)).isEqualTo(2);
   }

@@ -37,7 +37,8 @@ class BandsTest {
 
     assertThat(bands.bands()).hasSize(1);
     assertThat(bands.bands().getFirst().fromPosition()).isEqualTo(10);
-    assertThat(bands.bands().getFirst().text(name -> name)).isEqualTo(EVENTS.text("partition", "n1 | n2"));
+    assertThat(bands.bands().getFirst().text(name -> name))
+        .isEqualTo(EVENTS.text("partition", "n1 | n2"));
     assertThat(bands.bands().getFirst().isOpen()).isTrue();
   }
 

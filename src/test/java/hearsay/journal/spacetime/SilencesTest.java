@@ -3,7 +3,6 @@ package hearsay.journal.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.base.text.Detail;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -11,6 +10,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Viewport;

@@ -29,7 +29,9 @@ class BlankFigureTest {
   }
 
   private static List<DiagramLabel> boxes(Session session, EventLabels kind) {
-    return Figures.frame(session, kind, true).labels().stream().filter(DiagramLabel::isOfEvent).toList();
+    return Figures.frame(session, kind, true).labels().stream()
+        .filter(DiagramLabel::isOfEvent)
+        .toList();
   }
 
   @ParameterizedTest
@@ -61,7 +63,8 @@ class BlankFigureTest {
 
   @ParameterizedTest
   @EnumSource(names = {"STATE", "LAMPORT", "VECTOR", "VERSION", "DETAIL"})
-  void boxesAreAlikeAndSevenMillimetresHighWhereTheSolutionHasItsLabels(EventLabels kind) throws Exception {
+  void boxesAreAlikeAndSevenMillimetresHighWhereTheSolutionHasItsLabels(EventLabels kind)
+      throws Exception {
     var session = Figures.record(Rule.SIBLINGS, "n1+milk n1>n2 n1+bread n2+eggs n1>n3 n2>n3");
     var question = Figures.frame(session, kind, true);
     var boxes = boxes(session, kind);

@@ -4,7 +4,6 @@ import static hearsay.base.text.Wording.EVENTS;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.cluster.Clusters;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
@@ -22,6 +21,7 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.ui.spacetime.layout.Point;
 import hearsay.ui.spacetime.layout.StrokeStyles;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package hearsay.ui.spacetime;
 
-import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
@@ -9,6 +8,7 @@ import hearsay.story.StoryException;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramLabel;
+import hearsay.ui.spacetime.layout.Labelling;
 import java.io.IOException;
 import java.util.List;
 

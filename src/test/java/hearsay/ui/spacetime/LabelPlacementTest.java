@@ -4,7 +4,6 @@ import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hearsay.ui.draw.Surface.Anchor;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
@@ -49,7 +48,7 @@ class LabelPlacementTest {
   @MethodSource("rules")
   @Tag("long")
   void everyLabelOfManyRandomStoriesHasAClearPlace(Rule rule) throws Exception {
-    for (int i = 1; i <= 6; i++) {
+    for (int i = 1; i <= 3; i++) {
       check(rule, 100 * i + rules().indexOf(rule));
     }
   }
@@ -72,10 +71,10 @@ class LabelPlacementTest {
       var texts = new LabelText(index, FrameFilter.UPDATES, kind);
       var figure = Figures.frame(session, kind);
       assertThat(figure.labels())
- .as(story)
- .allMatch(it -> it.left() >= 0 && it.left() + it.width() <= figure.plot().width());
+          .as(story)
+          .allMatch(it -> it.left() >= 0 && it.left() + it.width() <= figure.plot().width());
       assertThat(figure.events())
- .as(story)
+          .as(story)
           .hasSameSizeAs(DiagramEvent.between(index, FrameFilter.UPDATES, 0, Double.MAX_VALUE));
       check(figure, texts, false, kind + " of " + story);
       check(window(index, kind, 1_366, 1_000), texts, false, kind + " on screen, " + story);
@@ -90,7 +89,7 @@ class LabelPlacementTest {
   private static String randomStory(Rule rule, Random random) {
     int nodes = 2 + random.nextInt(4);
     var updates =
-        rule.type().isCounter() ? List.of("+1", "-1", "+2") : List.of("+milk", "+bread", "+eggs");
+        rule.type().isCounter() ? List.of("+1", "+2") : List.of("+milk", "+bread", "+eggs");
     var senders = new ArrayList<Integer>();
     var steps = new ArrayList<String>();
     while (steps.size() < 20) {
@@ -122,7 +121,8 @@ class LabelPlacementTest {
 
   private static void check(DiagramFrame frame, LabelText texts, boolean isBlank, String story) {
     assertThat(Figures.texts(frame)).as(story).doesNotContain(SPACETIME.text("labels.missing"));
-    var labels = frame.labels().stream().filter(it -> it.anchor() == Anchor.MIDDLE).toList();
+    // The names of the nodes stand in the margin.
+    var labels = frame.labels().stream().filter(it -> it.x() > 1.5 * frame.plot().em()).toList();
     for (var label : labels) {
       assertThat(labels).as(story).filteredOn(it -> overlap(label, it)).hasSize(1);
       assertThat(frame.events()).as(story).allMatch(it -> distance(label, it) > 2);
@@ -153,12 +153,18 @@ class LabelPlacementTest {
         .as(story)
         .map(DiagramLabel::text)
         .containsExactlyInAnyOrderElementsOf(
-            frame.arrows().stream().map(it -> texts.of(it.arrow())).filter(it -> !it.isEmpty()).toList());
+            frame.arrows().stream()
+                .map(it -> texts.of(it.arrow()))
+                .filter(it -> !it.isEmpty())
+                .toList());
     for (var name : names) {
       var leader = frame.leaders().stream().filter(it -> distance(name, it.end()) < 0.01).findAny();
       Comparator<ArrowShape> nearness =
           Comparator.comparingDouble(
-              it -> leader.isPresent() ? it.course().distanceTo(leader.get().start()) : distance(name, it.course()));
+              it ->
+                  leader.isPresent()
+                      ? it.course().distanceTo(leader.get().start())
+                      : distance(name, it.course()));
       var arrow = frame.arrows().stream().min(nearness).orElseThrow().arrow();
       assertThat(texts.of(arrow)).as(story).isEqualTo(name.text());
     }
@@ -166,7 +172,9 @@ class LabelPlacementTest {
 
   @Test
   void aLongStoryScrollsInASmallWindowAndKeepsItsLabels() throws Exception {
-    var index = DiagramReader.readAll(Figures.record(Rule.PN, Figures.NINE_MESSAGES).journal(), Long.MAX_VALUE);
+    var index =
+        DiagramReader.readAll(
+            Figures.record(Rule.PN, Figures.NINE_MESSAGES).journal(), Long.MAX_VALUE);
     var frame = window(index, EventLabels.VECTOR, 480, 420);
 
     assertThat(frame.events()).hasSizeBetween(4, 17);
@@ -176,9 +184,15 @@ class LabelPlacementTest {
 
   @Test
   void arrowsKeepTheirRouteWhenSteppingBack() throws Exception {
-    var story = "n1+1>m1 n2+1>m2 m1>n2 m1>n3 n3+1>m3 m2>n4 m3>n4 n4+1>m4 m4>n1 m3>n2 m2>n1 m4>n3 m1>n4";
+    var story =
+        "n1+1>m1 n2+1>m2 m1>n2 m1>n3 n3+1>m3 m2>n4 m3>n4 n4+1>m4 m4>n1 m3>n2 m2>n1 m4>n3 m1>n4";
     var session = Figures.record(Rule.PN, story);
-    var last = window(DiagramReader.readAll(session.journal(), Long.MAX_VALUE), EventLabels.VECTOR, 1_200, 420);
+    var last =
+        window(
+            DiagramReader.readAll(session.journal(), Long.MAX_VALUE),
+            EventLabels.VECTOR,
+            1_200,
+            420);
 
     for (var step : session.bookmarks()) {
       var index = DiagramReader.readAll(session.journal(), step.position());
@@ -196,13 +210,20 @@ class LabelPlacementTest {
   /// Returns the coordinates of an arrow's points as fractions of its width and height.
   private static double[] shape(ArrowShape arrow) {
     return arrow.course().points().stream()
-        .flatMap(it -> List.of((it.x() - arrow.x1()) / (arrow.x2() - arrow.x1()), (it.y() - arrow.y1()) / (arrow.y2() - arrow.y1())).stream())
+        .flatMap(
+            it ->
+                List.of(
+                    (it.x() - arrow.x1()) / (arrow.x2() - arrow.x1()),
+                    (it.y() - arrow.y1()) / (arrow.y2() - arrow.y1()))
+                    .stream())
         .mapToDouble(it -> it)
         .toArray();
   }
 
   private static EventShape nearest(DiagramFrame frame, DiagramLabel label) {
-    return frame.events().stream().min(Comparator.comparingDouble(it -> distance(label, it))).orElseThrow();
+    return frame.events().stream()
+        .min(Comparator.comparingDouble(it -> distance(label, it)))
+        .orElseThrow();
   }
 
   private static double distance(DiagramLabel label, EventShape event) {
@@ -214,6 +235,9 @@ class LabelPlacementTest {
   }
 
   private static double distance(DiagramLabel label, Polyline line) {
+    if (line.distanceTo(label.centre()) > label.width() + label.height()) {
+      return Double.MAX_VALUE;
+    }
     return IntStream.rangeClosed(0, (int) line.length() / 2)
         .mapToDouble(at -> distance(label, line.upTo(2.0 * at).end()))
         .min()

@@ -53,6 +53,7 @@ class LabelsOnScreenTest {
     lab.until(() -> lab.text("#clockHeadline").endsWith("(1, 1, 0, 0)"));
     assertThat(lab.text("#clockHeadline")).startsWith(SPACETIME.text("clock.receives", "n2", "m1"));
     var view = (SpaceTimeView) lab.node("#spaceTimeView");
-    assertThat(lab.onFx(view::visibleRange).options().labels().kind()).isEqualTo(EventLabels.VECTOR);
+    assertThat(lab.onFx(view::visibleRange).options().labels().kind())
+        .isEqualTo(EventLabels.VECTOR);
   }
 }

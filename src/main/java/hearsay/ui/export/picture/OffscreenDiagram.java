@@ -1,12 +1,12 @@
 package hearsay.ui.export.picture;
 
-import java.util.function.DoubleFunction;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.spacetime.OffscreenDiagramView;
+import java.util.function.DoubleFunction;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
@@ -42,19 +42,23 @@ final class OffscreenDiagram {
     // The importer invents times for a trace that has none.
     var labels = look.labels().forPrint(caption == null && journal.latest().isTraced());
     var room = options.height() > 0 ? Math.max(1, options.height() - margins) : 0;
-    DoubleFunction<OffscreenDiagramView> ofWidth = width ->
-        new OffscreenDiagramView(
-            journal,
-            session.rows(),
-            session.bookmarks(),
-            options.from(),
-            options.to(),
-            look.withLabels(labels),
-            options.isDark(),
-            width,
-            room);
+    DoubleFunction<OffscreenDiagramView> ofWidth =
+        width ->
+            new OffscreenDiagramView(
+                journal,
+                session.rows(),
+                session.bookmarks(),
+                options.from(),
+                options.to(),
+                look.withLabels(labels),
+                options.isDark(),
+                width,
+                room);
     var natural = ofWidth.apply(options.width());
-    var isTooNarrow = caption != null && options.width() == 0 && natural.region().getMinWidth() < OffscreenDiagramView.USUAL_WIDTH;
+    var isTooNarrow =
+        caption != null
+            && options.width() == 0
+            && natural.region().getMinWidth() < OffscreenDiagramView.USUAL_WIDTH;
     picture = isTooNarrow ? ofWidth.apply(OffscreenDiagramView.USUAL_WIDTH) : natural;
     var region = picture.region();
     all.getChildren().add(caption == null ? 0 : 1, region);

@@ -1,6 +1,5 @@
 package hearsay.ui.export.picture;
 
-import hearsay.ui.spacetime.OffscreenDiagramView;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import hearsay.cluster.settings.ClusterSettings;
@@ -12,6 +11,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.narration.VerdictText;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.util.List;
 import java.util.Objects;
 import javafx.beans.value.ObservableValue;
@@ -49,7 +49,8 @@ final class OffscreenGraph {
       picture.getChildren().add(Legend.row(session.journal().latest()));
     }
     var width = options.width() > 0 ? options.width() : OffscreenDiagramView.USUAL_WIDTH;
-    scene = scene(picture, options.isDark(), width, options.height() > 0 ? options.height() : HEIGHT);
+    scene =
+        scene(picture, options.isDark(), width, options.height() > 0 ? options.height() : HEIGHT);
   }
 
   /// Adds a caption at the top and returns it. Returns null if the options have no title.

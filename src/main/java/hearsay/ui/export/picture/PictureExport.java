@@ -2,14 +2,10 @@ package hearsay.ui.export.picture;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.ui.draw.PixelLayer;
-import javafx.scene.transform.Scale;
-import javafx.scene.SnapshotParameters;
-import javafx.geometry.Rectangle2D;
-import javafx.scene.image.Image;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.Session;
+import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.PngWriter;
 import hearsay.ui.draw.SvgScene;
 import hearsay.ui.spacetime.OffscreenDiagramView;
@@ -18,7 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.function.DoubleConsumer;
 import javafx.application.Platform;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
+import javafx.scene.SnapshotParameters;
+import javafx.scene.image.Image;
+import javafx.scene.transform.Scale;
 import org.jspecify.annotations.Nullable;
 
 /// Exports a recording's graph or diagram as an image or animation. The views are rendered
@@ -125,7 +125,8 @@ public final class PictureExport {
                     .getBytes(StandardCharsets.UTF_8);
             case PNG ->
                 PngWriter.bytes(
-                    FxThread.get(() -> image(scene(session, view, kept.options()), options.scale())));
+                    FxThread.get(
+                        () -> image(scene(session, view, kept.options()), options.scale())));
             case GIF, APNG -> AnimationExport.of(session, format, view, kept.options(), progress);
           };
       AtomicFile.write(out, file -> file.write(bytes));
@@ -137,7 +138,9 @@ public final class PictureExport {
   }
 
   private static Image image(Scene scene, double scale) {
-    var size = new Rectangle2D(0, 0, Math.ceil(scene.getWidth() * scale), Math.ceil(scene.getHeight() * scale));
+    var size =
+        new Rectangle2D(
+            0, 0, Math.ceil(scene.getWidth() * scale), Math.ceil(scene.getHeight() * scale));
     if (size.getWidth() * size.getHeight() > LARGEST * LARGEST) {
       throw new FxThread.Failure(TEXTS.get("memory"));
     }
@@ -162,7 +165,7 @@ public final class PictureExport {
           new Options(
               wished.width(),
               wished.height(),
- wished.scale(),
+              wished.scale(),
               wished.isDark(),
               Math.clamp(wished.at(), begin, end),
               wished.atMillis(),

@@ -113,7 +113,7 @@ record PictureMenu(
         new Options(
             view == View.GRAPH ? WIDTH : 0,
             view == View.GRAPH ? HEIGHT : 0,
- view == View.GRAPH ? 1 : DIAGRAM_SCALE,
+            view == View.GRAPH ? 1 : DIAGRAM_SCALE,
             isDark,
             shown,
             moments.wallMillis(),

@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;

@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime.layout;
 
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// Bends arrows around other events and away from each other, because an arrow through an event
@@ -17,7 +17,7 @@ final class ArrowRouter {
   private static final double GAP_EM = 0.3;
 
   /// How far two arrows may run together where they start or cross, in ems.
-  private static final double SHARED_EM = 1.9;
+  private static final double SHARED_EM = 1.7;
 
   /// The cost of a pixel of missing distance to an event, relative to a pixel of shared course.
   private static final double TOUCH_COST = 200;
@@ -75,13 +75,16 @@ final class ArrowRouter {
   /// @param plot the part of the sheet in which arrows are compared
   /// @param step the horizontal distance between consecutive events on the sheet
   /// @param events the centres of all events and markers on the sheet, with their labels
-  ArrowRouter(Sheet sheet, Plot plot, double pitch, double step, Map<Point, List<DiagramLabel>> events) {
+  ArrowRouter(
+      Sheet sheet, Plot plot, double pitch, double step, Map<Point, List<DiagramLabel>> events) {
     this.sheet = sheet;
     this.plot = plot;
     this.pitch = pitch;
     this.step = step;
     this.events = events;
-    clearance = StrokeStyles.markRadius(plot.em(), pitch) + (plot.spacing().isEven() ? 1 : 2) * GAP_EM * plot.em();
+    clearance =
+        StrokeStyles.markRadius(plot.em(), pitch)
+            + (plot.spacing().isEven() ? 1 : 2) * GAP_EM * plot.em();
   }
 
   /// Returns the course of an arrow on the plot. One that ends in the air may end higher or lower.

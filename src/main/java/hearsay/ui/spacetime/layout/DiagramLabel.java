@@ -38,8 +38,23 @@ public record DiagramLabel(
 
   /// Creates a label that is as large as its text.
   public DiagramLabel(
-      double x, double y, Surface.Anchor anchor, String text, Role role, double size, boolean isBold) {
-    this(x, y, anchor, text, role, size, isBold, width(text, size), Math.max(1, text.lines().count()) * LINE_EM * size);
+      double x,
+      double y,
+      Surface.Anchor anchor,
+      String text,
+      Role role,
+      double size,
+      boolean isBold) {
+    this(
+        x,
+        y,
+        anchor,
+        text,
+        role,
+        size,
+        isBold,
+        width(text, size),
+        Math.max(1, text.lines().count()) * LINE_EM * size);
   }
 
   static double width(String text, double size) {
@@ -91,10 +106,10 @@ public record DiagramLabel(
     return new DiagramLabel(x, y, anchor, text, role, size, isBold, newWidth, newHeight);
   }
 
-  DiagramLabel centredOn(double atX, double atY) {
+  /// Moves the label so that a point is the middle of its left edge, right edge or whole.
+  DiagramLabel at(double atX, double atY, Surface.Anchor side) {
     var baseline = atY - height / 2 + ASCENT_EM * size;
-    return new DiagramLabel(
-        atX, baseline, Surface.Anchor.MIDDLE, text, role, size, isBold, width, height);
+    return new DiagramLabel(atX, baseline, side, text, role, size, isBold, width, height);
   }
 
   DiagramLabel muted() {

@@ -1,7 +1,5 @@
 package hearsay.ui.spacetime.layout;
 
-import java.util.LinkedHashMap;
-import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventLabels;
@@ -16,6 +14,7 @@ import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState.Highlight;
+import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.BandShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 import hearsay.ui.spacetime.layout.DiagramFrame.EventShape;
@@ -25,6 +24,7 @@ import hearsay.ui.spacetime.layout.DiagramFrame.Rail;
 import hearsay.ui.spacetime.layout.DiagramFrame.WaitShape;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -80,7 +80,8 @@ public final class DiagramLayout {
     plan = new LabelPlan(index, request.filter(), labelling, order, viewport);
     plot = plot(index, request.width(), request.height(), request.em()).spaced(plan.spacing());
     var pitch = plan.spacing().isEven() ? 0 : plan.pitch(plot.width() / plot.em()) * plot.em();
-    var mayScroll = labelling.kind() != EventLabels.NONE || plot.height() > MIN_SCROLLED_LINES * pitch;
+    var mayScroll =
+        labelling.kind() != EventLabels.NONE || plot.height() > MIN_SCROLLED_LINES * pitch;
     var externalCount =
         (int) order.shown(nodes).stream().filter(index.lifetimes()::isExternal).count();
     lanes = Lanes.of(nodes, externalCount, plot, request.lanes(), mayScroll ? pitch : 0);
@@ -225,7 +226,10 @@ public final class DiagramLayout {
               ? x(event.key().order())
               : x(event.first(), index.nanos(event.first())) + shift(event.mark());
       var row = lanes.row(event.node());
-      if (isVisible(x) && lanes.isVisible(row) && event.first() >= index.begin() && plan.shows(event)) {
+      if (isVisible(x)
+          && lanes.isVisible(row)
+          && event.first() >= index.begin()
+          && plan.shows(event)) {
         var emphasis = highlight.of(event.node(), event.position());
         shapes.add(new EventShape(event, x, lanes.y(row), emphasis, event.includes(selected)));
       }
@@ -258,7 +262,8 @@ public final class DiagramLayout {
     var texts = new LabelText(index, request.filter(), kind);
     arrows.forEach(shape -> layout.avoid(shape.course(), texts.of(shape.arrow())));
     // Short arrows have the fewest places for their names.
-    for (var shape : arrows.stream().sorted(Comparator.comparingDouble(it -> it.course().length())).toList()) {
+    for (var shape :
+        arrows.stream().sorted(Comparator.comparingDouble(it -> it.course().length())).toList()) {
       var name = texts.of(shape.arrow());
       if (!name.isEmpty() && shape.emphasis() != Emphasis.FADED) {
         layout.name(shape, name);
@@ -289,7 +294,8 @@ public final class DiagramLayout {
     if (labelling.kind() == EventLabels.VECTOR && index.hasOperations()) {
       remarks.add(TEXTS.get("labels.operations"));
     }
-    var hasVectors = labelling.kind() == EventLabels.VECTOR || labelling.kind() == EventLabels.VERSION;
+    var hasVectors =
+        labelling.kind() == EventLabels.VECTOR || labelling.kind() == EventLabels.VERSION;
     if (hasVectors && !nodes.equals(lanes.nodes())) {
       var titles = nodes.stream().map(index::title).toList();
       remarks.add(TEXTS.get("labels.order", Timestamp.text(titles)));
@@ -459,7 +465,10 @@ public final class DiagramLayout {
         mark -> {
           var x = x(mark);
           var row = lanes.row(mark.node());
-          if (isVisible(x) && lanes.isVisible(row) && shapes.size() < plot.span() && !labelling.hides(mark)) {
+          if (isVisible(x)
+              && lanes.isVisible(row)
+              && shapes.size() < plot.span()
+              && !labelling.hides(mark)) {
             var isSelected = mark.position() == selected;
             shapes.add(new MarkShape(mark, x, lanes.y(row), highlight.of(mark), isSelected));
           }

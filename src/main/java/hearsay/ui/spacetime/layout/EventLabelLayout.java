@@ -39,7 +39,12 @@ final class EventLabelLayout {
   /// @param size the font size of the labels, in pixels
   /// @param points the centres of all events and markers
   EventLabelLayout(
-      LabelLayout placed, LabelSlots slots, Plot plot, Lanes lanes, double size, List<Point> points) {
+      LabelLayout placed,
+      LabelSlots slots,
+      Plot plot,
+      Lanes lanes,
+      double size,
+      List<Point> points) {
     this.placed = placed;
     this.slots = slots;
     this.plot = plot;
@@ -128,8 +133,8 @@ final class EventLabelLayout {
     var centre = label.centre();
     int row = lanes.rowAt(centre.y());
     cost += row >= 0 && Math.abs(lanes.y(row) - centre.y()) < 0.7 * size ? 4 * size : 0;
-    // A leader must be long enough to be seen.
-    cost += !isAmbiguous ? 0 : isAway ? size : 4 * size;
+    // Right beside the arrow, a leader would be too short to be seen.
+    cost += !isAmbiguous ? 0 : isAway ? size : 100 * size;
     return new Place(
         label, isAmbiguous ? Polyline.of(onArrow, label.nearest(onArrow)) : null, cost);
   }
@@ -144,6 +149,6 @@ final class EventLabelLayout {
     // The label's nearest corner faces the point, except along a level or upright line.
     var x = Math.clamp(4 * normalX, -1.0, 1.0) * label.width() / 2;
     var y = Math.clamp(4 * normalY, -1.0, 1.0) * label.height() / 2;
-    return label.centredOn(to.x() + normalX * gap + x, to.y() + normalY * gap + y);
+    return label.at(to.x() + normalX * gap + x, to.y() + normalY * gap + y, Anchor.MIDDLE);
   }
 }

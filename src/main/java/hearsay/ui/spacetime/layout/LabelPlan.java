@@ -1,8 +1,8 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.journal.event.Link;
 import hearsay.journal.RowOrder;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.event.Link;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Gives every event the room that its labels need, in ems and regardless of the diagram's size.
-/// An event is placed as far left as the earlier ones allow, so later steps never move it.
+/// Gives every event the room that its labels need, in ems and regardless of the diagram's size. An
+/// event is placed as far left as the earlier ones allow, so later steps never move it.
 public final class LabelPlan {
   /// The most events and nodes that are planned. Beyond them, events are spaced evenly.
   private static final int MAX_STEPS = 160;
@@ -72,10 +72,12 @@ public final class LabelPlan {
     var to = Math.min(end, Math.max(right + 1, start + MAX_STEPS));
     var from = Math.max(Math.max(0, start), to - MAX_STEPS);
     var isWanted = isLabelled() || labelling.isForPrint();
-    var events = isWanted ? DiagramEvent.between(index, filter, from, to + 0.5) : List.<DiagramEvent>of();
+    var events =
+        isWanted ? DiagramEvent.between(index, filter, from, to + 0.5) : List.<DiagramEvent>of();
     slots = new LabelSlots(new LabelText(index, filter, labelling.kind()), labelling, rows, events);
     var fits = rows.size() <= MAX_NODES && Math.min(viewport.span(), end - start) <= MAX_STEPS;
-    spacing = isWanted && fits && viewport.axis() == Axis.ORDER ? space(events, from, to) : Spacing.EVEN;
+    spacing =
+        isWanted && fits && viewport.axis() == Axis.ORDER ? space(events, from, to) : Spacing.EVEN;
   }
 
   private double order(long position) {
@@ -166,9 +168,9 @@ public final class LabelPlan {
       double before = made.places().lastKey();
       var ending = stretches.stream().filter(it -> it.to() > before && it.to() <= order).toList();
       for (var stretch : ending) {
-          var passed = stretch.crossed().stream().mapToDouble(it -> taken.getOrDefault(it, 0.0));
-          x = Math.max(x, made.at(stretch.from()) + stretch.ems());
-          x = Math.max(x, passed.max().orElse(0) + PASSING);
+        var passed = stretch.crossed().stream().mapToDouble(it -> taken.getOrDefault(it, 0.0));
+        x = Math.max(x, made.at(stretch.from()) + stretch.ems());
+        x = Math.max(x, passed.max().orElse(0) + PASSING);
       }
       for (var node : ending.stream().flatMap(it -> it.crossed().stream()).toList()) {
         taken.put(node, x - PASSING / 2);

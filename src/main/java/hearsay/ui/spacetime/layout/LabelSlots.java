@@ -160,7 +160,9 @@ final class LabelSlots {
     var text = new DiagramLabel(0, 0, Anchor.MIDDLE, slot.text(), slot.role(), size, slot.isBold());
     var label =
         slot.role() == Role.BOX ? text.sized(slot.width() * em, height(figureWidth) * em) : text;
-    var x = event.x() + slot.lean() * (label.width() / 2 + (slot.isCaption() ? 0.2 * em : 0));
-    return label.centredOn(x, event.y() + slot.side() * (distance * em + label.height() / 2));
+    return label.at(
+        event.x() + (slot.isCaption() ? slot.lean() * 0.2 * em : 0),
+        event.y() + slot.side() * (distance * em + label.height() / 2),
+        slot.lean() == 0 ? Anchor.MIDDLE : slot.lean() > 0 ? Anchor.START : Anchor.END);
   }
 }

@@ -8,7 +8,7 @@ import hearsay.journal.spacetime.NodeMark;
 ///
 /// @param isBlank whether the labels are empty boxes, and all that hints at their content is hidden
 /// @param isForPrint whether every label gets the room of a box for handwriting, so that a question
-///     and its solution look alike
+///   and its solution look alike
 public record Labelling(EventLabels kind, boolean isBlank, boolean isForPrint, boolean hidesTimes) {
   public static final Labelling NONE = of(EventLabels.NONE, false);
 
@@ -22,9 +22,9 @@ public record Labelling(EventLabels kind, boolean isBlank, boolean isForPrint, b
 
   /// Gives boxes without a kind the vectors that suit the run's rule.
   Labelling in(DiagramIndex index) {
-    var usual = index.hasOperations() ? EventLabels.VERSION : EventLabels.VECTOR;
     var isOpen = isBlank && (kind == EventLabels.BOXES || kind == EventLabels.NONE);
-    return new Labelling(isOpen ? usual : kind, isBlank, isForPrint, hidesTimes || isBlank);
+    return new Labelling(
+        isOpen ? index.usualVectors() : kind, isBlank, isForPrint, hidesTimes || isBlank);
   }
 
   boolean hasClocks() {

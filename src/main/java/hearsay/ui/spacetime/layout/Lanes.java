@@ -44,7 +44,8 @@ public record Lanes(
   private static final double MIN_SNAPPED_PITCH = 8;
 
   /// @param needed the distance between lines that labels need, in pixels
-  static Lanes of(List<String> all, int externalCount, Plot plot, LaneOptions options, double needed) {
+  static Lanes of(
+      List<String> all, int externalCount, Plot plot, LaneOptions options, double needed) {
     var nodes = options.order().shown(all);
     var height = plot.bottom() - plot.top();
     var seen = nodes.size() - Math.max(0, externalCount - MAX_EXTERNAL);
@@ -52,7 +53,8 @@ public record Lanes(
     var widest = Math.max(MIN_PITCH, MAX_FITTING_EM * plot.em() + needed);
     var fitting = Math.clamp(height / Math.max(1, seen), MIN_PITCH, widest);
     var farthest = Math.max(fitting, Math.max(needed, MAX_PITCH_EM * plot.em()));
-    var usual = Math.max(fitting, Math.max(needed, height >= MIN_ROWS_TO_SCROLL * readable ? readable : 0));
+    var usual =
+        Math.max(fitting, Math.max(needed, height >= MIN_ROWS_TO_SCROLL * readable ? readable : 0));
     var pitch = snap(Math.clamp(usual * options.spacing(), fitting, farthest));
     var rows = new HashMap<String, Integer>();
     nodes.forEach(node -> rows.put(node, rows.size()));

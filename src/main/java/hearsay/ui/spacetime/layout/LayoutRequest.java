@@ -1,8 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.Bookmark;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
@@ -42,6 +41,22 @@ public record LayoutRequest(
 
   /// Returns the request with the kind of label that its boxes stand for in a run.
   LayoutRequest in(DiagramIndex index) {
-    return new LayoutRequest(width, height, em, viewport, filter, lanes, position, nanos, wallMillis, originMillis, isPast, selection, highlight, labels.isBlank() ? Measure.NONE : measure, labels.isBlank() ? List.of() : bookmarks, labels.in(index));
+    return new LayoutRequest(
+        width,
+        height,
+        em,
+        viewport,
+        filter,
+        lanes,
+        position,
+        nanos,
+        wallMillis,
+        originMillis,
+        isPast,
+        selection,
+        highlight,
+        labels.isBlank() ? Measure.NONE : measure,
+        labels.isBlank() ? List.of() : bookmarks,
+        labels.in(index));
   }
 }

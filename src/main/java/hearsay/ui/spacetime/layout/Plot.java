@@ -3,7 +3,14 @@ package hearsay.ui.spacetime.layout;
 /// The size of the diagram, its font size `em` and the bounds of its plot area, in pixels. The
 /// margins hold node names (left), captions (top) and times (bottom).
 public record Plot(
-    double width, double height, double em, double left, double top, double right, double bottom, Spacing spacing) {
+    double width,
+    double height,
+    double em,
+    double left,
+    double top,
+    double right,
+    double bottom,
+    Spacing spacing) {
   static final int MAX_NAME = 16;
 
   static final double CAPTION_EM = 2;
@@ -15,7 +22,15 @@ public record Plot(
     var left = Math.min(names, width / 3);
     var right = Math.max(left + 1, width - RIGHT_EM * em);
     var top = Math.min(CAPTION_EM * em, height / 3);
-    return new Plot(width, height, em, left, top, right, Math.max(top + 1, height - TIMES_EM * em), Spacing.EVEN);
+    return new Plot(
+        width,
+        height,
+        em,
+        left,
+        top,
+        right,
+        Math.max(top + 1, height - TIMES_EM * em),
+        Spacing.EVEN);
   }
 
   /// Returns the width of the left and right margins together, in ems.

@@ -50,7 +50,8 @@ final class Profile {
     double total = 0;
     int end = Math.min(ys.length - 1, (int) (right / COLUMN_WIDTH) - first);
     for (int i = Math.max(0, (int) (left / COLUMN_WIDTH) - first); i <= end; i++) {
-      total += ys[i] >= label.top() - margin && ys[i] <= label.bottom() + margin ? lengths[i] : 0;
+      var reach = margin + lengths[i] / 2; // a steep arrow rises far within one column
+      total += ys[i] >= label.top() - reach && ys[i] <= label.bottom() + reach ? lengths[i] : 0;
     }
     return total;
   }
