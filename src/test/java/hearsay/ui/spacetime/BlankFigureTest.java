@@ -35,7 +35,7 @@ class BlankFigureTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"STATE", "VERSION", "BOXES"})
+  @EnumSource(names = {"STATE", "VERSION", "DETAIL", "BOXES"})
   void theQuestionIsTheSameWhateverTheBufferDoes(EventLabels kind) throws Exception {
     var causal = Figures.frame(Figures.record(Rule.OPERATIONS_CAUSAL, OVERTAKEN), kind, true);
     var unordered = Figures.frame(Figures.record(Rule.OPERATIONS_ARRIVAL, OVERTAKEN), kind, true);

@@ -115,7 +115,9 @@ final class ArrowLayout {
     // Clocks leave it out, and so does their highlight.
     return (request.filter().isShown(arrow)
             || isSelected(arrow)
-            || (arrow.carriesUpdate() && isHighlighted(arrow) && !request.hasClocks()))
+            || (arrow.carriesUpdate()
+                && isHighlighted(arrow)
+                && !request.labels().in(index).hasClocks()))
         && (lanes.row(arrow.link().from()) >= 0 || lanes.row(arrow.link().to()) >= 0);
   }
 

@@ -76,7 +76,7 @@ public final class DiagramLayout {
     viewport = request.viewport();
     var nodes = index.lifetimes().nodes();
     var order = request.lanes().order();
-    labelling = request.labels();
+    labelling = request.labels().in(index);
     plan = new LabelPlan(index, request.filter(), labelling, order, viewport);
     plot = plot(index, request.width(), request.height(), request.em()).spaced(plan.spacing());
     var pitch = plan.spacing().isEven() ? 0 : plan.pitch(plot.width() / plot.em()) * plot.em();
@@ -92,7 +92,7 @@ public final class DiagramLayout {
 
   /// Returns the causal highlight for exactly the events that the clocks count.
   private Highlight countedHighlight() {
-    if (request.hasClocks() && request.highlight() instanceof Highlight.Cone(var causality)) {
+    if (labelling.hasClocks() && request.highlight() instanceof Highlight.Cone(var causality)) {
       return index
           .clocks(request.filter())
           .flatMap(clocks -> clocks.at(causality.position()).map(clocks::causality))
@@ -112,7 +112,7 @@ public final class DiagramLayout {
   }
 
   public static DiagramFrame frame(DiagramIndex index, LayoutRequest request) {
-    return new DiagramLayout(index, request.in(index)).frame();
+    return new DiagramLayout(index, request).frame();
   }
 
   private DiagramFrame frame() {
@@ -131,9 +131,9 @@ public final class DiagramLayout {
     // The order is all that counts in a manual run.
     var isTimeless = labelling.hidesTimes() || (isOrder && index.isManual());
     var scale = isTimeless ? new TimeScale(List.of(), "") : TimeScale.of(index, request, plot);
-    var flags = flags();
+    var flags = labelling.isBlank() ? List.<Flag>of() : flags();
     var bands = bands();
-    var isCursorIdle = request.position() >= index.end() && (isTimeless || request.hasClocks());
+    var isCursorIdle = request.position() >= index.end() && (isTimeless || labelling.hasClocks());
     var cursor = isCursorIdle ? Double.NaN : x(cursorCoordinate(index, request));
     var gaps = gaps();
     var bracket = new MeasureLayout(index, request, plot, lanes).bracket();
@@ -274,21 +274,21 @@ public final class DiagramLayout {
   /// Returns what a reader needs to know to recount the labels.
   private List<String> remarks(boolean areLabelsMissing) {
     var nodes = index.lifetimes().nodes();
-    if (request.hasClocks() && nodes.size() > DiagramClocks.MAX_NODES) {
+    if (labelling.hasClocks() && nodes.size() > DiagramClocks.MAX_NODES) {
       return List.of(TEXTS.get("labels.too_many", DiagramClocks.MAX_NODES));
     }
     var remarks = new ArrayList<String>();
     if (labelling.kind() != EventLabels.NONE && areLabelsMissing) {
       remarks.add(TEXTS.get("labels.missing"));
     }
-    if (request.hasClocks()
+    if (labelling.hasClocks()
         && index.clocks(request.filter()).filter(DiagramClocks::startsLate).isPresent()) {
       remarks.add(TEXTS.get("labels.trimmed"));
     }
-    if (request.hasClocks() && index.hidesDeliveries(request.filter())) {
+    if (labelling.hasClocks() && index.hidesDeliveries(request.filter())) {
       remarks.add(TEXTS.get("labels.hidden"));
     }
-    if (request.hasClocks() && !index.waits().isEmpty() && !labelling.isBlank()) {
+    if (labelling.hasClocks() && !index.waits().isEmpty() && !labelling.isBlank()) {
       remarks.add(TEXTS.get("labels.buffer"));
     }
     if (labelling.kind() == EventLabels.VECTOR && index.hasOperations()) {

@@ -133,6 +133,9 @@ final class EventLabelLayout {
     var centre = label.centre();
     int row = lanes.rowAt(centre.y());
     cost += row >= 0 && Math.abs(lanes.y(row) - centre.y()) < 0.7 * size ? 4 * size : 0;
+    // Close to another label, the two could be read as one.
+    var padded = label.sized(label.width() + size, label.height() + size);
+    cost += placed.isFree(padded.at(centre.x(), centre.y(), Anchor.MIDDLE)) ? 0 : size;
     // Right beside the arrow, a leader would be too short to be seen.
     cost += !isAmbiguous ? 0 : isAway ? size : 100 * size;
     return new Place(

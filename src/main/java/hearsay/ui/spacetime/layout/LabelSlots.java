@@ -67,9 +67,12 @@ final class LabelSlots {
     distance = labelling.isBlank() || texts.index().waits().isEmpty() ? NEAR : PAST_WAITS;
     var all = events.stream().map(texts::of).toList();
     var widest = all.stream().flatMap(List::stream).mapToDouble(it -> DiagramLabel.width(it, 1));
-    var width = Math.max(DiagramLabel.width("00", 1), widest.max().orElse(0));
+    // A box for details always has room for a second row, such as a sibling or the buffer.
+    var isDetailBox =
+        labelling.kind() == EventLabels.DETAIL && (labelling.isBlank() || labelling.isForPrint());
+    var width = Math.max(isDetailBox ? 8 : 1.4, widest.max().orElse(0));
     boxWidth = labelling.isForPrint() ? HAND_WIDTH * width + 0.8 : width;
-    lines = Math.max(1, all.stream().mapToInt(List::size).max().orElse(1));
+    lines = Math.max(isDetailBox ? 2 : 1, all.stream().mapToInt(List::size).max().orElse(1));
   }
 
   /// Returns the height of the tallest slot in a figure that is `width` wide.

@@ -1,7 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.Bookmark;
-import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
@@ -32,31 +31,5 @@ public record LayoutRequest(
     Labelling labels) {
   public LayoutRequest {
     bookmarks = List.copyOf(bookmarks);
-  }
-
-  /// Whether the labels are logical times, or boxes for them.
-  boolean hasClocks() {
-    return labels.hasClocks();
-  }
-
-  /// Returns the request with the kind of label that its boxes stand for in a run.
-  LayoutRequest in(DiagramIndex index) {
-    return new LayoutRequest(
-        width,
-        height,
-        em,
-        viewport,
-        filter,
-        lanes,
-        position,
-        nanos,
-        wallMillis,
-        originMillis,
-        isPast,
-        selection,
-        highlight,
-        labels.isBlank() ? Measure.NONE : measure,
-        labels.isBlank() ? List.of() : bookmarks,
-        labels.in(index));
   }
 }

@@ -15,7 +15,8 @@ record MeasureLayout(DiagramIndex index, LayoutRequest request, Plot plot, Lanes
 
   /// Returns the bracket, or null if no measurement is in view.
   @Nullable Bracket bracket() {
-    if (!(request.measure() instanceof Measure.Between(var distance))) {
+    if (!(request.measure() instanceof Measure.Between(var distance))
+        || request.labels().isBlank()) {
       return null;
     }
     var x1 = x(distance.from());
@@ -53,7 +54,7 @@ record MeasureLayout(DiagramIndex index, LayoutRequest request, Plot plot, Lanes
 
   private List<String> labels(EventDistance distance) {
     var time = TimeFormat.span(index.elapsedNanos(distance.from(), distance.to()));
-    if (request.hasClocks()) {
+    if (request.labels().in(index).hasClocks()) {
       return List.of(time); // the clocks tell the order, from the messages that are shown
     }
     var between = messagesBetween(distance.from(), distance.to());
