@@ -58,6 +58,7 @@ class PictureExportTest {
           "path",
           "text",
           "tspan",
+          "switch",
           "defs",
           "clipPath");
 
