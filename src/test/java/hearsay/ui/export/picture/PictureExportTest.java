@@ -92,6 +92,7 @@ class PictureExportTest {
           "d",
           "transform",
           "text-anchor",
+          "requiredFeatures",
           "font-weight",
           "fill",
           "stroke",
