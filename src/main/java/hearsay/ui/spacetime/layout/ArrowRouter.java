@@ -17,13 +17,16 @@ final class ArrowRouter {
   private static final double GAP_EM = 0.3;
 
   /// How far two arrows may run together where they start or cross, in ems.
-  private static final double SHARED_EM = 1.7;
+  private static final double SHARED_EM = 2;
 
   /// The cost of a pixel of missing distance to an event, relative to a pixel of shared course.
   private static final double TOUCH_COST = 200;
 
-  /// The cost of a pixel that runs through a label.
-  private static final double LABEL_COST = 0.1;
+  /// The cost of a pixel that runs through a label, which only decides between free courses.
+  private static final double BLEMISH_COST = 0.001;
+
+  /// The cost of a pixel in which two arrows cannot be told apart.
+  private static final double ON_TOP_COST = 20;
 
   private static final double[] BOWS = {0.12, -0.12, 0.24, -0.24, 0.36, -0.36};
 
@@ -37,7 +40,7 @@ final class ArrowRouter {
   private static final double CHANNEL_PITCH_EM = 2.5;
 
   /// The most courses to try in one picture. Beyond it, arrows stay straight.
-  private static final int MAX_TRIES = 6_000;
+  private static final int MAX_TRIES = 9_000;
 
   /// The most places to try for crossing the lines between sender and receiver.
   private static final int CROSSINGS = 7;
@@ -82,9 +85,7 @@ final class ArrowRouter {
     this.pitch = pitch;
     this.step = step;
     this.events = events;
-    clearance =
-        StrokeStyles.markRadius(plot.em(), pitch)
-            + (plot.spacing().isEven() ? 1 : 2) * GAP_EM * plot.em();
+    clearance = StrokeStyles.markRadius(plot.em(), pitch) + GAP_EM * plot.em();
   }
 
   /// Returns the course of an arrow on the plot. One that ends in the air may end higher or lower.
@@ -124,7 +125,7 @@ final class ArrowRouter {
       tries++;
       var line = candidates.get(i).get();
       var cost = cost(line, near, lowest) + (endsInAir ? tipCost(line.end()) : 0);
-      var total = cost < lowest ? cost + labelCost(line, labels) : cost;
+      var total = cost < lowest ? cost + blemish(line, near, labels) : cost;
       if (total < lowest) {
         lowest = total;
         best = line;
@@ -138,9 +139,15 @@ final class ArrowRouter {
     return best;
   }
 
-  private double labelCost(Polyline line, List<DiagramLabel> labels) {
+  /// Returns a small cost for crossing labels, and for passing labelled events closely.
+  private double blemish(Polyline line, List<Point> near, List<DiagramLabel> labels) {
+    if (labels.isEmpty()) {
+      return 0;
+    }
     var profile = new Profile(line, plot);
-    return LABEL_COST * labels.stream().mapToDouble(it -> profile.lengthWithin(it, 1)).sum();
+    var crossed = labels.stream().mapToDouble(it -> profile.lengthWithin(it, 1)).sum();
+    var close = near.stream().filter(it -> line.distanceTo(it) < 1.5 * clearance).count();
+    return BLEMISH_COST * (crossed + close * plot.em());
   }
 
   private double tipCost(Point tip) {
@@ -193,7 +200,11 @@ final class ArrowRouter {
       var shared = Math.min(SHARED_EM * plot.em(), 0.4 * line.length());
       // The latest arrows are the likeliest to run beside this one.
       for (int i = routed.size() - 1; i >= 0 && cost < limit; i--) {
-        cost += Math.max(0, profile.lengthBeside(routed.get(i), GAP_EM * plot.em()) - shared);
+        var beside = profile.lengthBeside(routed.get(i), GAP_EM * plot.em());
+        if (beside > 0.7 * shared) {
+          var onTop = profile.lengthBeside(routed.get(i), GAP_EM * plot.em() / 2) - 0.7 * shared;
+          cost += Math.max(0, beside - shared) + ON_TOP_COST * Math.max(0, onTop);
+        }
       }
     }
     return cost;

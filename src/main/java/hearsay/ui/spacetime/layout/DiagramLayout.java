@@ -190,7 +190,9 @@ public final class DiagramLayout {
           : new ArrowRouter(sheet, plot, lanes.pitch(), step, events);
     }
     var em = ArrowRouter.EM;
-    var pitch = Math.rint((plan.pitch(0) + 1) * em);
+    // An image has one size, so its sheet can have the same proportions.
+    var ems = labelling.isForPrint() ? plan.pitch(plot.width() / plot.em()) : plan.pitch(0) + 1;
+    var pitch = Math.rint(ems * em);
     var origin = new Point(x(spacing.places().firstKey()), lanes.y(lanes.pinned()));
     var scale = plot.span() / spacing.ems(viewport) / em;
     var sheet = new ArrowRouter.Sheet(origin, scale, lanes.pitch() / pitch);

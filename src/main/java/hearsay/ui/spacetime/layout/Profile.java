@@ -34,7 +34,7 @@ final class Profile {
     double total = 0;
     int end = Math.min(first + ys.length, other.first + other.ys.length);
     for (int column = Math.max(first, other.first); column < end; column++) {
-      var length = Math.min(lengths[column - first], other.lengths[column - other.first]);
+      var length = Math.max(lengths[column - first], other.lengths[column - other.first]);
       if (Math.abs(ys[column - first] - other.ys[column - other.first]) * COLUMN_WIDTH
           < gap * length) {
         total += length;
