@@ -1,6 +1,7 @@
 package hearsay.journal.spacetime;
 
 import hearsay.base.text.Texts;
+import java.util.function.UnaryOperator;
 
 /// A period during which a node or the cluster is in one state, such as crashed or paused.
 /// `toPosition` is [#OPEN] until the period ends.
@@ -35,12 +36,12 @@ public record Interval(
     return new Interval(kind, fromPosition, fromNanos, position, nanos, sides);
   }
 
-  public String text() {
-    return kind == Kind.PAUSE ? TEXTS.get("paused") : sides.text();
+  public String text(UnaryOperator<String> titles) {
+    return kind == Kind.PAUSE ? TEXTS.get("paused") : sides.text(titles);
   }
 
   /// Returns a short label for a band that is too narrow for the full text.
-  public String shortText() {
-    return sides.letters().isEmpty() ? text() : sides.letters();
+  public String shortText(UnaryOperator<String> titles) {
+    return kind == Kind.PAUSE ? text(titles) : sides.shortText(titles);
   }
 }

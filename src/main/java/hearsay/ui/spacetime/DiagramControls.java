@@ -11,19 +11,23 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
@@ -109,7 +113,8 @@ final class DiagramControls extends HBox {
     refresh(SelectionState.Highlight.NONE);
   }
 
-  static MenuButton labelMenu(ObservableValue<EventLabels> labels, Consumer<EventLabels> choose) {
+  static MenuButton labelMenu(
+      ObservableValue<EventLabels> labels, Consumer<EventLabels> choose, BooleanProperty isBlank) {
     var menu = new MenuButton();
     menu.setId("diagramLabels");
     menu.setMinWidth(Region.USE_PREF_SIZE);
@@ -119,14 +124,29 @@ final class DiagramControls extends HBox {
         () -> labels.getValue() == EventLabels.NONE ? TEXTS.get("labels") : name(labels.getValue()),
         labels);
     var group = new ToggleGroup();
-    for (var choice : EventLabels.values()) {
+    for (var choice : EnumSet.complementOf(EnumSet.of(EventLabels.BOXES))) {
       var item = new RadioMenuItem();
       item.setToggleGroup(group);
       LocalizedBindings.bind(item.textProperty(), () -> name(choice));
-      item.setOnAction(_ -> choose.accept(choice));
+      item.setOnAction(
+          _ -> {
+            var staysBlank = isBlank.get() && choice != EventLabels.NONE;
+            choose.accept(choice);
+            isBlank.set(staysBlank);
+          });
       labels.subscribe(chosen -> item.setSelected(chosen == choice));
       menu.getItems().add(item);
     }
+    var boxes = new CheckMenuItem();
+    LocalizedBindings.bind(boxes.textProperty(), () -> name(EventLabels.BOXES));
+    boxes.selectedProperty().bindBidirectional(isBlank);
+    boxes.setOnAction(
+        _ -> {
+          if (labels.getValue() == EventLabels.NONE || labels.getValue() == EventLabels.BOXES) {
+            choose.accept(isBlank.get() ? EventLabels.BOXES : EventLabels.NONE);
+          }
+        });
+    menu.getItems().addAll(new SeparatorMenuItem(), boxes);
     return menu;
   }
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import hearsay.base.text.Detail;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Viewport;
@@ -56,7 +56,7 @@ class SilencesTest {
             SelectionState.Highlight.NONE,
             Measure.NONE,
             List.of(),
-            EventLabels.NONE));
+            Labelling.NONE));
   }
 
   @ParameterizedTest

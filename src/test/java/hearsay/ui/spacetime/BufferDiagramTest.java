@@ -21,6 +21,7 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramFrame.MarkShape;
+import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.ui.spacetime.layout.Point;
 import hearsay.ui.spacetime.layout.StrokeStyles;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ class BufferDiagramTest {
   }
 
   private static DiagramFrame frame(Journal journal, Axis axis) {
-    var look = new DisplayOptions(axis, FrameFilter.UPDATES, Measure.NONE, EventLabels.NONE);
+    var look = new DisplayOptions(axis, FrameFilter.UPDATES, Measure.NONE, Labelling.NONE);
     long end = journal.end();
     return new OffscreenDiagramView(
             journal, RowOrder.DEFAULT, List.of(), 0, end, look, false, 1_280, 640)

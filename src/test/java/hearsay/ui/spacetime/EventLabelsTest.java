@@ -18,12 +18,9 @@ import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.spacetime.FrameFilter;
-import hearsay.ui.draw.Palette;
-import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
-import hearsay.ui.spacetime.layout.DiagramLabel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -60,22 +57,6 @@ class EventLabelsTest {
 
   private static List<String> words(String text) {
     return List.of(text.split(" "));
-  }
-
-  @Test
-  void boxesAreWhereTheSolutionHasItsVectorsAndGiveNothingAway() throws Exception {
-    var session = Figures.record(Rule.PN, TEXTBOOK);
-    var exam = Figures.frame(session, EventLabels.BOXES);
-    var svg = new SvgSurface(1_280, 640, "");
-
-    DiagramPainter.paint(svg, exam, Palette.of(false));
-
-    assertThat(exam.labels().stream().map(DiagramLabel::x))
-        .isEqualTo(
-            Figures.frame(session, EventLabels.VECTOR).labels().stream()
-                .map(DiagramLabel::x)
-                .toList());
-    assertThat(svg.document()).contains(">m1<").doesNotContain(", 0");
   }
 
   @Test

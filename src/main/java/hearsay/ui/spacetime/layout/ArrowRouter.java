@@ -3,22 +3,32 @@ package hearsay.ui.spacetime.layout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// Bends arrows around other events and away from each other, because an arrow through an event
 /// would suggest a cause. Each arrow takes the plainest course that is free, or else the least bad.
+///
+/// It works on a sheet with the proportions of the [LabelPlan], which is then stretched over the
+/// plot. So a course does not depend on the diagram's size, or on the steps that follow it.
 final class ArrowRouter {
   /// The least distance between arrows that run side by side, and between an arrow and the edge of
   /// an event, in ems.
   private static final double GAP_EM = 0.3;
 
   /// How far two arrows may run together where they start or cross, in ems.
-  private static final double SHARED_EM = 2.2;
+  private static final double SHARED_EM = 2;
 
   /// The cost of a pixel of missing distance to an event, relative to a pixel of shared course.
   private static final double TOUCH_COST = 200;
 
-  private static final double[] BOWS = {0.12, -0.12, 0.24, -0.24};
+  /// The cost of a pixel that runs through a label, which only decides between free courses.
+  private static final double BLEMISH_COST = 0.001;
+
+  /// The cost of a pixel in which two arrows cannot be told apart.
+  private static final double ON_TOP_COST = 20;
+
+  private static final double[] BOWS = {0.12, -0.12, 0.24, -0.24, 0.36, -0.36};
 
   /// Positions between two lines, as fractions of their distance.
   private static final double[] CHANNELS = {0.5, 0.36, 0.64, 0.24, 0.76, 0.43, 0.57, 0.17, 0.83};
@@ -30,23 +40,47 @@ final class ArrowRouter {
   private static final double CHANNEL_PITCH_EM = 2.5;
 
   /// The most courses to try in one picture. Beyond it, arrows stay straight.
-  private static final int MAX_TRIES = 3_000;
+  private static final int MAX_TRIES = 9_000;
 
   /// The most places to try for crossing the lines between sender and receiver.
   private static final int CROSSINGS = 7;
 
+  /// The courses to try for an arrow that only crosses a label.
+  private static final int TRIES_AROUND_LABELS = 50;
+
+  /// The font size of the sheet, in its own pixels.
+  static final double EM = 16;
+
+  /// Where the sheet lies on the plot: the place of its origin, and the size of one of its pixels.
+  record Sheet(Point origin, double scaleX, double scaleY) {
+    Point toPlot(Point point) {
+      return new Point(origin.x() + point.x() * scaleX, origin.y() + point.y() * scaleY);
+    }
+
+    /// Rounds the result, because a rounding error could decide between two equal courses.
+    Point fromPlot(Point point) {
+      return new Point(
+          Math.rint((point.x() - origin.x()) / scaleX * 7) / 7,
+          Math.rint((point.y() - origin.y()) / scaleY * 7) / 7);
+    }
+  }
+
+  private final Sheet sheet;
   private final Plot plot;
   private final double pitch;
   private final double step;
   private final double clearance;
-  private final List<Point> events;
+  private final Map<Point, List<DiagramLabel>> events;
   private final List<Profile> routed = new ArrayList<>();
   private final List<Point> tips = new ArrayList<>();
   private int tries;
 
-  /// @param step the horizontal distance between consecutive events, in pixels
-  /// @param events the centres of all events and markers
-  ArrowRouter(Plot plot, double pitch, double step, List<Point> events) {
+  /// @param plot the part of the sheet in which arrows are compared
+  /// @param step the horizontal distance between consecutive events on the sheet
+  /// @param events the centres of all events and markers on the sheet, with their labels
+  ArrowRouter(
+      Sheet sheet, Plot plot, double pitch, double step, Map<Point, List<DiagramLabel>> events) {
+    this.sheet = sheet;
     this.plot = plot;
     this.pitch = pitch;
     this.step = step;
@@ -54,10 +88,20 @@ final class ArrowRouter {
     clearance = StrokeStyles.markRadius(plot.em(), pitch) + GAP_EM * plot.em();
   }
 
-  /// Returns the course of an arrow. One that ends in the air may also end higher or lower.
+  /// Returns the course of an arrow on the plot. One that ends in the air may end higher or lower.
   Polyline route(Point from, Point to, boolean endsInAir) {
+    var course = search(sheet.fromPlot(from), sheet.fromPlot(to), endsInAir);
+    var points = new ArrayList<>(course.points().stream().map(sheet::toPlot).toList());
+    points.set(0, from);
+    points.set(points.size() - 1, new Point(to.x(), endsInAir ? points.getLast().y() : to.y()));
+    return new Polyline(points);
+  }
+
+  private Polyline search(Point from, Point to, boolean endsInAir) {
     var near = new ArrayList<Point>();
-    for (var it : events) {
+    var labels = new ArrayList<DiagramLabel>();
+    for (var it : events.keySet()) {
+      labels.addAll(it.x() <= to.x() ? events.getOrDefault(it, List.of()) : List.of());
       var isBetween = it.x() > from.x() - clearance && it.x() < to.x() + clearance;
       if (isBetween && it.distanceTo(from) > 1 && it.distanceTo(to) > 1) {
         near.add(it);
@@ -76,13 +120,16 @@ final class ArrowRouter {
         .forEach(end -> addCurves(candidates, from, end));
     var best = Polyline.of(from, to);
     var lowest = Double.MAX_VALUE;
-    for (int i = 0; i < candidates.size() && lowest > 0 && tries < MAX_TRIES; i++) {
+    int most = candidates.size();
+    for (int i = 0; i < most && lowest > 0 && tries < MAX_TRIES; i++) {
       tries++;
       var line = candidates.get(i).get();
       var cost = cost(line, near, lowest) + (endsInAir ? tipCost(line.end()) : 0);
-      if (cost < lowest) {
-        lowest = cost;
+      var total = cost < lowest ? cost + blemish(line, near, labels) : cost;
+      if (total < lowest) {
+        lowest = total;
         best = line;
+        most = cost == 0 ? Math.min(candidates.size(), TRIES_AROUND_LABELS) : candidates.size();
       }
     }
     routed.add(new Profile(best, plot));
@@ -90,6 +137,17 @@ final class ArrowRouter {
       tips.add(best.end());
     }
     return best;
+  }
+
+  /// Returns a small cost for crossing labels, and for passing labelled events closely.
+  private double blemish(Polyline line, List<Point> near, List<DiagramLabel> labels) {
+    if (labels.isEmpty()) {
+      return 0;
+    }
+    var profile = new Profile(line, plot);
+    var crossed = labels.stream().mapToDouble(it -> profile.lengthWithin(it, 1)).sum();
+    var close = near.stream().filter(it -> line.distanceTo(it) < 1.5 * clearance).count();
+    return BLEMISH_COST * (crossed + close * plot.em());
   }
 
   private double tipCost(Point tip) {
@@ -142,7 +200,11 @@ final class ArrowRouter {
       var shared = Math.min(SHARED_EM * plot.em(), 0.4 * line.length());
       // The latest arrows are the likeliest to run beside this one.
       for (int i = routed.size() - 1; i >= 0 && cost < limit; i--) {
-        cost += Math.max(0, profile.lengthBeside(routed.get(i), GAP_EM * plot.em()) - shared);
+        var beside = profile.lengthBeside(routed.get(i), GAP_EM * plot.em());
+        if (beside > 0.7 * shared) {
+          var onTop = profile.lengthBeside(routed.get(i), GAP_EM * plot.em() / 2) - 0.7 * shared;
+          cost += Math.max(0, beside - shared) + ON_TOP_COST * Math.max(0, onTop);
+        }
       }
     }
     return cost;

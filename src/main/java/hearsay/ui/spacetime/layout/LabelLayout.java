@@ -77,21 +77,30 @@ final class LabelLayout {
     return isFree(candidate) && placed.add(candidate);
   }
 
-  boolean isFree(DiagramLabel candidate) {
-    for (var other : placed) {
-      if (candidate.overlaps(other)) {
-        return false;
-      }
-    }
-    return !candidate.text().isEmpty() && candidate.left() + candidate.width() <= plot.width();
+  /// Adds a label that may be cut off at the diagram's edge, unless it overlaps another.
+  boolean tryPlaceCutOff(DiagramLabel candidate) {
+    return placed.stream().noneMatch(candidate::overlaps) && placed.add(candidate);
   }
 
-  /// Adds a remark on the labels at the right of the caption row.
+  boolean isFree(DiagramLabel candidate) {
+    return candidate.width() > 0
+        && candidate.left() + candidate.width() <= plot.width()
+        && placed.stream().noneMatch(candidate::overlaps);
+  }
+
+  boolean isAtCursor(double x) {
+    return Math.abs(x - cursorX) < 0.4 * em;
+  }
+
+  /// Adds a remark on the labels above the lines or else below them, as large as the room allows.
   void remark(String text) {
-    var size = Math.max(Math.floor(0.7 * em), Math.min(em, 12));
-    for (var x = plot.right(); x - DiagramLabel.width(text, size) > 0; x -= 2 * em) {
-      if (tryPlace(x, CAPTION_EM * em, Anchor.END, text, Role.MUTED, size, false)) {
-        return;
+    for (var size = em; size >= 0.5 * em; size -= 0.125 * em) {
+      for (var y : List.of(CAPTION_EM * em, plot.height() - 0.45 * em)) {
+        for (var x = plot.right(); x - DiagramLabel.width(text, size) > 0; x -= 2 * em) {
+          if (tryPlace(x, y, Anchor.END, text, Role.PLAIN, size, false)) {
+            return;
+          }
+        }
       }
     }
   }
@@ -149,7 +158,7 @@ final class LabelLayout {
       var isPartition = band.shape().kind() == Interval.Kind.PARTITION;
       var role = isPartition ? Role.PARTITION : Role.MUTED;
       var room = band.shape().x2() - band.shape().x1();
-      var text = 0.75 * DiagramLabel.width(band.text(), em) < room ? band.text() : band.shortText();
+      var text = DiagramLabel.width(band.text(), em) < room ? band.text() : band.shortText();
       // Keep the label of a band at the right edge inside the diagram.
       var width = DiagramLabel.width(text, em);
       var x = Math.min(band.shape().x1() + 0.4 * em, plot.width() - width - 1);
@@ -183,8 +192,7 @@ final class LabelLayout {
       var middle = (gap.shape().x1() + gap.shape().x2()) / 2;
       for (var text : List.of(TEXTS.get("silence", gap.text()), gap.text())) {
         var candidate = minorLabel(middle, CAPTION_EM * em, Anchor.MIDDLE, text);
-        if (candidate.width() <= room + em && placed.stream().noneMatch(candidate::overlaps)) {
-          placed.add(candidate);
+        if (candidate.width() <= room + em && tryPlaceCutOff(candidate)) {
           break;
         }
       }
@@ -259,20 +267,14 @@ final class LabelLayout {
         || (kind == NodeMark.Kind.STARTED && isAtEdge(shape))) {
       return;
     }
-    var role =
-        switch (kind) {
-          case OPERATION, SEND, LOCAL, CLOCK_CHANGED -> Role.ACCENT;
-          case READ_STARTED, CONFIRMED, BUFFERED, DELIVERED, RELEASED -> Role.PLAIN;
-          case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
-          case STARTED, REMOVED -> Role.MUTED;
-        };
+    var role = role(shape.mark());
     if (!isAction(kind)) {
       tryPlace(beside(shape, role));
       return;
     }
     var text = shape.mark().text();
     var above = shape.y() - 0.5 * em;
-    var isCrossed = Math.abs(shape.x() - cursorX) < 0.4 * em;
+    var isCrossed = isAtCursor(shape.x());
     var isMeasured = Math.min(Math.abs(shape.x() - legs[0]), Math.abs(shape.x() - legs[1])) < 1;
     var end = isCrossed ? cursorX - 0.3 * em : shape.x() + (isMeasured ? -0.3 : 0.15) * em;
     if (shape.mark().note() != null // centre the annotations of imported traces
@@ -284,6 +286,15 @@ final class LabelLayout {
         && !tryPlace(shape.x() + 0.4 * em, above, Anchor.START, text, role, em, true)) {
       tryPlace(shape.x() - 0.5 * em, shape.y() + 1.2 * em, Anchor.END, text, role, em, true);
     }
+  }
+
+  static Role role(NodeMark mark) {
+    return switch (mark.kind()) {
+      case OPERATION, SEND, LOCAL, CLOCK_CHANGED -> Role.ACCENT;
+      case READ_STARTED, CONFIRMED, BUFFERED, DELIVERED, RELEASED -> Role.PLAIN;
+      case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
+      case STARTED, REMOVED -> Role.MUTED;
+    };
   }
 
   private boolean isAtEdge(MarkShape shape) {

@@ -1,7 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.Bookmark;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
@@ -29,15 +28,8 @@ public record LayoutRequest(
     SelectionState.Highlight highlight,
     Measure measure,
     List<Bookmark> bookmarks,
-    EventLabels labels) {
+    Labelling labels) {
   public LayoutRequest {
     bookmarks = List.copyOf(bookmarks);
-  }
-
-  /// Whether the labels are logical times, or boxes for them.
-  boolean hasClocks() {
-    return labels == EventLabels.LAMPORT
-        || labels == EventLabels.VECTOR
-        || labels == EventLabels.BOXES;
   }
 }

@@ -34,7 +34,7 @@ final class Profile {
     double total = 0;
     int end = Math.min(first + ys.length, other.first + other.ys.length);
     for (int column = Math.max(first, other.first); column < end; column++) {
-      var length = Math.min(lengths[column - first], other.lengths[column - other.first]);
+      var length = Math.max(lengths[column - first], other.lengths[column - other.first]);
       if (Math.abs(ys[column - first] - other.ys[column - other.first]) * COLUMN_WIDTH
           < gap * length) {
         total += length;
@@ -43,12 +43,15 @@ final class Profile {
     return total;
   }
 
-  /// Returns the length of the arrow inside a rectangle.
-  double lengthWithin(double left, double top, double right, double bottom) {
+  /// Returns the length of the arrow inside a label that is enlarged by `margin` on every side.
+  double lengthWithin(DiagramLabel label, double margin) {
+    var left = label.left() - margin;
+    var right = label.left() + label.width() + margin;
     double total = 0;
     int end = Math.min(ys.length - 1, (int) (right / COLUMN_WIDTH) - first);
     for (int i = Math.max(0, (int) (left / COLUMN_WIDTH) - first); i <= end; i++) {
-      total += ys[i] >= top && ys[i] <= bottom ? lengths[i] : 0;
+      var reach = margin + lengths[i] / 2; // a steep arrow rises far within one column
+      total += ys[i] >= label.top() - reach && ys[i] <= label.bottom() + reach ? lengths[i] : 0;
     }
     return total;
   }

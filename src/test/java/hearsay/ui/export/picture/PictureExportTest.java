@@ -58,6 +58,7 @@ class PictureExportTest {
           "path",
           "text",
           "tspan",
+          "switch",
           "defs",
           "clipPath");
 
@@ -91,6 +92,7 @@ class PictureExportTest {
           "d",
           "transform",
           "text-anchor",
+          "requiredFeatures",
           "font-weight",
           "fill",
           "stroke",
@@ -225,6 +227,7 @@ class PictureExportTest {
         new Options(
             900,
             600,
+            1,
             false,
             end,
             0,
