@@ -51,6 +51,7 @@ class StepRunnerTest {
             new Step.Update("n1", ONE, null, "m2", List.of("n2")),
             JournalEvent.OperationsApplied.class),
         arguments(new Step.Send("n1", "m2", List.of("n2")), JournalEvent.FrameSent.class),
+        arguments(new Step.Local("n1", "a"), JournalEvent.Stepped.class),
         arguments(new Step.Deliver("m1", "n2"), delivered),
         arguments(new Step.DeliverCopy("m1", "n2"), delivered),
         arguments(new Step.Drop("m1", "n2"), JournalEvent.FrameLost.class),

@@ -12,6 +12,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.spacetime.FrameFilter;
+import hearsay.journal.spacetime.RunEvents;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -115,11 +116,21 @@ class NamesTest {
         "n1=a n1+10>m1=b m1>n2=c n2>m2=d n1>n2=e | n1 1a,n1 2b,n2 3c,n2 4d,n1 3,n2 5e",
         "n1+1>m1 m1>n2=first m1>n2=again | n1 1,n2 2first,n2 3again",
         "rule operations; n1+1>m1 n1+1>m2 m2>n2=a m1>n2=b | n1 1,n1 2,n2 3a,n2 4b,n2 5",
+        "rule versioned; n1+3>m1=a m1>n2=b n2-2=c n2+2 | n1 1a,n2 2b,n2 3c,n2 4",
         "nodes 2; manual off; n1+1=a n2=b | n1 1a,n2 2,n2 3b"
       })
   void clocksCountLocalEventsAndEachNameFindsItsEvent(String text, String expected)
       throws Exception {
     assertThat(events(played(text))).containsExactly(expected.split(","));
+  }
+
+  @Test
+  void aVersionedCountersUpdateIsMarkedWithItsWholeAmount() throws Exception {
+    var journal = played("rule versioned; n1+3 n1+2; manual off; n1+1");
+
+    assertThat(RunEvents.of(journal, journal.end()).events())
+        .map(it -> it.event().mark().text())
+        .containsExactly("+3", "+2", "+1");
   }
 
   @Test

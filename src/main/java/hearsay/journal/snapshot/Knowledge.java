@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 
 /// Tells which updates a node, a state or a message has, under every rule.
 ///
-/// An update is what a node applies in one step, and what the diagram draws as one event: `+10`
-/// counts once, and so do several clicks that a node applied together. Where the snapshot no longer
-/// has the facts for an answer, the answer is empty.
+/// An update is what a node applies in one step: `+10` counts once, and so do several clicks that a
+/// node applied together. Only a versioned counter applies `+10` as ten updates. Where the snapshot
+/// no longer has the facts for an answer, the answer is empty.
 public record Knowledge(ClusterSnapshot snapshot) {
   /// Returns the updates that a node's state includes, each of them once.
   public UpdateSet applied(NodeSnapshot node) {
@@ -96,7 +96,8 @@ public record Knowledge(ClusterSnapshot snapshot) {
   /// Counts the updates that a node has applied. An operation that it applied twice counts twice,
   /// as in the vector on its card.
   ///
-  /// For an event, pass the node of the snapshot just after the event. A call takes at most one pass over the snapshot's recent acknowledgements.
+  /// For an event, pass the node of the snapshot just after the event. A call takes at most one
+  /// pass over the snapshot's recent acknowledgements.
   public Optional<UpdateCounts> version(NodeSnapshot node) {
     if (node.isExternal() || node.isTraced()) {
       return Optional.empty();

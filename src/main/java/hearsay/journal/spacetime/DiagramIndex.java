@@ -307,7 +307,7 @@ public final class DiagramIndex {
         }
         lifetimes.accept(entry);
         departures.accept(entry).ifPresent(blocks.getLast()::add);
-        NodeMark.of(entry).ifPresent(this::add);
+        NodeMark.of(entry).map(grouping::whole).ifPresent(this::add);
       }
     }
     bands.accept(entry);

@@ -1,5 +1,6 @@
 package hearsay.journal.spacetime;
 
+import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventOwner;
@@ -7,6 +8,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.TraceNote;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -44,6 +46,9 @@ final class EventGrouping {
   private Start previousStart = Start.at(0);
   private boolean isOpening;
 
+  /// What the latest move of manual mode has applied.
+  private Tally applied = Tally.ZERO;
+
   /// @param isOpening whether the journal starts without nodes
   EventGrouping(boolean isOpening) {
     this.isOpening = isOpening;
@@ -68,6 +73,8 @@ final class EventGrouping {
       start = ofSend(entry, sent, isManual);
     } else if (event instanceof JournalEvent.NodeStarted && isOpening) {
       start = Start.at(-1);
+    } else if (isManual && event instanceof JournalEvent.OperationsApplied part) {
+      start = ofUpdate(entry, part);
     } else {
       remember(entry);
     }
@@ -79,10 +86,29 @@ final class EventGrouping {
     return start;
   }
 
+  /// A versioned counter applies `+3` as three entries, which in manual mode are one move.
+  private Start ofUpdate(JournalEntry entry, JournalEvent.OperationsApplied part) {
+    if (applied.equals(Tally.ZERO)) {
+      trigger(part.node(), entry);
+    }
+    applied = PnOperations.plus(applied, new Tally(part.increments(), part.decrements()));
+    return Start.at(triggers.getOrDefault(part.node(), entry).position());
+  }
+
+  /// Gives the marker of the latest entry the amount of its whole update so far.
+  NodeMark whole(NodeMark mark) {
+    return mark.kind() == NodeMark.Kind.OPERATION && !applied.equals(Tally.ZERO)
+        ? mark.with(applied)
+        : mark;
+  }
+
   private void remember(JournalEntry entry) {
     var event = entry.event();
-    if (event instanceof JournalEvent.OperationsApplied applied) {
-      trigger(applied.node(), entry);
+    if (event instanceof JournalEvent.Moved || event instanceof JournalEvent.DeliveryChanged) {
+      applied = Tally.ZERO;
+    }
+    if (event instanceof JournalEvent.OperationsApplied update) {
+      trigger(update.node(), entry);
     } else if (event instanceof JournalEvent.Moved(Step.Send send)) {
       trigger(send.node(), entry);
     } else if (event instanceof JournalEvent.RequestEvent request && NodeMark.isMark(event)) {
@@ -156,9 +182,9 @@ final class EventGrouping {
           && earlier.event() instanceof JournalEvent.FrameDelivered
           && note.text().isEmpty();
     }
-    if (earlier.event() instanceof JournalEvent.OperationsApplied applied) {
+    if (earlier.event() instanceof JournalEvent.OperationsApplied update) {
       return previousStart.position() == earlier.position()
-          && (before.text().isEmpty() || applied.createsUpdate());
+          && (before.text().isEmpty() || update.createsUpdate());
     }
     return earlier.event() instanceof JournalEvent.FrameSent
         && before.text().equals(note.text())

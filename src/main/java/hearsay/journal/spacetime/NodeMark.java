@@ -86,6 +86,11 @@ public record NodeMark(
     return new NodeMark(position, atNanos, node, kind, Tally.ZERO, null, 0, null, null, step);
   }
 
+  NodeMark with(Tally other) {
+    return new NodeMark(
+        position, atNanos, node, kind, other, operation, clockOffsetMillis, note, request, step);
+  }
+
   public Step requireStep() {
     return Objects.requireNonNull(step);
   }

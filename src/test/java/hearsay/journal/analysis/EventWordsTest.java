@@ -222,6 +222,7 @@ class EventWordsTest {
         arguments(
             new JournalEvent.Stepped(new Step.Crash("n1"), 0),
             ANALYSIS.text("step", StepText.of(new Step.Crash("n1")))),
+        arguments(new JournalEvent.EventNamed(0, "a"), ANALYSIS.text("event.named", "a")),
         arguments(new JournalEvent.AmnesiaChanged(true), ANALYSIS.text("amnesia.on")),
         arguments(
             new JournalEvent.PeerChanged(

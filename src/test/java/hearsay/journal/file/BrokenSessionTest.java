@@ -177,8 +177,8 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":6",
-            "\"version\":12,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "12", "11"))),
+            "\"version\":13,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "13", "12"))),
         Arguments.of(
             "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(

@@ -48,7 +48,7 @@ class LabelPlacementTest {
   @MethodSource("rules")
   @Tag("long")
   void everyLabelOfManyRandomStoriesHasAClearPlace(Rule rule) throws Exception {
-    for (int i = 1; i <= 3; i++) {
+    for (int i = 1; i <= 6; i++) {
       check(rule, 100 * i + rules().indexOf(rule));
     }
   }
@@ -89,7 +89,9 @@ class LabelPlacementTest {
   private static String randomStory(Rule rule, Random random) {
     int nodes = 2 + random.nextInt(4);
     var updates =
-        rule.type().isCounter() ? List.of("+1", "+2") : List.of("+milk", "+bread", "+eggs");
+        rule.type().isCounter()
+            ? List.of("+1", "+2", rule == Rule.VERSIONED ? "+10" : "-10")
+            : List.of("+milk", "+bread", "+eggs");
     var senders = new ArrayList<Integer>();
     var steps = new ArrayList<String>();
     while (steps.size() < 20) {
