@@ -75,12 +75,12 @@ public final class StepRunner {
   }
 
   /// Names the event of a step that has just been taken from `begin` on, unless `name` is empty. Of
-  /// the two events of a merge, that is the arrival.
+  /// the two events of a merge, that is the arrival; of the parts of an update, the last.
   public static void name(Engine engine, Step step, long begin, String name) {
     if (!name.isEmpty()) {
       engine.journal().read(begin, Integer.MAX_VALUE).stream()
           .filter(entry -> isEventOf(step, entry.event()))
-          .findFirst()
+          .reduce((first, later) -> step.updates().isEmpty() ? first : later)
           .ifPresent(
               it -> engine.journal().append(new JournalEvent.EventNamed(it.position(), name)));
     }

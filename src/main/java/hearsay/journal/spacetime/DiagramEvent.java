@@ -119,7 +119,8 @@ public record DiagramEvent(
           mark != null && (mark.kind() != NodeMark.Kind.SEND || sent.isEmpty())
               ? mark.position()
               : sent.isEmpty() ? first : sent.getFirst().sentPosition();
-      var name = mark != null && mark.isFollowUp() ? "" : index.name(first);
+      var name =
+          mark == null ? index.name(first) : mark.isFollowUp() ? "" : index.name(mark.position());
       return new DiagramEvent(key, position, first, last, mark, sent, received, name);
     }
   }

@@ -8,6 +8,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -139,7 +140,7 @@ public final class DiagramIndex {
   }
 
   /// Whether the nodes broadcast operations instead of states.
-  public boolean hasOperations() {
+  boolean hasOperations() {
     return hasOperations;
   }
 
@@ -307,10 +308,25 @@ public final class DiagramIndex {
         }
         lifetimes.accept(entry);
         departures.accept(entry).ifPresent(blocks.getLast()::add);
-        NodeMark.of(entry).map(grouping::whole).ifPresent(this::add);
+        NodeMark.of(entry).map(mark -> joined(mark, start)).ifPresent(this::add);
       }
     }
     bands.accept(entry);
+  }
+
+  /// Replaces the marker of an update's earlier parts, if it has any, by one for the whole.
+  private NodeMark joined(NodeMark mark, EventGrouping.Start start) {
+    if (!isManual
+        || mark.kind() != NodeMark.Kind.OPERATION
+        || start.position() == mark.position()) {
+      return mark;
+    }
+    return blocks.reversed().stream()
+        .map(IndexBlock::marks)
+        .filter(marks -> !marks.isEmpty())
+        .findFirst()
+        .map(marks -> mark.with(PnOperations.plus(marks.removeLast().tally(), mark.tally())))
+        .orElse(mark);
   }
 
   private void add(NodeMark mark) {

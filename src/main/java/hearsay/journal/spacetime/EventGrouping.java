@@ -1,6 +1,5 @@
 package hearsay.journal.spacetime;
 
-import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.EventOwner;
@@ -8,7 +7,6 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.TraceNote;
-import hearsay.journal.snapshot.PnOperations;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -46,8 +44,8 @@ final class EventGrouping {
   private Start previousStart = Start.at(0);
   private boolean isOpening;
 
-  /// What the latest move of manual mode has applied.
-  private Tally applied = Tally.ZERO;
+  /// Whether the latest move of manual mode has applied a part of its update.
+  private boolean isUpdating;
 
   /// @param isOpening whether the journal starts without nodes
   EventGrouping(boolean isOpening) {
@@ -74,7 +72,7 @@ final class EventGrouping {
     } else if (event instanceof JournalEvent.NodeStarted && isOpening) {
       start = Start.at(-1);
     } else if (isManual && event instanceof JournalEvent.OperationsApplied part) {
-      start = ofUpdate(entry, part);
+      start = ofUpdate(entry, part.node());
     } else {
       remember(entry);
     }
@@ -87,26 +85,17 @@ final class EventGrouping {
   }
 
   /// A versioned counter applies `+3` as three entries, which in manual mode are one move.
-  private Start ofUpdate(JournalEntry entry, JournalEvent.OperationsApplied part) {
-    if (applied.equals(Tally.ZERO)) {
-      trigger(part.node(), entry);
+  private Start ofUpdate(JournalEntry entry, String node) {
+    if (!isUpdating) {
+      trigger(node, entry);
     }
-    applied = PnOperations.plus(applied, new Tally(part.increments(), part.decrements()));
-    return Start.at(triggers.getOrDefault(part.node(), entry).position());
-  }
-
-  /// Gives the marker of the latest entry the amount of its whole update so far.
-  NodeMark whole(NodeMark mark) {
-    return mark.kind() == NodeMark.Kind.OPERATION && !applied.equals(Tally.ZERO)
-        ? mark.with(applied)
-        : mark;
+    isUpdating = true;
+    return Start.at(triggers.getOrDefault(node, entry).position());
   }
 
   private void remember(JournalEntry entry) {
     var event = entry.event();
-    if (event instanceof JournalEvent.Moved || event instanceof JournalEvent.DeliveryChanged) {
-      applied = Tally.ZERO;
-    }
+    isUpdating &= !(event instanceof JournalEvent.Moved);
     if (event instanceof JournalEvent.OperationsApplied update) {
       trigger(update.node(), entry);
     } else if (event instanceof JournalEvent.Moved(Step.Send send)) {

@@ -1,5 +1,6 @@
 package hearsay.journal.spacetime;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
 import hearsay.journal.description.Description;
@@ -9,6 +10,7 @@ import java.util.Optional;
 
 /// The text of the labels of one kind, for the events that a filter shows.
 public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind) {
+  private static final Texts TEXTS = Texts.of(LabelText.class);
   private static final String UNKNOWN = "?";
 
   /// Returns the lines of an event's label; none if it has no label.
@@ -36,6 +38,22 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
     return kind == EventLabels.VERSION
         ? index.states().version(arrow).map(this::text).orElse("")
         : "";
+  }
+
+  /// Warns that the labels look like the vectors on the cards but differ; empty if they do not.
+  public String caveat() {
+    return kind == EventLabels.VECTOR && index.hasOperations() ? TEXTS.get("caveat") : "";
+  }
+
+  /// Explains the [#caveat], if there is one.
+  public String caveatReason() {
+    return caveat().isEmpty() ? "" : TEXTS.get("caveat.reason");
+  }
+
+  /// Returns the length of a row of details that may or may not occur, such as a sibling or a
+  /// buffered operation. A box that always has room for it does not tell which.
+  public int spareCharacters() {
+    return index.hasOperations() ? 17 + 3 * index.lifetimes().size() : 14;
   }
 
   private String text(UpdateCounts version) {

@@ -8,6 +8,7 @@ import hearsay.journal.spacetime.DiagramClocks;
 import hearsay.journal.spacetime.DiagramClocks.Stamped;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.FrameFilter;
+import hearsay.journal.spacetime.LabelText;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
@@ -63,8 +64,9 @@ record ClockExplanation(String headline, String detail) {
           };
       var rule = TEXTS.get(isVector ? "clock.rule.vector" : "clock.rule.lamport");
       var buffers = index.waits().isEmpty() ? "" : " " + TEXTS.get("clock.rule.buffer");
+      var kind = isVector ? EventLabels.VECTOR : EventLabels.LAMPORT;
       var vectors =
-          isVector && index.hasOperations() ? " " + TEXTS.get("clock.rule.operation") : "";
+          (" " + new LabelText(index, FrameFilter.UPDATES, kind).caveatReason()).stripTrailing();
       return selected
           .map(
               it ->

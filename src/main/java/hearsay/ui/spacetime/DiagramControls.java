@@ -210,7 +210,7 @@ final class DiagramControls extends HBox {
     var signs = new ArrayList<Sign>();
     var automatic = index.hasQuorums() ? "legend.request" : "legend.taught";
     var arrow = index.isManual() ? "legend.message" : automatic;
-    signs.add(new Sign(index.hasOperations() ? "legend.operation" : arrow, "news"));
+    signs.add(new Sign(arrow, "news"));
     if (!index.waits().isEmpty()) {
       signs.add(new Sign("legend.buffered", "news"));
       signs.add(new Sign("legend.released", "news"));

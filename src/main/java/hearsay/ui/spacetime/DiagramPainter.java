@@ -51,6 +51,10 @@ public final class DiagramPainter {
     if (frame.density() != null) {
       density(frame.density());
     }
+    // An arrow that passes through an empty box stays visible.
+    frame.labels().stream()
+        .filter(label -> label.role() == DiagramLabel.Role.BOX)
+        .forEach(label -> box(label, 0, colors.surface()));
     // Draw faint arrows first, so that they never cover important ones.
     for (var layer = StrokeStyles.LAYERS - 1; layer >= 0; layer--) {
       for (var arrow : frame.arrows()) {
@@ -80,6 +84,11 @@ public final class DiagramPainter {
     }
     frame.labels().forEach(this::label);
     scrollThumb();
+  }
+
+  private void box(DiagramLabel label, double outline, int color) {
+    var at = label.centre();
+    surface.box(at.x(), at.y(), label.width() / 2, label.height() / 2, 3, outline, color);
   }
 
   private void cursor(double x) {
@@ -301,9 +310,7 @@ public final class DiagramPainter {
 
   private void label(DiagramLabel label) {
     if (label.role() == DiagramLabel.Role.BOX) {
-      var at = label.centre();
-      surface.box(at.x(), at.y(), label.width() / 2, label.height() / 2, 3, 0, colors.surface());
-      surface.box(at.x(), at.y(), label.width() / 2, label.height() / 2, 3, 1.2, colors.ink());
+      box(label, 1.2, colors.ink());
       return;
     }
     var color =

@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
@@ -44,6 +45,11 @@ public final class OffscreenDiagramView {
 
   public static final double USUAL_WIDTH = 1_280;
   private static final double LARGEST_SIDE = 7_500;
+
+  /// A font size of 7 pt, and the widest figure that fits on an upright page.
+  private static final double READABLE_EM_CM = 0.247;
+
+  private static final double PAGE_CM = 18;
 
   public record DisplayOptions(Axis axis, FrameFilter filter, Measure measure, Labelling labels) {
     public static final DisplayOptions DEFAULT =
@@ -152,6 +158,20 @@ public final class OffscreenDiagramView {
     var bottom = frame.labels().stream().mapToDouble(DiagramLabel::bottom).max().orElse(height);
     var y = Math.max(0, Math.floor(top - em));
     return new Rectangle2D(0, y, width, Math.min(height, Math.ceil(bottom + em)) - y);
+  }
+
+  /// Returns what a teacher must know before printing a labelled figure; empty if all is well.
+  public String warning() {
+    var labels = look.labels();
+    if (labels.kind() == EventLabels.NONE && !labels.isBlank()) {
+      return "";
+    }
+    var missing = TEXTS.get("labels.missing");
+    if (frame(index.end()).labels().stream().anyMatch(it -> it.text().contains(missing))) {
+      return TEXTS.get("picture.small");
+    }
+    var centimetres = Math.round(width / em * READABLE_EM_CM);
+    return centimetres > PAGE_CM ? TEXTS.get("picture.wide", centimetres) : "";
   }
 
   public Region region() {

@@ -24,11 +24,13 @@ class FigureExportTest {
 
   @TempDir private Path directory;
 
+  private final StringWriter printed = new StringWriter();
+
   private int run(Path file, String format, String options) {
     var words = ("export FILE --out OUT --as " + format + " " + options).strip().split(" ");
     words[1] = file.toString();
     words[3] = directory.resolve("figure." + format).toString();
-    var output = new PrintWriter(new StringWriter());
+    var output = new PrintWriter(printed, true);
     return RootCommand.execute(output, output, words);
   }
 
@@ -62,6 +64,20 @@ class FigureExportTest {
     assertThat(all(">([^<]+)</text>", question)).hasSameElementsAs(List.of(words.split("\\|")));
     assertThat(all("<title>([^<]*)<", question)).containsOnly(SPACETIME.text("picture"));
     assertThat(all(">([^<]+)</text>", svg(story, "--plain --labels " + labels))).contains(answer);
+  }
+
+  @Test
+  void aFigureThatWillNotPrintWellSaysSo() throws IOException {
+    var wide = Files.writeString(directory.resolve("wide.story"), "n5+1 " + "n1>n2 ".repeat(19));
+    var tooWide = SPACETIME.text("picture.wide", "#").split("#", -1)[0];
+    var tooSmall = SPACETIME.text("picture.small");
+
+    svg(LAMPORT, "--labels vector --blank");
+    assertThat(printed.toString()).doesNotContain(tooWide, tooSmall);
+    svg(wide, "--labels vector --blank");
+    assertThat(printed.toString()).contains(tooWide).doesNotContain(tooSmall);
+    svg(wide, "--labels vector --blank --width 400");
+    assertThat(printed.toString()).contains(tooSmall);
   }
 
   @Test

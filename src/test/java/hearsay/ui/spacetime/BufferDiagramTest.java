@@ -1,7 +1,6 @@
 package hearsay.ui.spacetime;
 
 import static hearsay.base.text.Wording.EVENTS;
-import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Clusters;
@@ -91,7 +90,7 @@ class BufferDiagramTest {
     assertThat(Figures.eventLabels(Figures.frame(session, EventLabels.STATE)))
         .containsExactly("10", "10", "9", "8", "0", "0", "10", "8", "7");
     assertThat(Figures.texts(Figures.frame(session, EventLabels.VECTOR)))
-        .contains("(2, 2, 5)", SPACETIME.text("labels.operations"));
+        .contains("(2, 2, 5)", EVENTS.text("caveat"));
   }
 
   @Test

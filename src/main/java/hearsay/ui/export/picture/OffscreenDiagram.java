@@ -75,6 +75,10 @@ final class OffscreenDiagram {
     scene = OffscreenGraph.scene(all, options.isDark(), region.getMinWidth(), height);
   }
 
+  String warning() {
+    return picture.warning();
+  }
+
   /// Shows the diagram as it was just before a journal position.
   Scene at(long position) {
     picture.show(position);

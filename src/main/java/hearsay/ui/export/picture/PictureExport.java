@@ -12,6 +12,8 @@ import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.DoubleConsumer;
 import javafx.application.Platform;
 import javafx.geometry.Rectangle2D;
@@ -104,7 +106,8 @@ public final class PictureExport {
   /// Renders the export and replaces the file atomically. Must not run on the JavaFX thread.
   ///
   /// @param progress receives values from 0 to 1
-  /// @return a notice for the user if the positions were clamped; otherwise empty
+  /// @return a notice for the user if the positions were clamped or a figure will not print well;
+  ///   otherwise empty
   /// @throws IOException if the recording is empty, or rendering or writing fails
   public static String write(
       Session session, Format format, View view, Options options, Path out, DoubleConsumer progress)
@@ -115,18 +118,19 @@ public final class PictureExport {
       throw new IOException(TEXTS.get("empty"));
     }
     var kept = PictureRange.within(options, journal.begin(), journal.end());
+    var notes = new ArrayList<>(List.of(kept.note()));
     progress.accept(0);
     try {
       FxThread.start();
       var bytes =
           switch (format) {
             case SVG ->
-                FxThread.get(() -> SvgScene.document(scene(session, view, kept.options())))
+                FxThread.get(() -> SvgScene.document(scene(session, view, kept.options(), notes)))
                     .getBytes(StandardCharsets.UTF_8);
             case PNG ->
                 PngWriter.bytes(
                     FxThread.get(
-                        () -> image(scene(session, view, kept.options()), options.scale())));
+                        () -> image(scene(session, view, kept.options(), notes), options.scale())));
             case GIF, APNG -> AnimationExport.of(session, format, view, kept.options(), progress);
           };
       AtomicFile.write(out, file -> file.write(bytes));
@@ -134,7 +138,8 @@ public final class PictureExport {
       throw new IOException(e.getMessage(), e);
     }
     progress.accept(1);
-    return kept.note();
+    notes.removeIf(String::isEmpty);
+    return String.join(" · ", notes);
   }
 
   private static Image image(Scene scene, double scale) {
@@ -151,10 +156,14 @@ public final class PictureExport {
     return scene.getRoot().snapshot(parameters, null);
   }
 
-  private static Scene scene(Session session, View view, Options options) {
+  private static Scene scene(Session session, View view, Options options, List<String> notes) {
     return switch (view) {
       case GRAPH -> new OffscreenGraph(session, options).at(options.at(), options.atMillis());
-      case DIAGRAM -> new OffscreenDiagram(session, options).at(options.at());
+      case DIAGRAM -> {
+        var diagram = new OffscreenDiagram(session, options);
+        notes.add(diagram.warning());
+        yield diagram.at(options.at());
+      }
     };
   }
 

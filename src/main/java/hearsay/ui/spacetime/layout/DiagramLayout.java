@@ -293,8 +293,9 @@ public final class DiagramLayout {
     if (labelling.hasClocks() && !index.waits().isEmpty() && !labelling.isBlank()) {
       remarks.add(TEXTS.get("labels.buffer"));
     }
-    if (labelling.kind() == EventLabels.VECTOR && index.hasOperations()) {
-      remarks.add(TEXTS.get("labels.operations"));
+    var caveat = new LabelText(index, request.filter(), labelling.kind()).caveat();
+    if (!caveat.isEmpty()) {
+      remarks.add(caveat);
     }
     var hasVectors =
         labelling.kind() == EventLabels.VECTOR || labelling.kind() == EventLabels.VERSION;

@@ -32,7 +32,7 @@ final class EventLabelLayout {
   private int dropped;
 
   /// An arrow or a wait, which names keep clear of.
-  private record Line(String name, Profile profile) {}
+  private record Line(String name, Polyline course, Profile profile) {}
 
   private record Place(DiagramLabel label, @Nullable Polyline leader, double cost) {}
 
@@ -55,7 +55,7 @@ final class EventLabelLayout {
 
   /// Keeps names off a line where possible. `name` is the line's own, or empty.
   void avoid(Polyline line, String name) {
-    lines.add(new Line(name, new Profile(line, plot)));
+    lines.add(new Line(name, line, new Profile(line, plot)));
   }
 
   /// Returns the lines that join names to their arrows.
@@ -87,7 +87,8 @@ final class EventLabelLayout {
   }
 
   private boolean isClear(DiagramLabel label) {
-    var radius = StrokeStyles.markRadius(plot.em(), lanes.pitch());
+    // Markers do not shrink with the font, so in a small figure a slot touches its own.
+    var radius = Math.min(StrokeStyles.markRadius(plot.em(), lanes.pitch()), size / 2);
     return label.left() >= 0
         && label.top() >= 0
         && label.bottom() <= plot.height()
@@ -124,11 +125,12 @@ final class EventLabelLayout {
   private Place place(DiagramLabel label, Point onArrow, boolean isAway, double penalty) {
     var cost = penalty;
     var isAmbiguous = isAway;
+    var isAtCrossing = false;
     for (var line : lines) {
+      var isOther = !line.name().equals(label.text());
+      isAtCrossing |= isOther && line.course().distanceTo(onArrow) < 0.3 * size;
       cost += 2 * line.profile().lengthWithin(label, 0);
-      isAmbiguous |=
-          !line.name().equals(label.text())
-              && line.profile().lengthWithin(label, BESIDE + 0.3 * size) > 0;
+      isAmbiguous |= isOther && line.profile().lengthWithin(label, BESIDE + 0.8 * size) > 0;
     }
     var centre = label.centre();
     int row = lanes.rowAt(centre.y());
@@ -138,6 +140,8 @@ final class EventLabelLayout {
     cost += placed.isFree(padded.at(centre.x(), centre.y(), Anchor.MIDDLE)) ? 0 : size;
     // Right beside the arrow, a leader would be too short to be seen.
     cost += !isAmbiguous ? 0 : isAway ? size : 100 * size;
+    // A leader to a crossing would point at both arrows.
+    cost += isAmbiguous && isAtCrossing ? 200 * size : 0;
     return new Place(
         label, isAmbiguous ? Polyline.of(onArrow, label.nearest(onArrow)) : null, cost);
   }

@@ -70,7 +70,8 @@ final class LabelSlots {
     // A box for details always has room for a second row, such as a sibling or the buffer.
     var isDetailBox =
         labelling.kind() == EventLabels.DETAIL && (labelling.isBlank() || labelling.isForPrint());
-    var width = Math.max(isDetailBox ? 8 : 1.4, widest.max().orElse(0));
+    var spare = DiagramLabel.width("x".repeat(texts.spareCharacters()), 1);
+    var width = Math.max(isDetailBox ? spare : 1.4, widest.max().orElse(0));
     boxWidth = labelling.isForPrint() ? HAND_WIDTH * width + 0.8 : width;
     lines = Math.max(isDetailBox ? 2 : 1, all.stream().mapToInt(List::size).max().orElse(1));
   }
