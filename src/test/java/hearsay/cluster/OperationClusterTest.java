@@ -1,7 +1,5 @@
 package hearsay.cluster;
 
-import hearsay.journal.event.Link;
-
 import static hearsay.cluster.Clusters.awaitConverged;
 import static hearsay.cluster.Clusters.both;
 import static hearsay.cluster.Clusters.eventually;
@@ -14,6 +12,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Anomalies;
 import hearsay.journal.verdict.Verdict;
@@ -85,7 +84,8 @@ class OperationClusterTest {
       // Until n1 has noticed the crash, it would write the next operation to the old socket.
       eventually()
           .until(
-              () -> cluster.journal().latest().links().get(new Link("n1", "n2")).openSockets() == 0);
+              () ->
+                  cluster.journal().latest().links().get(new Link("n1", "n2")).openSockets() == 0);
       cluster.restart("n2");
       cluster.linkEditor().healAll();
 

@@ -104,8 +104,7 @@ public final class CardModels {
     }
     var replicas = Replicas.of(snapshot);
     var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
-    var titles =
-        new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
+    var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
     for (var node : apart) {
       var line = line(snapshot, node, uiState, rounds, clusterNanos);
       if (!isHidden && (line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE)) {

@@ -144,8 +144,7 @@ final class ArrowRouter {
     if (labels.isEmpty()) {
       return 0;
     }
-    var profile = new Profile(line, plot);
-    var crossed = labels.stream().mapToDouble(it -> profile.lengthWithin(it, 1)).sum();
+    var crossed = labels.stream().mapToDouble(it -> line.lengthWithin(it, 1)).sum();
     var close = near.stream().filter(it -> line.distanceTo(it) < 1.5 * clearance).count();
     return BLEMISH_COST * (crossed + close * plot.em());
   }

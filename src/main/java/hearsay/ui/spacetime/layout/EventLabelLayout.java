@@ -32,7 +32,7 @@ final class EventLabelLayout {
   private int dropped;
 
   /// An arrow or a wait, which names keep clear of.
-  private record Line(String name, Polyline course, Profile profile) {}
+  private record Line(String name, Polyline course) {}
 
   private record Place(DiagramLabel label, @Nullable Polyline leader, double cost) {}
 
@@ -55,7 +55,7 @@ final class EventLabelLayout {
 
   /// Keeps names off a line where possible. `name` is the line's own, or empty.
   void avoid(Polyline line, String name) {
-    lines.add(new Line(name, line, new Profile(line, plot)));
+    lines.add(new Line(name, line));
   }
 
   /// Returns the lines that join names to their arrows.
@@ -129,8 +129,8 @@ final class EventLabelLayout {
     for (var line : lines) {
       var isOther = !line.name().equals(label.text());
       isAtCrossing |= isOther && line.course().distanceTo(onArrow) < 0.3 * size;
-      cost += 2 * line.profile().lengthWithin(label, 0);
-      isAmbiguous |= isOther && line.profile().lengthWithin(label, BESIDE + 0.8 * size) > 0;
+      cost += 2 * line.course().lengthWithin(label, 0);
+      isAmbiguous |= isOther && line.course().lengthWithin(label, BESIDE + 0.8 * size) > 0;
     }
     var centre = label.centre();
     int row = lanes.rowAt(centre.y());

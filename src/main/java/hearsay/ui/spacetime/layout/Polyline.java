@@ -71,27 +71,42 @@ public record Polyline(List<Point> points) {
 
   /// Returns the part inside the plot, or null if there is none.
   @Nullable Polyline clippedTo(Plot plot) {
+    var least = new Point(plot.left(), plot.top());
+    var most = new Point(plot.right(), plot.bottom());
     var kept = new ArrayList<Point>();
     for (int i = 1; i < points.size(); i++) {
-      var part = clipped(points.get(i - 1), points.get(i), plot);
+      var part = clipped(points.get(i - 1), points.get(i), least, most);
       kept.addAll(kept.isEmpty() || part.isEmpty() ? part : part.subList(1, 2));
     }
     return kept.isEmpty() ? null : new Polyline(kept);
   }
 
-  /// Returns the ends of the part of a segment inside the plot, or nothing (Liang and Barsky, "A
+  /// Returns the length inside a label that is enlarged by `margin` on every side.
+  double lengthWithin(DiagramLabel label, double margin) {
+    var least = new Point(label.left() - margin, label.top() - margin);
+    var most = new Point(label.left() + label.width() + margin, label.bottom() + margin);
+    double total = 0;
+    for (int i = 1; i < points.size(); i++) {
+      var from = points.get(i - 1);
+      var to = points.get(i);
+      if (Math.max(from.x(), to.x()) >= least.x() && Math.min(from.x(), to.x()) <= most.x()) {
+        var part = clipped(from, to, least, most);
+        total += part.isEmpty() ? 0 : part.getFirst().distanceTo(part.getLast());
+      }
+    }
+    return total;
+  }
+
+  /// Returns the ends of the part of a segment inside a rectangle, or nothing (Liang and Barsky, "A
   /// new concept and method for line clipping", 1984).
-  private static List<Point> clipped(Point from, Point to, Plot plot) {
+  private static List<Point> clipped(Point from, Point to, Point least, Point most) {
     var dx = to.x() - from.x();
     var dy = to.y() - from.y();
     double enters = 0;
     double leaves = 1;
     double[] along = {-dx, dx, -dy, dy};
     double[] room = {
-      from.x() - plot.left(),
-      plot.right() - from.x(),
-      from.y() - plot.top(),
-      plot.bottom() - from.y()
+      from.x() - least.x(), most.x() - from.x(), from.y() - least.y(), most.y() - from.y()
     };
     for (var side = 0; side < along.length; side++) {
       if (along[side] == 0) {

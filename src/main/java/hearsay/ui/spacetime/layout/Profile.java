@@ -42,17 +42,4 @@ final class Profile {
     }
     return total;
   }
-
-  /// Returns the length of the arrow inside a label that is enlarged by `margin` on every side.
-  double lengthWithin(DiagramLabel label, double margin) {
-    var left = label.left() - margin;
-    var right = label.left() + label.width() + margin;
-    double total = 0;
-    int end = Math.min(ys.length - 1, (int) (right / COLUMN_WIDTH) - first);
-    for (int i = Math.max(0, (int) (left / COLUMN_WIDTH) - first); i <= end; i++) {
-      var reach = margin + lengths[i] / 2; // a steep arrow rises far within one column
-      total += ys[i] >= label.top() - reach && ys[i] <= label.bottom() + reach ? lengths[i] : 0;
-    }
-    return total;
-  }
 }
