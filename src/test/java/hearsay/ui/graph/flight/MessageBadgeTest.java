@@ -27,7 +27,7 @@ class MessageBadgeTest {
     story.click("n1", 3).tell("n1", "n2").click("n2", 2).click("n2", -1).send("n2", "n3");
     story.click("n2", 5);
 
-    assertThat(texts(svg(story))).containsExactly("n1", "3", "n2", "2−1");
+    assertThat(texts(svg(story))).containsExactly("n1", "3", "n2", "2-1");
     assertThat(svg(story)).contains(colour(0), colour(1)).doesNotContain(colour(2));
   }
 
