@@ -175,6 +175,12 @@ final class InferredSteps {
 
   private void onFrame(JournalEntry entry, JournalEvent.FrameEvent event) {
     switch (event) {
+      // Gossip goes on while a cut is journalled link by link, so such a loss begins no new cut.
+      case JournalEvent.FrameLost(_, var link, var reason)
+          when reason.hasKey("cut")
+              && !isManual
+              && links.canAdd(link)
+              && ongoing(entry) != null -> {}
       case JournalEvent.FrameLost(_, var link, var reason)
           when (reason.hasKey("cut") || reason.hasKey("down")) && links.isOpen(link) ->
           losses.putIfAbsent(link, entry.position());

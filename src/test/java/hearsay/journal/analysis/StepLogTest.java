@@ -12,6 +12,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Consistency;
+import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -134,6 +135,23 @@ class StepLogTest {
             .isEqualTo(meaning(journal, journalled.get(i), isManual));
       }
       assertThat(inferred).hasSameSizeAs(journalled);
+    }
+  }
+
+  @Test
+  void aMessageThatIsLostWhileACutIsJournalledDoesNotSplitIt() throws IOException {
+    try (var cluster = start(Rule.PN, 2, false)) {
+      cluster.operate("n1", 1).join();
+      var link = new Link("n1", "n2");
+      var journal = cluster.journal();
+
+      journal.append(new JournalEvent.LinkFaultsChanged(link, LinkFaults.SEVERED));
+      journal.append(
+          new JournalEvent.FrameLost(new FrameKey(999, 0, 0), link.reversed(), Detail.of("cut")));
+      journal.append(new JournalEvent.LinkFaultsChanged(link.reversed(), LinkFaults.SEVERED));
+
+      assertThat(notation(asOlderRecording(journal.recordedUntil(journal.end()))))
+          .containsExactly("add 1 at n1", "cut n1-n2");
     }
   }
 
