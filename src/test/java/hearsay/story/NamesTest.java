@@ -117,7 +117,7 @@ class NamesTest {
         "n1+1>m1 m1>n2=first m1>n2=again | n1 1,n2 2first,n2 3again",
         "rule operations; n1+1>m1 n1+1>m2 m2>n2=a m1>n2=b | n1 1,n1 2,n2 3a,n2 4b,n2 5",
         "rule versioned; n1+3>m1=a m1>n2=b n2-2=c n2+2 | n1 1a,n2 2b,n2 3c,n2 4",
-        "nodes 2; manual off; n1+1=a n2=b | n1 1a,n2 2,n2 3b"
+        "manual off; n1+1=a n1=b | n1 1a,n1 2b"
       })
   void clocksCountLocalEventsAndEachNameFindsItsEvent(String text, String expected)
       throws Exception {
