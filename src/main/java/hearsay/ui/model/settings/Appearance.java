@@ -34,6 +34,8 @@ public final class Appearance {
   private static final double ZOOM_STEP = 1.1;
 
   private final ObjectProperty<DetailLevel> level = new SimpleObjectProperty<>();
+  private final ObjectProperty<StageView> stage = new SimpleObjectProperty<>(StageView.GRAPH);
+  private final BooleanProperty allMessages = new SimpleBooleanProperty();
   private final SystemPreference dark = new SystemPreference();
   private final BooleanProperty projector = new SimpleBooleanProperty();
   private final SystemPreference reducedMotion = new SystemPreference();
@@ -88,10 +90,21 @@ public final class Appearance {
     load(LabSettings.DEFAULT);
     setKeys(KeyChoice.DEFAULT);
     hidden.set(Set.of());
+    stage.set(StageView.GRAPH);
+    allMessages.set(false);
   }
 
   public ObjectProperty<DetailLevel> levelProperty() {
     return level;
+  }
+
+  public ObjectProperty<StageView> stageProperty() {
+    return stage;
+  }
+
+  /// Whether the graph and the diagram also draw the messages that change nothing.
+  public BooleanProperty allMessagesProperty() {
+    return allMessages;
   }
 
   public BooleanProperty darkProperty() {
