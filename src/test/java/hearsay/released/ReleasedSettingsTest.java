@@ -28,8 +28,10 @@ class ReleasedSettingsTest {
     file.save(settings);
 
     assertThat(settings.start().cluster()).isEqualTo(CLUSTER);
+    var migrated = Files.readString(stored).replace("EXPERT", "EXPLORE");
+    var expected = Files.writeString(scratch.resolve("expected.json"), migrated);
     assertThat(Samples.json(file.path()).properties())
-        .containsAll(Samples.json(stored).properties());
+        .containsAll(Samples.json(expected).properties());
   }
 
   @Test
@@ -47,7 +49,7 @@ class ReleasedSettingsTest {
     var preset = WindowPreset.read(RELEASE.resolve("class.preset"));
 
     assertThat(preset.start().cluster()).isEqualTo(CLUSTER);
-    assertThat(preset.start().level()).isEqualTo(DetailLevel.EXPERT);
+    assertThat(preset.start().level()).isEqualTo(DetailLevel.EXPLORE);
     assertThat(preset.start().isDark()).isTrue();
     assertThat(preset.start().isProjector()).isTrue();
     assertThat(preset.panes().isRightShown()).isFalse();

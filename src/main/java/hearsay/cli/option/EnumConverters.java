@@ -5,6 +5,7 @@ import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.ui.model.rule.RuleFiles;
+import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -12,8 +13,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converters for `--rule`, `--delivery` and `--bug`. The names of the enum constants are accepted
-/// as aliases.
+/// Converters for `--rule`, `--delivery`, `--level` and `--bug`. The names of the enum constants
+/// are accepted as aliases.
 public final class EnumConverters {
   private EnumConverters() {}
 
@@ -35,11 +36,17 @@ public final class EnumConverters {
     return command
         .registerConverter(Rule.class, EnumConverters::toRule)
         .registerConverter(DeliveryOrder.class, EnumConverters::toOrder)
+        .registerConverter(DetailLevel.class, EnumConverters::toLevel)
         .registerConverter(InjectedBug.class, EnumConverters::toBug);
   }
 
   private static DeliveryOrder toOrder(String text) {
     return find(text, List.of(DeliveryOrder.values()), DeliveryOrder::keyword);
+  }
+
+  private static DetailLevel toLevel(String text) {
+    return DetailLevel.parse(text)
+        .orElseGet(() -> find(text, List.of(DetailLevel.values()), DetailLevel::keyword));
   }
 
   private static Rule toRule(String text) {

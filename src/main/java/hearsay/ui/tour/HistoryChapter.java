@@ -123,12 +123,11 @@ final class HistoryChapter {
   }
 
   private void tryFaults() {
-    driver.robot().type(KeyCode.X);
+    driver.robot().type(KeyCode.E);
     driver.robot().click("tab-faults");
     driver.capture("26-faults");
     driver.captureDark("26-faults");
     driver.robot().click("tab-inspector");
-    driver.robot().type(KeyCode.E);
     driver.robot().click("healAll");
     driver.checkAndCapture("27-reunited", "Heal all", now -> TourDriver.isConverged(now, 4));
   }

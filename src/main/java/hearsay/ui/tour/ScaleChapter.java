@@ -20,7 +20,7 @@ record ScaleChapter(TourDriver driver) {
   private static final int SIZE_OPTION = 1;
 
   void play() {
-    driver.robot().type(KeyCode.X);
+    driver.robot().type(KeyCode.E);
     var shell = Texts.of(LabWindow.class);
     driver.robot().choose("menu-cluster", shell.get("view.scale"));
     FxThread.until(() -> "the scale lab opens", () -> scene().isPresent());

@@ -76,7 +76,7 @@ class ShownWaysTest {
   @Test
   void aHuntBeginsWithoutThePanesThatWouldGiveItAway() {
     var level = lab.model().appearance().levelProperty();
-    level.set(DetailLevel.EXPERT);
+    level.set(DetailLevel.EXPLORE);
 
     var hunt = LessonLibrary.open().find("which-rule", 1).orElseThrow().lesson().orElseThrow();
     lab.model().lessons().start(hunt);

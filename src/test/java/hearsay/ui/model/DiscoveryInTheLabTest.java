@@ -45,7 +45,7 @@ class DiscoveryInTheLabTest {
     lab.model().appearance().levelProperty().set(DetailLevel.LECTURE);
     assertThat(shown.get()).isFalse();
 
-    lab.model().appearance().levelProperty().set(DetailLevel.EXPERT);
+    lab.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
     assertThat(shown.get()).isTrue();
   }
 

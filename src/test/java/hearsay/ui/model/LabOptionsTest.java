@@ -32,7 +32,7 @@ class LabOptionsTest {
   void whatWasWantedForTheNextStartIsNotTakenToTheNodesOfOthers() {
     var wanted =
         new LabSettings.Start(
-            DetailLevel.EXPERT,
+            DetailLevel.EXPLORE,
             false,
             false,
             LabSettings.DEFAULT.start().size(),

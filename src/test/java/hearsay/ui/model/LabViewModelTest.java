@@ -289,7 +289,7 @@ class LabViewModelTest {
 
   @Test
   void theNextStartIsAsTheFirstUnlessThisOneIsWantedAgain() {
-    viewModel.appearance().levelProperty().set(DetailLevel.EXPERT);
+    viewModel.appearance().levelProperty().set(DetailLevel.EXPLORE);
     lab.pulse();
     assertThat(viewModel.settings().start()).isEqualTo(LabSettings.DEFAULT.start());
 
@@ -299,7 +299,7 @@ class LabViewModelTest {
     assertThat(viewModel.start().matchesCurrent(size)).isTrue();
     assertThat(viewModel.start().matchesCurrent(LabSettings.DEFAULT.start().size())).isFalse();
     assertThat(viewModel.settings().start().size()).isEqualTo(size);
-    assertThat(viewModel.settings().start().level()).isEqualTo(DetailLevel.EXPERT);
+    assertThat(viewModel.settings().start().level()).isEqualTo(DetailLevel.EXPLORE);
     assertThat(viewModel.settings().start().cluster().count()).isEqualTo(3);
 
     viewModel.start().toggle(size);
@@ -320,7 +320,7 @@ class LabViewModelTest {
 
   @Test
   void asAtFirstStartThereAreFiveNodesThatSay0InALecture() {
-    viewModel.appearance().levelProperty().set(DetailLevel.EXPERT);
+    viewModel.appearance().levelProperty().set(DetailLevel.EXPLORE);
     viewModel.appearance().projectorProperty().set(true);
     viewModel.choice().shape().setTopology(Topology.RING);
     viewModel.operations().operate("n1", 1);
@@ -339,7 +339,7 @@ class LabViewModelTest {
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     assertThat(viewModel.appearance().projectorProperty().get()).isFalse();
     assertThat(viewModel.steps().listProperty().get().hasEarlierRun()).isTrue();
-    viewModel.appearance().levelProperty().set(DetailLevel.EXPERT);
+    viewModel.appearance().levelProperty().set(DetailLevel.EXPLORE);
     assertThat(viewModel.discovery().shownProperty().get()).isFalse();
   }
 

@@ -19,12 +19,12 @@ class QueuedFileTasksTest {
       var second = directory.resolve("second" + WindowPreset.EXTENSION);
       var level = lab.model().appearance().levelProperty();
       presets.save(first);
-      level.set(DetailLevel.EXPERT);
+      level.set(DetailLevel.EXPLORE);
       presets.save(second);
       level.set(DetailLevel.LECTURE);
       presets.open(second);
 
-      lab.until(() -> level.get() == DetailLevel.EXPERT);
+      lab.until(() -> level.get() == DetailLevel.EXPLORE);
 
       assertThat(presets.known()).containsExactly(first, second);
     }

@@ -46,7 +46,7 @@ class ClosedViewsTest {
   @Test
   void comparisonIsCollectedAfterItWasInspected() {
     var model = lab.viewModel();
-    lab.run(() -> model.appearance().levelProperty().set(DetailLevel.EXPERT));
+    lab.run(() -> model.appearance().levelProperty().set(DetailLevel.EXPLORE));
     lab.run(() -> model.choice().askFor(TwinVariant.of(Topology.STAR)));
     watch("#twin");
     lab.run(

@@ -39,7 +39,7 @@ class DistinctLabelsTest {
     check("partition menu", () -> lab.window().actions().get("partition.choose").run());
     check("partition", () -> lab.robot().lookup("#halves").queryButton().fire());
     check("explanation", () -> model.verdict().whyShownProperty().set(true));
-    check("expert", () -> model.appearance().levelProperty().set(DetailLevel.EXPERT));
+    check("explore", () -> model.appearance().levelProperty().set(DetailLevel.EXPLORE));
     check("crash", () -> model.nodes().crash("n2"));
     check("paused", model.pace()::togglePause);
     check("history", () -> model.timeline().seek(model.timeline().journal().end() - 1));

@@ -52,8 +52,8 @@ class ExploreTest {
   }
 
   @Test
-  void anExpertSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
-    expert();
+  void aUserSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
+    explore();
     assertThat(lab.isShown("#mistake")).isFalse();
 
     lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("amnesia"));
@@ -68,8 +68,8 @@ class ExploreTest {
   }
 
   @Test
-  void anExpertBreaksALawAndEverythingSaysSo() {
-    expert();
+  void aUserBreaksALawAndEverythingSaysSo() {
+    explore();
 
     lab.choose("#rule", SHELL.text("rule.inject"), BUGS.text("sums.name"));
 
@@ -84,7 +84,7 @@ class ExploreTest {
   @Test
   void whereALogIsKeptAmnesiaSaysWhyItCantBe() {
     keepLogs();
-    expert();
+    explore();
 
     lab.until(
         () ->
@@ -136,8 +136,8 @@ class ExploreTest {
     lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
   }
 
-  private void expert() {
-    lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPERT));
+  private void explore() {
+    lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE));
   }
 
   /// What of the bar lies beyond the window.

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class HeardWindowTest {
   @RegisterExtension
   final LabOnScreen lab =
-      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
+      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   @Test
   void whateverTakesTheFocusSaysWhatItIsAndHowItIsCalled() {

@@ -30,7 +30,7 @@ class LanguageOnScreenTest {
 
   @RegisterExtension
   final LabOnScreen lab =
-      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPERT);
+      new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.EXPLORE);
 
   /// Words, and the view in which they were first found so.
   private final Map<String, String> clipped = new LinkedHashMap<>();

@@ -66,7 +66,7 @@ class NavigationTest {
         () -> {
           var appearance = lab.viewModel().appearance();
           var atLecture = toolbarBounds();
-          appearance.levelProperty().set(DetailLevel.EXPERT);
+          appearance.levelProperty().set(DetailLevel.EXPLORE);
           assertThat(toolbarBounds()).isEqualTo(atLecture);
           appearance.projectorProperty().set(true);
           for (var language : Language.ALL) {

@@ -106,7 +106,7 @@ class PredictionOnScreenTest {
     play(directory, NUMBER.replace("kind: lesson", "kind: hunt"));
     assertThat(lab.text("#detail") + lab.text("#totals")).isEmpty();
     var level = lab.viewModel().appearance().levelProperty();
-    lab.run(() -> level.set(DetailLevel.EXPERT));
+    lab.run(() -> level.set(DetailLevel.EXPLORE));
     lab.until(() -> level.get() == DetailLevel.LECTURE);
 
     lab.run(() -> lab.viewModel().lessons().reveal());

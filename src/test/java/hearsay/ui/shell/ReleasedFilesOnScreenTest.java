@@ -31,7 +31,7 @@ class ReleasedFilesOnScreenTest {
               new LabViewModel(
                   Cluster.start(ClusterSettings.of(3)),
                   new SettingsFile(RELEASE.resolve("settings.json")).load().settings()),
-          DetailLevel.EXPERT);
+          DetailLevel.EXPLORE);
 
   @Test
   void aSavedQueryIsSearchedAsTextAndStaysInTheSettings() {

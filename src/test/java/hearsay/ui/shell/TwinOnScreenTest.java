@@ -255,7 +255,7 @@ class TwinOnScreenTest {
     lab.fillScreen();
     lab.run(
         () -> {
-          lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPERT);
+          lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
           lab.viewModel().panes().rightProperty().set(true);
           twin().selection().selectionProperty().set(new Selection.Direction(new Link("n2", "n3")));
         });

@@ -20,6 +20,7 @@ public enum KeyCommand {
   PROJECTOR("P"),
   LECTURE("L"),
   EXPLORE("E"),
+  /// A second key for Explore. Stored key choices use this name.
   EXPERT("X"),
   INSPECTOR("I"),
   TIMELINE("T"),

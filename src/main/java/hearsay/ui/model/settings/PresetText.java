@@ -79,6 +79,11 @@ record PresetText(Map<String, Line> entries) {
       return Rule.parse(value).orElseThrow(() -> unknown(keywords, value));
     }
 
+    DetailLevel level() {
+      var keywords = Stream.of(DetailLevel.values()).map(DetailLevel::keyword).toList();
+      return DetailLevel.parse(value).orElseThrow(() -> unknown(keywords, value));
+    }
+
     int nodes() {
       return Quantities.wholeNumber(value)
           .filter(count -> count >= 1 && count <= ClusterSettings.MAX_NODES)
@@ -143,7 +148,7 @@ record PresetText(Map<String, Line> entries) {
     var first = LabSettings.DEFAULT.start();
     return new WindowPreset(
         new Start(
-            word("level", first.level()),
+            find("level").map(Line::level).orElse(first.level()),
             find("dark").map(Line::isOn).orElse(null),
             isOn("projector", false),
             first.size(),

@@ -40,6 +40,7 @@ final class SettingsJson {
               new SimpleModule()
                   .addSerializer(Rule.class, new RuleWriter())
                   .addDeserializer(Rule.class, new RuleReader())
+                  .addDeserializer(DetailLevel.class, new LevelReader())
                   .addDeserializer(Boolean.class, new Flag())
                   .addDeserializer(boolean.class, new Flag()))
           .build();
@@ -65,6 +66,14 @@ final class SettingsJson {
     public Rule deserialize(JsonParser parser, DeserializationContext context) {
       return Rule.parse(parser.getString().strip())
           .orElseThrow(() -> DatabindException.from(parser, "not a rule"));
+    }
+  }
+
+  private static final class LevelReader extends ValueDeserializer<DetailLevel> {
+    @Override
+    public DetailLevel deserialize(JsonParser parser, DeserializationContext context) {
+      return DetailLevel.parse(parser.getString())
+          .orElseThrow(() -> DatabindException.from(parser, "not a level"));
     }
   }
 

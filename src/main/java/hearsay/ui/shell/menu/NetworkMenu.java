@@ -47,7 +47,7 @@ record NetworkMenu(
     BooleanSupplier hasFaults = () -> cluster.can(Capability.FAULTS);
     var partitions = cluster.allows(Control.PARTITION);
     BooleanSupplier blocks = () -> hasFaults.getAsBoolean() && partitions.getAsBoolean();
-    var faultsTab = panes.expertTab("network.faults", PaneActions.FAULTS_TAB);
+    var faultsTab = panes.rightTab("network.faults", PaneActions.FAULTS_TAB);
     return ActionGroup.of(
         "menu.network",
         Action.of(KeyCommand.PAUSE, this::togglePause).checkedIf(pace.pausedProperty()::get),

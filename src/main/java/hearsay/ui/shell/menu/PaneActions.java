@@ -79,13 +79,8 @@ record PaneActions(LabViewModel lab, Stage stage) {
             }));
   }
 
-  Action expertTab(String key, int index) {
-    return Action.of(
-        key,
-        () -> {
-          lab.appearance().levelProperty().set(DetailLevel.EXPERT);
-          lab.panes().showRightTab(index);
-        });
+  Action rightTab(String key, int index) {
+    return Action.of(key, withPanes(() -> lab.panes().showRightTab(index)));
   }
 
   private Action bottomTab(String key, int index) {

@@ -36,8 +36,7 @@ record ViewMenu(
     return ActionGroup.of(
         "menu.view",
         level(DetailLevel.LECTURE, KeyCommand.LECTURE),
-        level(DetailLevel.EXPLORE, KeyCommand.EXPLORE),
-        level(DetailLevel.EXPERT, KeyCommand.EXPERT),
+        level(DetailLevel.EXPLORE, KeyCommand.EXPLORE, KeyCommand.EXPERT),
         SEPARATOR,
         panes.panes(),
         panes.history(),
@@ -54,10 +53,10 @@ record ViewMenu(
         ActionGroup.dynamic("presets", new PresetMenu(start, appearance, stage)::entries));
   }
 
-  private Action level(DetailLevel level, KeyCommand key) {
+  private Action level(DetailLevel level, KeyCommand... keys) {
     var current = appearance.levelProperty();
-    return Action.of("levels." + level.name().toLowerCase(Locale.ROOT), () -> current.set(level))
-        .withKeys(Shortcut.of(key))
+    return Action.of("levels." + level.keyword(), () -> current.set(level))
+        .withKeys(Stream.of(keys).map(Shortcut::of).toArray(Shortcut[]::new))
         .checkedIf(() -> current.get() == level);
   }
 

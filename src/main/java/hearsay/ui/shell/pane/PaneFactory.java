@@ -16,7 +16,6 @@ import hearsay.ui.faults.FaultsViewModel;
 import hearsay.ui.faults.GossipForm;
 import hearsay.ui.inspector.view.InspectorPane;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.PaneChoice.Maximized;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.spacetime.SpaceTimeView;
@@ -156,7 +155,6 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
   }
 
   private Region right() {
-    var isExpert = model.appearance().levelProperty().map(level -> level == DetailLevel.EXPERT);
     var hasFaults = model.engine().offers(Capability.FAULTS);
     var tabs =
         new PaneTabs(
@@ -169,12 +167,11 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
                     () -> TEXTS.get("tab.faults"),
                     "faults",
                     () -> new SelectedClusterPane(model, "faultySide", this::faults),
-                    isExpert.flatMap(is -> is ? hasFaults : isExpert))),
+                    hasFaults)),
             model.panes().rightTabProperty());
     // Let the tabs wrap in a narrow pane.
     var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
     header.getStyleClass().setAll(tabs.header().getStyleClass());
-    Visibility.bind(header, isExpert);
     var isPredicting = model.question().openProperty();
     var placeholder = new Label();
     placeholder.getStyleClass().addAll("quiet", "pane-hidden");

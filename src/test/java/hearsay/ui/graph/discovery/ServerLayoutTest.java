@@ -25,7 +25,7 @@ class ServerLayoutTest {
   private static final TextSize DESK = TextSize.of(DetailLevel.EXPLORE, false, 1);
   private static final TextSize LECTURE = TextSize.of(DetailLevel.LECTURE, false, 1);
   private static final TextSize PROJECTOR = TextSize.of(DetailLevel.EXPLORE, true, 1);
-  private static final TextSize ZOOMED = TextSize.of(DetailLevel.EXPERT, true, 1.6);
+  private static final TextSize ZOOMED = TextSize.of(DetailLevel.EXPLORE, true, 1.6);
 
   /// What windows of 800×600, 1280×800 and 1920×1080 leave for the graph, less at larger text.
   static Stream<Box> areas() {

@@ -66,7 +66,7 @@ class LinkMenuTest {
   @Test
   void aClickOnALinkKeepsAnotherOpenTab() throws IOException {
     try (var lab = new PulsedLab()) {
-      lab.model().appearance().levelProperty().set(DetailLevel.EXPERT);
+      lab.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
       lab.model().panes().showRightTab(1);
 
       lab.model().selection().showDetails(new Selection.Direction(LINK));

@@ -18,7 +18,7 @@ class SettingsJsonTest {
             {"start": {"level": "expert", "isDark": "yes", "cluster": {"count": "7"}},
              "looks": {"keys": {"changed": {"PROJECTOR": "K", "UNKNOWN": "J"}}}}
             """);
-    assertThat(settings.start().level()).isEqualTo(DetailLevel.EXPERT);
+    assertThat(settings.start().level()).isEqualTo(DetailLevel.EXPLORE);
     assertThat(settings.start().isDark()).isTrue();
     assertThat(settings.start().cluster().count()).isEqualTo(7);
     assertThat(settings.looks().keys().changed()).isEqualTo(Map.of(KeyCommand.PROJECTOR, "K"));

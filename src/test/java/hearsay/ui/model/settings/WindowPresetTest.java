@@ -102,7 +102,7 @@ class WindowPresetTest {
       presets.save(directory.resolve("three"));
       lab.until(() -> !presets.known().isEmpty());
       model.appearance().hiddenProperty().set(Set.of());
-      model.appearance().levelProperty().set(DetailLevel.EXPERT);
+      model.appearance().levelProperty().set(DetailLevel.EXPLORE);
       model.choice().shape().addOne();
       lab.until(() -> model.choice().shape().nodesProperty().get() == 4);
 
