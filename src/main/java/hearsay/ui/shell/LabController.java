@@ -85,6 +85,15 @@ public final class LabController {
         new StatusOverlay(
             "dropped", () -> TEXTS.get("drop"), "down-icon", panels.dropHoveredProperty());
     dropped.getStyleClass().add("offer");
+    var steps =
+        StepStrip.create(
+            viewModel.steps(),
+            viewModel.storyPlayer(),
+            viewModel.lessons(),
+            viewModel.appearance());
+    var messageBar = middle.getBottom();
+    middle.setBottom(null);
+    middle.setBottom(new BorderPane(messageBar, steps, null, null, null));
     var twins = new TwinFrame(middle, viewModel, files, menus);
     twins.keepOffHeading(banner);
     twins.keepOffHeading(paused.label());
@@ -121,12 +130,6 @@ public final class LabController {
                 strips.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
               }
             });
-    var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons());
-    strips.setBottom(steps);
-    var hidden = viewModel.appearance().hiddenProperty();
-    var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
-    // The strip also holds the field for a story.
-    Visibility.bind(steps, isWanted.or(viewModel.storyPlayer().enteringProperty()));
   }
 
   private void onRecordingChanged(String recording) {

@@ -11,12 +11,14 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.steps.StepList;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -109,9 +111,16 @@ public final class StepStrip {
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
-  /// Creates the strip. A lesson has its own *Back* and *Next*.
-  public static Region create(Steps steps, StoryPlayer player, Lessons lessons) {
+  /// Creates the strip, which a preset may hide except while the user types a story.
+  public static Region create(
+      Steps steps, StoryPlayer player, Lessons lessons, Appearance appearance) {
     var view = new StepStrip(steps, player, lessons);
+    var hidden = appearance.hiddenProperty();
+    var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
+    Visibility.bind(view.strip, isWanted.or(player.enteringProperty()));
+    view.strip
+        .styleProperty()
+        .bind(appearance.barTextSize().map(pixels -> "-fx-font-size: " + pixels + "px"));
     steps.listProperty().subscribe((_, _) -> view.update());
     player.enteringProperty().subscribe((_, _) -> view.update());
     lessons.viewProperty().subscribe((_, _) -> view.update());
