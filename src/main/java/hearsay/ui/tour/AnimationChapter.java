@@ -35,8 +35,14 @@ record AnimationChapter(TourDriver driver) {
   }
 
   private void spreadInLargeCluster(long before) {
-    var submenu = Texts.of(LabWindow.class).get("nodes.count");
-    driver.robot().choose("menu-cluster", submenu, Integer.toString(LARGE_CLUSTER));
+    var shell = Texts.of(LabWindow.class);
+    driver
+        .robot()
+        .choose(
+            "menu-cluster",
+            shell.get("nodes"),
+            shell.get("nodes.count"),
+            Integer.toString(LARGE_CLUSTER));
     driver.until(
         "sixty nodes agree",
         now -> now.nodes().size() == LARGE_CLUSTER && TourDriver.isConverged(now, before));

@@ -77,17 +77,14 @@ final class TourDriver {
 
   void captureThemes(String picture) {
     robot.type(KeyCode.SPACE);
-    robot.click("theme");
-    screenshots.take(picture + "-dark");
-    robot.click("theme");
+    captureDark(picture);
     robot.type(KeyCode.P);
     screenshots.take(picture + "-projector");
     robot.type(KeyCode.P);
     robot.type(KeyCode.SPACE);
   }
 
-  /// Takes a screenshot in the dark theme without pausing the cluster. The theme is set through the
-  /// view model, because the theme button may be hidden.
+  /// Takes a screenshot in the dark theme without pausing the cluster.
   void captureDark(String picture) {
     captureDark(picture, FxThread.get(() -> window.stage().getScene()));
   }

@@ -33,7 +33,7 @@ public final class TrainingRun {
       robot.click("isolate-n2");
       robot.click("plus-n2");
       robot.click("healAll");
-      robot.click("help");
+      robot.type(KeyCode.F1);
       robot.type(KeyCode.ESCAPE);
       robot.type(KeyCode.E);
       robot.click("node-n1");

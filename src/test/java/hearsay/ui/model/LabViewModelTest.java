@@ -147,7 +147,7 @@ class LabViewModelTest {
     viewModel.choice().shape().addOne();
     lab.until(() -> lab.caption().text().equals(LAB.text("nodes.joined", 1, "n4")));
 
-    viewModel.choice().shape().removeOne();
+    viewModel.choice().shape().setNodes(3);
     lab.until(() -> lab.caption().text().equals(LAB.text("nodes.removed", 1, "n4")));
 
     viewModel.choice().shape().setNodes(1);

@@ -321,7 +321,7 @@ class TwinTest {
 
     ring.choice().shape().addOne();
     lab.until(() -> ring.choice().shape().nodesProperty().get() == 5 && !ring.isBusy());
-    ring.choice().shape().removeOne();
+    ring.choice().shape().setNodes(4);
     lab.until(() -> ring.choice().shape().nodesProperty().get() == 4 && !ring.isBusy());
 
     assertThat(of(ring).cutLinks()).isEqualTo(cut);

@@ -75,14 +75,14 @@ class EveryActionTest {
 
   @Test
   void lessonDisablesTheControlsThatItLocks() {
-    var lockable = List.of("#partition", "#addNode", "#rule", "#consistency", "#healAll");
+    var lockable = List.of("#partition", "#rule", "#consistency", "#healAll");
     lab.run(lab.viewModel().lessons()::startNextLesson);
     lab.until(() -> lab.viewModel().lessons().viewProperty().get() instanceof Lessons.View.Playing);
     settle();
     lab.onFx(lab.viewModel()::cluster).linkEditor().partition(List.of(Set.of("n1")));
     lab.until(() -> lab.viewModel().links().somethingToHealProperty().get());
 
-    lab.until(() -> lab.node("#addNode").isDisabled());
+    lab.until(() -> lab.node("#partition").isDisabled());
     assertThat(lockable).allMatch(id -> lab.node(id).isDisabled());
 
     assertThat(lab.node("#pause").isDisabled()).isFalse();

@@ -54,16 +54,15 @@ class ExploreTest {
   @Test
   void aUserSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
     explore();
-    assertThat(lab.isShown("#mistake")).isFalse();
+    assertThat(lab.isShown("#rule .broken-icon")).isFalse();
 
     lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("amnesia"));
-    lab.until(() -> lab.isShown("#mistake"));
+    lab.until(() -> lab.isShown("#rule .broken-icon"));
 
-    assertThat(lab.text("#mistake")).isEqualTo(SHELL.text("broken"));
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
-    lab.until(() -> lab.isInside("#mistake"));
-    lab.click("#mistake");
-    lab.until(() -> !lab.isShown("#mistake"));
+    lab.until(() -> lab.isInside("#rule .broken-icon"));
+    lab.choose("#rule", SHELL.text("mistake.mend"));
+    lab.until(() -> !lab.isShown("#rule .broken-icon"));
     assertThat(lab.now().environment().isAmnesiac()).isFalse();
   }
 
@@ -74,7 +73,7 @@ class ExploreTest {
     lab.choose("#rule", SHELL.text("rule.inject"), BUGS.text("sums.name"));
 
     lab.untilSnapshot(now -> now.environment().bug() == InjectedBug.SUMS);
-    lab.until(() -> lab.isShown("#mistake"));
+    lab.until(() -> lab.isShown("#rule .broken-icon"));
     assertThat(lab.onFx(() -> lab.stage().getTitle())).endsWith(BUGS.text("sums.name"));
     assertThat(lab.text("#rule")).isEqualTo(BUGS.text("sums.name"));
     assertThat(lab.onFx(() -> lab.viewModel().verdict().verdictProperty().get().spoken()))
@@ -107,7 +106,7 @@ class ExploreTest {
               lab.stage().setHeight(LabSettings.MIN_HEIGHT);
             });
 
-        lab.until(() -> lab.isInside("#mistake") && lab.isInside("#help"));
+        lab.until(() -> lab.isInside("#rule .broken-icon") && lab.isInside("#startOver"));
         assertThat(lab.onFx(this::barOverflow)).as(level + ", " + isProjector).isEmpty();
       }
     }
@@ -115,7 +114,7 @@ class ExploreTest {
 
   @Test
   void theArchitectureIsShownAndItsServerStoppedAndStartedByClicks() {
-    lab.choose("#menu-view", SHELL.text("command.architecture"));
+    lab.choose("#menu-view", SHELL.text("name.stage"), SHELL.text("command.architecture"));
     lab.until(() -> lab.isShown("#discovery-server"));
     lab.until(() -> registered() == 5);
 

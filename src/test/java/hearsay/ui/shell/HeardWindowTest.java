@@ -48,7 +48,7 @@ class HeardWindowTest {
     }
     lab.run(lab.viewModel().lessons()::toggle);
     lab.run(() -> look(lab.stage().getScene().getRoot(), "lessons", nameless));
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.run(() -> look(lab.stage().getScene().getRoot(), "help", nameless));
 
     assertThat(nameless).isEmpty();

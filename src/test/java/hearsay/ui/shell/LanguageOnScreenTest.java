@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class LanguageOnScreenTest {
       lab.click("#tab-" + tab);
       lab.until(() -> plain().isEmpty());
     }
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.until(() -> plain().isEmpty());
   }
 

@@ -56,7 +56,7 @@ class MouseAndKeysTest {
 
   @Test
   void arrowKeysLeadFromTheBarToACardAndFromCardToCard() {
-    lab.run(() -> lab.node("#help").requestFocus());
+    lab.run(() -> lab.node("#commands").requestFocus());
 
     lab.robot().type(KeyCode.RIGHT);
     lab.until(() -> lab.node("#plus-n1").isFocused());

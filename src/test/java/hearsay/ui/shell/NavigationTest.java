@@ -3,23 +3,18 @@ package hearsay.ui.shell;
 import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Language;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.ActionSearch;
 import hearsay.ui.shell.action.Shortcut;
-import java.util.List;
 import java.util.stream.Stream;
 import javafx.event.Event;
-import javafx.geometry.Bounds;
-import javafx.scene.Node;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.HBox;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,33 +56,6 @@ class NavigationTest {
   }
 
   @Test
-  void toolbarStaysInPlaceAndFitsAProjectorInEveryLanguage() {
-    lab.run(
-        () -> {
-          var appearance = lab.viewModel().appearance();
-          var atLecture = toolbarBounds();
-          appearance.levelProperty().set(DetailLevel.EXPLORE);
-          assertThat(toolbarBounds()).isEqualTo(atLecture);
-          appearance.projectorProperty().set(true);
-          for (var language : Language.ALL) {
-            appearance.setLanguage(language.toLanguageTag());
-            toolbarBounds();
-            for (var row : List.of("#menus", "#bar")) {
-              assertThat(lab.node(row).prefWidth(-1))
-                  .as("%s in %s", row, language)
-                  .isLessThanOrEqualTo(lab.stage().getWidth());
-            }
-          }
-        });
-  }
-
-  private List<Bounds> toolbarBounds() {
-    lab.stage().getScene().getRoot().applyCss();
-    lab.stage().getScene().getRoot().layout();
-    return ((HBox) lab.node("#bar")).getChildren().stream().map(Node::getBoundsInParent).toList();
-  }
-
-  @Test
   void paletteRunsTheBestMatchAndAsksAgainForAnInvalidNumber() {
     lab.robot().push(KeyCode.SHORTCUT, KeyCode.K);
     submit(SHELL.text("name.concurrent"));
@@ -115,7 +83,7 @@ class NavigationTest {
     lab.robot().type(KeyCode.HOME);
 
     lab.until(() -> lab.node("#pause").isDisabled());
-    assertThat(lab.onFx(() -> lab.node("#addNode").isDisabled())).isFalse();
+    assertThat(lab.onFx(() -> lab.node("#concurrent").isDisabled())).isFalse();
     assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     lab.run(
         () ->

@@ -78,7 +78,7 @@ class OneAtATimeTest {
             lab.stage().setWidth(1.6 * height);
             lab.stage().setHeight(height);
           });
-      lab.click("#help");
+      lab.robot().type(KeyCode.F1);
       lab.until(() -> lab.isInside("#content"));
       lab.robot().type(KeyCode.ESCAPE);
       lab.until(() -> !lab.isShown("#content"));

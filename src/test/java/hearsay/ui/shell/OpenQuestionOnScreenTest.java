@@ -156,6 +156,8 @@ class OpenQuestionOnScreenTest {
     return lab.window().actions().menus().stream()
         .flatMap(menu -> menu.entries().get().stream())
         .flatMap(it -> it instanceof ActionGroup group ? Stream.of(group) : Stream.empty())
+        .flatMap(menu -> menu.entries().get().stream())
+        .flatMap(it -> it instanceof ActionGroup group ? Stream.of(group) : Stream.empty())
         .filter(group -> group.id().equals(id))
         .findFirst()
         .orElseThrow();

@@ -49,7 +49,7 @@ class OverlaysOnScreenTest {
 
   @Test
   void theSheetExplainsOnlyTheSignsOfTheRuleThatRuns() {
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
 
     lab.until(() -> lab.isShown(GraphSymbol.NEWS.meaning()));
     assertThat(lab.isShown(GraphSymbol.REPAIR.meaning())).isFalse();

@@ -109,7 +109,7 @@ class PresenterTest {
     lab.fillScreen();
     lab.robot().type(KeyCode.F11);
     lab.until(() -> lab.stage().isFullScreen());
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.until(() -> lab.isShown("#content"));
 
     lab.robot().type(KeyCode.ESCAPE);
@@ -127,7 +127,7 @@ class PresenterTest {
     lab.robot().type(KeyCode.DIGIT1, KeyCode.ESCAPE);
     assertThat(lab.values()).containsOnly(0L);
 
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.until(() -> lab.isInside("#content"));
     lab.robot().type(KeyCode.ESCAPE);
 
@@ -136,7 +136,7 @@ class PresenterTest {
 
   @Test
   void aKeyTriedOnTheSheetOfKeysActsInSight() {
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.until(() -> lab.isShown("#content"));
 
     lab.robot().type(KeyCode.DIGIT1);

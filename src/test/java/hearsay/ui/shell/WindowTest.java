@@ -227,7 +227,7 @@ class WindowTest {
     lab.until(() -> lab.viewModel().appearance().projectorProperty().get());
     lab.robot().type(KeyCode.P, KeyCode.L);
     lab.until(() -> !lab.viewModel().appearance().projectorProperty().get());
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.until(() -> lab.isShown("#keys"));
     lab.robot().type(KeyCode.ESCAPE);
     lab.until(() -> !lab.isShown("#keys"));

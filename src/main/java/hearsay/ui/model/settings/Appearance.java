@@ -163,11 +163,14 @@ public final class Appearance {
   }
 
   /// Zooms out to show the whole graph. If the lesson asks the user to find a fault, also hides the
-  /// panes that would reveal the answer.
+  /// panes and the diagram, which would reveal the answer.
   public void beginLesson(Lesson.Kind kind) {
     viewport.set(GraphViewport.ALL);
     if (kind == Lesson.Kind.HUNT) {
       level.set(DetailLevel.LECTURE);
+      stage.set(StageView.GRAPH);
+    } else if (!stage.get().hasGraph()) {
+      stage.set(StageView.BOTH);
     }
   }
 

@@ -24,6 +24,7 @@ public enum KeyCommand {
   EXPERT("X"),
   INSPECTOR("I"),
   TIMELINE("T"),
+  /// Shows the next [StageView]. Stored key choices use this name.
   WHOLE("F"),
   ARCHITECTURE("A");
 

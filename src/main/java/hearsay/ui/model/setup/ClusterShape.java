@@ -6,7 +6,6 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.OpenFiles;
-import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
@@ -61,9 +60,6 @@ public final class ClusterShape {
 
   /// A latch that is released when the caption that announces a resize has become visible.
   private CountDownLatch announced = new CountDownLatch(0);
-
-  /// An upper bound on the node count after all queued removals.
-  private int maxRemaining = ClusterSettings.MAX_NODES;
 
   private Map<String, NodeSnapshot> counted = Map.of();
 
@@ -162,14 +158,6 @@ public final class ClusterShape {
     }
   }
 
-  public void removeOne() {
-    var wanted = Math.max(Math.min(ownNodes().size(), maxRemaining) - 1, 1);
-    confirmIfLossy(
-        wanted,
-        () ->
-            resize(TEXTS.get("nodes.removing"), present -> Math.max(present - 1, 1), same -> same));
-  }
-
   /// Sets the node count, from 1 to [#maxNodes]. The newest nodes are removed first.
   public void setNodes(int wanted) {
     require(wanted >= 1 && wanted <= maxNodes(), "the node count must suit the data type");
@@ -229,7 +217,6 @@ public final class ClusterShape {
 
   private void resize(String words, IntUnaryOperator size, UnaryOperator<Topology> linked) {
     var seen = announced;
-    maxRemaining = size.applyAsInt(Math.min(ownNodes().size(), maxRemaining));
     sizeGate.act(
         words,
         sides -> {
@@ -287,9 +274,6 @@ public final class ClusterShape {
   @SuppressWarnings("ReferenceEquality") // snapshots share the map while it is unchanged
   void onFrame(ClusterSnapshot snapshot) {
     announced.countDown();
-    if (!running.isBusy()) {
-      maxRemaining = ClusterSettings.MAX_NODES;
-    }
     if (!snapshot.topology().equals(topology.get().text())) {
       ShownSetup.of(snapshot).knownTopology().ifPresent(topology::set);
     }

@@ -223,8 +223,9 @@ public final class Steps {
     boolean isFree = !lessons.isPlaying();
     boolean hasEarlier = isFree && run.previous().isPresent();
     boolean hasLater = isFree && !timeline.isLive() && run.following().isPresent();
+    var names = showing.snapshot().environment().processNames();
     var inputs =
-        List.of(run.steps(), run.script(), taken, isManual, isSecret, hasEarlier, hasLater);
+        List.of(run.steps(), run.script(), names, taken, isManual, isSecret, hasEarlier, hasLater);
     if (!inputs.equals(listed)) {
       listed = inputs;
       var steps =
@@ -233,9 +234,15 @@ public final class Steps {
               run.script().stream().map(it -> named(it.command(), it.name())));
       list.set(
           isSecret
-              ? new StepList(List.of(), Map.of(), 0, isManual, false, false)
+              ? new StepList(List.of(), Map.of(), names, 0, isManual, false, false)
               : new StepList(
-                  steps.toList(), notes(run.steps()), taken, isManual, hasEarlier, hasLater));
+                  steps.toList(),
+                  notes(run.steps()),
+                  names,
+                  taken,
+                  isManual,
+                  hasEarlier,
+                  hasLater));
     }
   }
 

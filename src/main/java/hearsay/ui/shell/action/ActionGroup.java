@@ -43,6 +43,15 @@ public record ActionGroup(
         id, text, () -> entries.get().stream().filter(applies).toList(), enabled, isDynamic);
   }
 
+  public ActionGroup followedBy(MenuEntry... more) {
+    return new ActionGroup(
+        id,
+        text,
+        () -> Stream.concat(entries.get().stream(), Stream.of(more)).toList(),
+        enabled,
+        isDynamic);
+  }
+
   public ActionGroup enabledIf(BooleanSupplier condition) {
     return new ActionGroup(id, text, entries, condition, isDynamic);
   }

@@ -84,7 +84,7 @@ public final class ActionSearch {
     if (name.startsWith(query)) {
       return name.equals(query) ? 0 : 1;
     }
-    if (normalize(result.title()).startsWith(query)) {
+    if ((PATH_SEPARATOR + normalize(result.title())).contains(PATH_SEPARATOR + query)) {
       return 2;
     }
     // A match in the middle of a word, such as "cap" in "escape", comes last.

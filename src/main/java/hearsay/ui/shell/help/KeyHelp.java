@@ -44,7 +44,7 @@ record KeyHelp(String title, List<Line> lines) {
                     menu.text().get(),
                     menu.fixedActions()
                         .filter(action -> !action.shortcuts().isEmpty())
-                        .map(KeyHelp::line)
+                        .flatMap(KeyHelp::linesOf)
                         .toList()))
         .toList();
   }
@@ -67,6 +67,16 @@ record KeyHelp(String title, List<Line> lines) {
   private static Line line(String name) {
     return new Line(
         TEXTS.get(name, Shortcut.control(KeyCode.DIGIT1).text()), TEXTS.get(name + ".does"), null);
+  }
+
+  /// Lists an action's first shortcut, and any other that the user can change.
+  private static Stream<Line> linesOf(Action action) {
+    var others =
+        action.shortcuts().stream()
+            .skip(1)
+            .flatMap(shortcut -> Stream.ofNullable(shortcut.command()))
+            .map(it -> new Line(Shortcut.of(it).text(), KeyRebinder.name(it), it));
+    return Stream.concat(Stream.of(line(action)), others);
   }
 
   private static Line line(Action action) {

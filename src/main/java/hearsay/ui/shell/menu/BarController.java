@@ -1,7 +1,11 @@
 package hearsay.ui.shell.menu;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -13,7 +17,6 @@ import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.ActionMenus;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
@@ -21,6 +24,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
@@ -37,33 +41,26 @@ import javafx.scene.layout.VBox;
 public final class BarController {
   private static final Texts TEXTS = Texts.of(BarController.class);
   private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
-
-  private static final double TEXT_PIXELS = 15;
-  private static final double PROJECTOR_TEXT_PIXELS = 22;
-
-  private static final int MIN_TEXT_PIXELS = 8;
-
-  /// The width reserved for the two drop-downs, so that a new choice rarely resizes the toolbar.
-  private static final double DROP_DOWNS_EM = 15;
+  private static final PseudoClass BROKEN = PseudoClass.getPseudoClass("broken");
 
   private final LabViewModel lab;
   private final ActionList actions;
   private final ClusterMenus cluster;
   private final Map<ButtonBase, Action> buttons = new HashMap<>();
 
+  private final Node bugIcon = FormControls.icon("broken-icon");
   private final BooleanProperty areMenusWanted = new SimpleBooleanProperty();
 
   @FXML private VBox header;
   @FXML private HBox menus;
   @FXML private MenuBar menuBar;
-  @FXML private Button mistake;
   @FXML private Button startOver;
   @FXML private Button commands;
   @FXML private Label commandsKey;
   @FXML private ToggleButton projector;
-  @FXML private Button theme;
-  @FXML private Button help;
   @FXML private HBox bar;
+  @FXML private Button stepBack;
+  @FXML private Button stepNext;
   @FXML private Button pause;
   @FXML private HBox paceBox;
   @FXML private Slider pace;
@@ -73,10 +70,13 @@ public final class BarController {
   @FXML private Button partition;
   @FXML private Button healAll;
   @FXML private Button concurrent;
-  @FXML private Button addNode;
   @FXML private MenuButton rule;
   @FXML private StackPane consistencyBox;
   @FXML private MenuButton consistency;
+  @FXML private HBox stageSwitch;
+  @FXML private ToggleButton stageGraph;
+  @FXML private ToggleButton stageBoth;
+  @FXML private ToggleButton stageDiagram;
   @FXML private ToggleButton lessons;
   @FXML private ToggleButton showMenus;
 
@@ -99,58 +99,68 @@ public final class BarController {
     bind(partition, actions.get("partition.choose").withText(() -> TEXTS.get("name.partition")));
     bind(healAll, actions.get("name.healAll"));
     bind(concurrent, actions.get("name.concurrent"));
-    bind(addNode, actions.get("nodes.more").withText(() -> TEXTS.get("name.nodes")));
+    bind(stageGraph, actions.get("stage.graph"));
+    bind(stageBoth, actions.get("stage.both"));
+    bind(stageDiagram, actions.get("stage.diagram"));
     bind(lessons, actions.get("command.lessons").withText(() -> TEXTS.get("name.lessons")));
-    bind(mistake, actions.get("mistake.mend").withText(() -> TEXTS.get("broken")));
     bind(startOver, actions.get("name.startOver"));
     bind(commands, actions.get("palette"));
     bind(projector, actions.get("view.projector"));
-    bind(theme, actions.get("view.dark"));
-    bind(help, actions.get("help.title"));
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
     bind(showMenus, Action.toggle("menus.show", areMenusWanted));
     bindRule();
     bindConsistency();
+    Stream.<Observable>of(
+            lab.appearance().hiddenProperty(),
+            lab.appearance().projectorProperty(),
+            lab.lessons().viewProperty(),
+            lab.question().setupHiddenProperty(),
+            lab.setupProperty(),
+            areMenusWanted)
+        .forEach(input -> input.subscribe(this::showParts));
+    showParts();
+    keepFitted();
+    lab.pulses().add(moment -> refresh());
+  }
+
+  private void keepFitted() {
     var appearance = lab.appearance();
-    appearance.hiddenProperty().subscribe(this::hide);
-    Stream.of(appearance.projectorProperty(), areMenusWanted, mistake.visibleProperty())
-        .forEach(input -> input.subscribe(this::foldMenus));
+    var toolbar =
+        new ToolbarFit(
+            header,
+            bar,
+            appearance,
+            Map.of(
+                pause, () -> Stream.of("pause", "play").map(TEXTS::get),
+                rule, () -> Rule.LISTED.stream().map(BarController::ruleName),
+                consistency, BarController::usualLevels));
     Stream.of(
             header.widthProperty(),
             appearance.projectorProperty(),
             appearance.scaleProperty(),
+            appearance.windowScaleProperty(),
             appearance.hiddenProperty(),
             rule.textProperty(),
             consistency.textProperty(),
-            consistencyBox.managedProperty(),
-            menus.managedProperty(),
-            mistake.managedProperty())
-        .forEach(input -> input.addListener((property, before, now) -> fitText()));
-    LocalizedBindings.onLanguageChange(header, this::fitText);
-    Visibility.set(mistake, false);
-    lab.pulses().add(moment -> refresh());
+            rule.graphicProperty(),
+            stepBack.managedProperty(),
+            showMenus.managedProperty(),
+            menus.managedProperty())
+        .forEach(input -> input.addListener((property, before, now) -> toolbar.fit()));
+    LocalizedBindings.onLanguageChange(header, toolbar::fit);
   }
 
-  /// Reduces the font size until all controls fit, so that none has to be hidden.
-  private void fitText() {
-    var appearance = lab.appearance();
-    var base = appearance.projectorProperty().get() ? PROJECTOR_TEXT_PIXELS : TEXT_PIXELS;
-    var size = (int) (base * appearance.scaleProperty().get());
-    while (!tryFontSize(size) && size > MIN_TEXT_PIXELS) {
-      size--;
-    }
+  private static String ruleName(Rule rule) {
+    return rule.deliveryOrder().isPresent()
+        ? TEXTS.get("name.operations")
+        : ClusterChoice.name(rule);
   }
 
-  private boolean tryFontSize(int pixels) {
-    header.setStyle("-fx-font-size: " + pixels + "px");
-    if (header.getWidth() == 0 || !Visibility.isInOpenWindow(header)) {
-      return true;
-    }
-    header.applyCss();
-    var dropDowns =
-        rule.prefWidth(-1) + (consistencyBox.isManaged() ? consistency.prefWidth(-1) : 0);
-    var reserve = Math.max(0, DROP_DOWNS_EM * pixels - dropDowns);
-    return Math.max(header.prefWidth(-1), bar.prefWidth(-1) + reserve) <= header.getWidth();
+  private static Stream<String> usualLevels() {
+    return Stream.concat(
+        Stream.of(Consistency.EVENTUAL, Consistency.MAJORITY)
+            .map(level -> ConsistencyText.name(level, 1)),
+        Stream.of(DeliveryOrder.values()).map(ClusterChoice::name));
   }
 
   private void bind(ButtonBase button, Action action, Observable... textDependencies) {
@@ -166,12 +176,15 @@ public final class BarController {
 
   private void bindTime() {
     var paused = lab.pace().pausedProperty();
-    // In the history, the timeline has its own play button.
+    bind(stepBack, actions.get("command.back"));
+    bind(stepNext, actions.get("command.forward"));
+    // In the history, the timeline has its own play button. In manual mode, nothing moves.
     bind(
         pause,
         actions
             .get("command.pause")
             .enabledIf(cluster::controlsTime)
+            .enabledIf(() -> paused.get() || !lab.snapshotProperty().get().isManual())
             .withText(() -> TEXTS.get(paused.get() ? "play" : "pause")),
         paused);
     paused.subscribe(isPaused -> pause.pseudoClassStateChanged(PAUSED, isPaused));
@@ -207,7 +220,9 @@ public final class BarController {
         isHidden);
     rule.setMnemonicParsing(false); // a file's name may contain underscores
     LocalizedBindings.bindAccessibleText(rule);
-    Tooltips.describe(rule, () -> TEXTS.get("tip.rule"));
+    Supplier<String> tip = () -> TEXTS.get(cluster.showsBug() ? "tip.mistake" : "tip.rule");
+    Tooltips.install(rule, tip, setup, isHidden);
+    LocalizedBindings.bind(rule.accessibleHelpProperty(), tip, setup, isHidden);
     rule.setOnShowing(event -> rule.getItems().setAll(ActionMenus.items(cluster.rules())));
   }
 
@@ -254,40 +269,32 @@ public final class BarController {
         });
     var hasOrder = cluster.order().isPresent();
     consistency.setDisable(!(hasOrder ? cluster.canChooseRule() : cluster.canChooseConsistency()));
-    Visibility.set(consistencyBox, hasOrder || cluster.rule().isStateBasedCounter());
+    // It keeps its room, so that a new data type moves no control.
+    consistencyBox.setVisible(
+        consistencyBox.isManaged() && (hasOrder || cluster.rule().isStateBasedCounter()));
     rule.setDisable(!cluster.canChooseRule());
-    Visibility.set(mistake, cluster.showsBug());
   }
 
-  /// Hides the controls that a preset or kiosk mode names.
-  private void hide(Set<String> hidden) {
-    Stream.of(
-            startOver,
-            projector,
-            theme,
-            help,
-            pause,
-            partition,
-            healAll,
-            concurrent,
-            rule,
-            consistency,
-            lessons)
+  /// Hides the controls that a preset or kiosk mode names, and those that a lesson replaces.
+  private void showParts() {
+    var hidden = lab.appearance().hiddenProperty().get();
+    Stream.of(startOver, projector, pause, partition, healAll, concurrent, lessons)
         .forEach(control -> Visibility.set(control, !hidden.contains(control.getId())));
-    Visibility.set(paceBox, !hidden.contains("pace"));
-    Visibility.set(manualBox, paceBox.isVisible());
-    Visibility.set(addNode, !hidden.contains("nodes"));
+    // A lesson has its own Back and Next.
+    var hasSteps = !hidden.contains("step") && !lab.lessons().isPlaying();
+    Stream.of(stepNext, stepBack).forEach(button -> Visibility.set(button, hasSteps));
+    Stream.of(paceBox, manualBox).forEach(box -> Visibility.set(box, !hidden.contains("pace")));
+    Visibility.set(stageSwitch, !hidden.contains("stage"));
+    consistencyBox.setManaged(!hidden.contains("consistency"));
+    // The data type warns of an injected bug, and no preset hides that.
+    rule.pseudoClassStateChanged(BROKEN, cluster.showsBug());
+    rule.setGraphic(cluster.showsBug() ? bugIcon : null);
+    Visibility.set(rule, !hidden.contains("rule") || cluster.showsBug());
     menuBar.getMenus().getFirst().setVisible(!hidden.contains("file"));
-    menuBar.setUseSystemMenuBar(!hidden.contains("menus"));
-    foldMenus();
-  }
-
-  /// The menus are never folded while their row warns of an injected bug.
-  private void foldMenus() {
-    var appearance = lab.appearance();
-    var isAllowed = !appearance.hiddenProperty().get().contains("menus");
-    var canFold = appearance.projectorProperty().get() && !mistake.isVisible();
-    Visibility.set(showMenus, isAllowed && canFold);
-    Visibility.set(menus, isAllowed && (!canFold || areMenusWanted.get()));
+    var hasMenus = !hidden.contains("menus");
+    var isFolded = lab.appearance().projectorProperty().get();
+    menuBar.setUseSystemMenuBar(hasMenus);
+    Visibility.set(showMenus, hasMenus && isFolded);
+    Visibility.set(menus, hasMenus && (!isFolded || areMenusWanted.get()));
   }
 }

@@ -7,12 +7,13 @@ import hearsay.cluster.settings.Capability;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.description.CartText;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
-import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.Action;
@@ -44,46 +45,55 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   ActionGroup menu() {
     var updates = new UpdateActions(lab, this);
-    var others = otherEntries();
-    return ActionGroup.varying(
+    return ActionGroup.of(
             "menu.cluster",
-            () -> Stream.concat(updates.entries().stream(), others.stream()).toList())
+            ActionGroup.varying("updates", updates::entries).keeping(this::applies),
+            SEPARATOR,
+            Action.of("nodes.more", lab.choice().shape()::addOne).enabledIf(allows(Control.NODES)),
+            nodes(),
+            perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::askToCrash)
+                .enabledIf(allows(Control.CRASH)),
+            perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
+                .enabledIf(allows(Control.CRASH)),
+            SEPARATOR,
+            ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
+            ActionGroup.dynamic("name.consistency", this::consistencyLevels)
+                .enabledIf(this::canChooseConsistency),
+            ActionGroup.dynamic("name.order", this::orders).enabledIf(this::canChooseRule),
+            ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
+            comparison(),
+            Action.of("view.scale", scale::open),
+            SEPARATOR,
+            Action.of("name.startOver", lab.run()::startOver)
+                .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()),
+            Action.of("name.resetAll", lab.run()::resetAll)
+                .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()))
         .keeping(this::applies);
   }
 
-  private List<MenuEntry> otherEntries() {
-    var shape = lab.choice().shape();
-    return List.of(
-        perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
-            .enabledIf(() -> can(Capability.QUORUMS) && isUnlocked(Control.PLUS_MINUS)),
-        perNode("node.trace", node -> true, this::traceLatest)
-            .enabledIf(lab.selection()::canAnalyse),
-        SEPARATOR,
-        Action.of("nodes.more", shape::addOne).enabledIf(allows(Control.NODES)),
-        Action.of("nodes.less", shape::removeOne).enabledIf(allows(Control.NODES)),
-        ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(allows(Control.NODES)),
-        perNode("node.remove", node -> !node.isExternal(), lab.nodes()::askToRemove)
-            .enabledIf(allows(Control.NODES)),
-        perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::askToCrash)
-            .enabledIf(allows(Control.CRASH)),
-        perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
-            .enabledIf(allows(Control.CRASH)),
-        SEPARATOR,
-        ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
-        ActionGroup.dynamic("name.consistency", this::consistencyLevels)
-            .enabledIf(this::canChooseConsistency),
-        ActionGroup.dynamic("name.order", this::orders).enabledIf(this::canChooseRule),
-        ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
-        Action.of("mistake.mend", this::removeBug)
-            .enabledIf(allows(Control.EVERYTHING))
-            .enabledIf(this::showsBug),
-        comparison(),
-        Action.of("view.scale", scale::open),
-        SEPARATOR,
-        Action.of("name.startOver", lab.run()::startOver)
-            .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()),
-        Action.of("name.resetAll", lab.run()::resetAll)
-            .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()));
+  private ActionGroup nodes() {
+    return ActionGroup.of(
+            "nodes",
+            ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(allows(Control.NODES)),
+            perNode("node.remove", node -> !node.isExternal(), lab.nodes()::askToRemove)
+                .enabledIf(allows(Control.NODES)),
+            ActionGroup.dynamic(
+                    "node.clock",
+                    () -> sortedNodes(NodeSnapshot::isRunning).map(this::clock).toList())
+                .enabledIf(allows(NodeCommands.CLOCK_CONTROL)))
+        .keeping(this::applies);
+  }
+
+  private ActionGroup clock(NodeSnapshot node) {
+    return ActionGroup.dynamic(
+            "",
+            () ->
+                Action.choices(
+                    NodeCommands.CLOCK_OFFSETS_MILLIS,
+                    node.clockOffsetMillis(),
+                    CartText::clockName,
+                    offset -> lab.nodes().setClockOffset(node.name(), offset)))
+        .withText(() -> NodeNames.printable(node.name()));
   }
 
   /// The rule of the displayed cluster.
@@ -98,9 +108,11 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   /// Whether an entry applies to the displayed data type. Menus omit the others.
   boolean applies(MenuEntry entry) {
-    return entry.id().equals("name.order")
-        ? order().isPresent()
-        : rule().isStateBasedCounter() || !COUNTER_ONLY.contains(entry.id());
+    return switch (entry.id()) {
+      case "name.order" -> order().isPresent();
+      case "node.clock", "item.next" -> !rule().type().isCounter();
+      default -> rule().isStateBasedCounter() || !COUNTER_ONLY.contains(entry.id());
+    };
   }
 
   boolean canAct() {
@@ -195,18 +207,10 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         .map(node -> Action.named(NodeNames.printable(node), () -> handler.accept(node)));
   }
 
-  Stream<NodeSnapshot> sortedNodes(Predicate<NodeSnapshot> filter) {
+  private Stream<NodeSnapshot> sortedNodes(Predicate<NodeSnapshot> filter) {
     return lab.snapshotProperty().get().nodes().values().stream()
         .filter(filter)
         .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER));
-  }
-
-  private void traceLatest(String node) {
-    var found =
-        LastOperation.of(lab.timeline().journal(), node, lab.snapshotProperty().get().position());
-    if (found.isEmpty() || !lab.selection().trace(found.getAsLong())) {
-      lab.captions().showText(TEXTS.phrase("node.trace.none", NodeNames.printable(node)));
-    }
   }
 
   private List<Action> nodeCounts() {
@@ -248,7 +252,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     var inject =
         ActionGroup.dynamic(
             "rule.inject", () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor));
-    return rule().isStateBasedCounter() ? List.of(SEPARATOR, inject) : List.of();
+    var remove = Action.of("mistake.mend", this::removeBug).enabledIf(this::showsBug);
+    return rule().isStateBasedCounter() ? List.of(SEPARATOR, inject, remove) : List.of();
   }
 
   private List<MenuEntry> ruleFileEntries() {

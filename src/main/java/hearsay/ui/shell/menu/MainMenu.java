@@ -37,16 +37,20 @@ public final class MainMenu {
     stage = cluster.stage();
     dialogs = new Dialogs(stage, lab.appearance(), lab.start());
     var panes = new PaneActions(lab, stage);
-    var view = new ViewMenu(lab.appearance(), lab.start(), lab.positions(), stage, pen, overlays);
+    var view = new ViewMenu(lab.appearance(), lab.start(), stage, pen, overlays);
     actions =
         new ActionList(
             List.of(
                 files.menu(stage, cluster.openRule()),
-                edit(files, panes),
+                edit(),
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
-                view.menu(panes, panes.architecture(), lab.selection().treeShownProperty())
-                    .keeping(cluster::applies),
+                view.menu(
+                    new StageMenu(lab).menu(panes.architecture()).keeping(cluster::applies),
+                    panes.panes(),
+                    panes
+                        .history()
+                        .followedBy(SEPARATOR, panes.addBookmark(), files.copyLinkAction(stage))),
                 lessons(),
                 help(overlays)));
     graph.setBackgroundMenu(this::backgroundItems);
@@ -63,7 +67,7 @@ public final class MainMenu {
     return actions;
   }
 
-  private ActionGroup edit(FileMenu files, PaneActions panes) {
+  private ActionGroup edit() {
     var undoKey = Shortcut.control(KeyCode.Z);
     return ActionGroup.of(
         "menu.edit",
@@ -78,9 +82,6 @@ public final class MainMenu {
         Action.of("story.copy", () -> lab.storyPlayer().copy(Clipboards::copy)),
         Action.of("story.play", () -> lab.storyPlayer().enteringProperty().set(true))
             .enabledIf(() -> !lab.lessons().isPlaying()),
-        SEPARATOR,
-        files.copyLinkAction(stage),
-        panes.addBookmark(),
         SEPARATOR,
         Action.of("edit.preferences", dialogs::showPreferences)
             .withKeys(Shortcut.control(KeyCode.COMMA)));

@@ -44,9 +44,8 @@ record NetworkMenu(
     var pace = lab.pace();
     var links = lab.links();
     var twinHasCuts = lab.twin().somethingToHeal();
-    BooleanSupplier hasFaults = () -> cluster.can(Capability.FAULTS);
+    BooleanSupplier gossips = () -> cluster.can(Capability.GOSSIP);
     var partitions = cluster.allows(Control.PARTITION);
-    BooleanSupplier blocks = () -> hasFaults.getAsBoolean() && partitions.getAsBoolean();
     var faultsTab = panes.rightTab("network.faults", PaneActions.FAULTS_TAB);
     return ActionGroup.of(
         "menu.network",
@@ -60,20 +59,13 @@ record NetworkMenu(
         Action.of("delivery.manual", lab.delivery()::toggle)
             .checkedIf(() -> lab.snapshotProperty().get().isManual())
             .enabledIf(() -> lab.delivery().refusal().isEmpty()),
-        Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()))
-            .enabledIf(
-                () -> cluster.can(Capability.GOSSIP) && cluster.isUnlocked(Control.EVERYTHING)),
         SEPARATOR,
-        Action.of("partition.choose", this::togglePartitionPanel).enabledIf(partitions),
-        ActionGroup.dynamic("name.partition", this::partitions).enabledIf(partitions),
-        cluster.perNode("isolate", node -> true, links::isolate).enabledIf(partitions),
-        cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(blocks),
-        cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(blocks),
-        perLink("link.cut", false, link -> links.cut(Set.of(link, link.reversed()))),
-        ActionGroup.dynamic(
-                "link.cut.direction", () -> linkActions(false, true, links::toggleDirection))
-            .enabledIf(() -> hasFaults.getAsBoolean() && cluster.isUnlocked(Control.CUT)),
-        perLink("link.heal", true, link -> links.heal(Set.of(link, link.reversed()))),
+        ActionGroup.of(
+            "name.partition",
+            Action.of("partition.choose", this::togglePartitionPanel).enabledIf(partitions),
+            ActionGroup.dynamic("partition.split", this::partitions).enabledIf(partitions),
+            cluster.perNode("isolate", node -> true, links::isolate).enabledIf(partitions)),
+        linkMenu(),
         Action.of("name.healAll", links::healAll)
             .enabledIf(cluster.allows(Control.HEAL))
             .enabledIf(() -> links.somethingToHealProperty().get() || twinHasCuts.get()),
@@ -81,9 +73,30 @@ record NetworkMenu(
         ActionGroup.dynamic("name.topology", this::topologies)
             .enabledIf(
                 () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
-        faultsTab.enabledIf(hasFaults),
-        Action.of("network.gossip", () -> showGossip(faultsTab))
-            .enabledIf(() -> cluster.can(Capability.GOSSIP)));
+        ActionGroup.of(
+                "gossip",
+                Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()))
+                    .enabledIf(gossips)
+                    .enabledIf(() -> cluster.isUnlocked(Control.EVERYTHING)),
+                Action.of("network.gossip", () -> showGossip(faultsTab)).enabledIf(gossips))
+            .enabledIf(gossips),
+        faultsTab.enabledIf(() -> cluster.can(Capability.FAULTS)));
+  }
+
+  private ActionGroup linkMenu() {
+    var links = lab.links();
+    BooleanSupplier blocks =
+        () -> cluster.can(Capability.FAULTS) && cluster.isUnlocked(Control.PARTITION);
+    return ActionGroup.of(
+        "links",
+        perLink("link.cut", false, link -> links.cut(Set.of(link, link.reversed()))),
+        ActionGroup.dynamic(
+                "link.cut.direction", () -> linkActions(false, true, links::toggleDirection))
+            .enabledIf(() -> cluster.can(Capability.FAULTS) && cluster.isUnlocked(Control.CUT)),
+        perLink("link.heal", true, link -> links.heal(Set.of(link, link.reversed()))),
+        SEPARATOR,
+        cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(blocks),
+        cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(blocks));
   }
 
   private void showGossip(Action faultsTab) {

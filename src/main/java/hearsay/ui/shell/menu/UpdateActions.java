@@ -3,17 +3,17 @@ package hearsay.ui.shell.menu;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.settings.Capability;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
-import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
+import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 
-/// The actions that update nodes, which depend on the data type.
+/// The actions that update and read nodes, which depend on the data type.
 record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
   private static final Texts TEXTS = Texts.of(UpdateActions.class);
 
@@ -42,11 +42,17 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
                 () -> operations.updateConcurrently(lab.partitions().leftToRight()))
             .enabledIf(cluster.allows(Control.PLUS_MINUS)));
     entries.add(queue());
-    entries.addAll(
-        switch (cluster.rule().type()) {
-          case PN, VERSIONED, CUSTOM_COUNTER -> List.of();
-          case CART -> List.of(nextItem(), clocks());
-        });
+    entries.add(nextItem());
+    entries.add(SEPARATOR);
+    entries.add(
+        cluster
+            .perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
+            .enabledIf(
+                () -> cluster.can(Capability.QUORUMS) && cluster.isUnlocked(Control.PLUS_MINUS)));
+    entries.add(
+        cluster
+            .perNode("node.trace", node -> true, this::traceLatest)
+            .enabledIf(lab.selection()::canAnalyse));
     return entries;
   }
 
@@ -132,22 +138,11 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
         .withKeys(Shortcut.control(KeyCode.I));
   }
 
-  private ActionGroup clocks() {
-    return ActionGroup.dynamic(
-            "node.clock",
-            () -> cluster.sortedNodes(NodeSnapshot::isRunning).map(this::clock).toList())
-        .enabledIf(cluster.allows(NodeCommands.CLOCK_CONTROL));
-  }
-
-  private ActionGroup clock(NodeSnapshot node) {
-    return ActionGroup.dynamic(
-            "",
-            () ->
-                Action.choices(
-                    NodeCommands.CLOCK_OFFSETS_MILLIS,
-                    node.clockOffsetMillis(),
-                    CartText::clockName,
-                    offset -> lab.nodes().setClockOffset(node.name(), offset)))
-        .withText(() -> NodeNames.printable(node.name()));
+  private void traceLatest(String node) {
+    var found =
+        LastOperation.of(lab.timeline().journal(), node, lab.snapshotProperty().get().position());
+    if (found.isEmpty() || !lab.selection().trace(found.getAsLong())) {
+      lab.captions().showText(TEXTS.phrase("node.trace.none", NodeNames.printable(node)));
+    }
   }
 }

@@ -17,32 +17,24 @@ import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import javafx.beans.property.BooleanProperty;
-import javafx.collections.ObservableMap;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
 /// The actions of the View menu: detail level, appearance, language and presenter tools.
 record ViewMenu(
-    Appearance appearance,
-    StartChoice start,
-    ObservableMap<String, double[]> positions,
-    Stage stage,
-    TeacherPen pen,
-    Overlays overlays) {
+    Appearance appearance, StartChoice start, Stage stage, TeacherPen pen, Overlays overlays) {
   private static final Texts TEXTS = Texts.of(ViewMenu.class);
 
-  ActionGroup menu(PaneActions panes, Action architecture, BooleanProperty treeShown) {
+  ActionGroup menu(ActionGroup stageMenu, ActionGroup panes, ActionGroup history) {
     return ActionGroup.of(
         "menu.view",
+        stageMenu,
+        Action.toggle("view.all_messages", appearance.allMessagesProperty()),
+        SEPARATOR,
         level(DetailLevel.LECTURE, KeyCommand.LECTURE),
         level(DetailLevel.EXPLORE, KeyCommand.EXPLORE, KeyCommand.EXPERT),
-        SEPARATOR,
-        panes.panes(),
-        panes.history(),
-        architecture,
-        Action.toggle("view.tree", treeShown),
-        Action.of("view.arrange", positions::clear).enabledIf(() -> !positions.isEmpty()),
+        panes,
+        history,
         SEPARATOR,
         Action.toggle("view.projector", appearance.projectorProperty())
             .withKeys(Shortcut.of(KeyCommand.PROJECTOR)),

@@ -17,11 +17,9 @@ import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
@@ -30,9 +28,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The strip above the graph with *Back*, *Next* and the list of steps, or with the field for a
-/// story. Its height does not depend on the steps, so the cards stay where they are. JavaFX thread
-/// only.
+/// The strip below the stage with the list of steps, or with the field for a story. Its height does
+/// not depend on the steps, so the cards stay where they are. JavaFX thread only.
 public final class StepStrip {
   private static final Texts TEXTS = Texts.of(StepStrip.class);
   private static final String SHEET = "/hearsay/assets/styles/steps.css";
@@ -65,7 +62,6 @@ public final class StepStrip {
         @Override
         public void requestFocus() {}
       };
-  private final HBox buttons;
   private final Button copy;
   private final Button retry;
   private final HBox row;
@@ -76,18 +72,12 @@ public final class StepStrip {
     this.steps = steps;
     this.player = player;
     this.lessons = lessons;
-    var back = button("back", "back.tip", "stepBack", steps::back);
-    var next = button("next", "next.tip", "stepNext", steps::next);
-    back.setGraphic(FormControls.icon("back-icon"));
-    next.setGraphic(FormControls.icon("forward-icon"));
-    next.setContentDisplay(ContentDisplay.RIGHT);
-    buttons = new HBox(back, next);
-    buttons.getStyleClass().add("step-row");
     copy = button("copy", "copy.tip", "storyCopy", () -> player.copy(Clipboards::copy));
+    copy.getStyleClass().add("flat");
     retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
     count.setId("stepTitle");
     count.getStyleClass().add("step-title");
-    Stream.of(buttons, count).forEach(part -> part.setMinWidth(Region.USE_PREF_SIZE));
+    count.setMinWidth(Region.USE_PREF_SIZE);
     hint.getStyleClass().add("step-hint");
     chips.setId("steps");
     chips.getStyleClass().add("step-row");
@@ -100,7 +90,7 @@ public final class StepStrip {
     scroll.setMinSize(0, 0);
     scroll.setPrefSize(0, 0);
     HBox.setHgrow(scroll, Priority.ALWAYS);
-    row = new HBox(buttons, scroll, count, copy, retry);
+    row = new HBox(scroll, count, copy, retry);
     row.getStyleClass().addAll("step-row", "step-line");
     strip = new VBox(row);
     strip.setId("stepStrip");
@@ -143,7 +133,6 @@ public final class StepStrip {
     }
     int total = list.steps().size();
     Visibility.set(row, !isEntering);
-    Visibility.set(buttons, !lessons.isPlaying());
     showCopy();
     Visibility.set(count, list.taken() < total);
     Visibility.set(

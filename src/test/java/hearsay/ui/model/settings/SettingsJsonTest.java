@@ -24,6 +24,13 @@ class SettingsJsonTest {
     assertThat(settings.looks().keys().changed()).isEqualTo(Map.of(KeyCommand.PROJECTOR, "K"));
   }
 
+  @Test
+  void keyChosenForExpertIsKept() {
+    var settings = SettingsJson.read("{\"keys\": {\"changed\": {\"EXPERT\": \"J\"}}}");
+
+    assertThat(settings.looks().keys().find("J")).contains(KeyCommand.EXPERT);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "start, level, 1",

@@ -1,8 +1,6 @@
 package hearsay.ui.model.setup;
 
-import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -30,25 +28,6 @@ class ClusterShapeTest {
   @AfterEach
   void stop() {
     lab.close();
-  }
-
-  @Test
-  void oneLessAsksBeforeAClickIsLostEvenIfTheLastOneLessIsNotShownYet() {
-    // A ring would close its gap by a new link, over which the click may get away in time.
-    shape.setTopology(Topology.MESH);
-    lab.until(() -> !model.isBusy());
-    model.links().isolate("n3");
-    lab.until(() -> !model.isBusy());
-    model.operations().operate("n3", 1);
-    lab.until(() -> lab.value("n3") == 1);
-
-    shape.removeOne();
-    shape.removeOne();
-    lab.until(() -> !model.isBusy());
-
-    assertThat(model.gate().confirmation().questionProperty().get())
-        .containsPattern(LAB.pattern("nodes.losing", ANY, "+1"));
-    assertThat(model.cluster().nodes()).containsExactly("n1", "n2", "n3");
   }
 
   @Test

@@ -83,6 +83,14 @@ class BackAndNextTest {
   }
 
   @Test
+  void theListUsesAStorysProcessNames() {
+    user.act(it -> assertThat(it.storyPlayer().open("names P Q; P+1>m1 m1>Q n3+1")).isEmpty());
+
+    assertThat(user.model.steps().listProperty().get().labels())
+        .containsExactly("P+1 > m1", "m1 > Q", "n3+1");
+  }
+
+  @Test
   void backAndNextExecuteNothing() {
     user.increment("n1");
     user.increment("n2");

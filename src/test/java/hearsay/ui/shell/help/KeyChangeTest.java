@@ -39,7 +39,7 @@ class KeyChangeTest {
 
   @Test
   void aKeyIsChangedWhereItIsExplainedAndAllWordsNameTheNewOne() {
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.run(() -> ((TextField) lab.node("#helpQuery")).setText(SHELL.text("view.projector")));
     lab.click("#key-PROJECTOR");
     lab.robot().type(KeyCode.E);
@@ -57,7 +57,7 @@ class KeyChangeTest {
     lab.robot().type(KeyCode.P, KeyCode.K);
     lab.until(() -> lab.viewModel().appearance().projectorProperty().get());
     lab.click("#showMenus");
-    lab.click("#help");
+    lab.robot().type(KeyCode.F1);
     lab.click("#reset");
     lab.until(() -> lab.text("#key-PROJECTOR").equals("P"));
   }

@@ -1,0 +1,46 @@
+package hearsay.ui.shell.menu;
+
+import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
+
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.model.settings.StageView;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
+import java.util.Locale;
+
+/// The actions that choose what the stage shows.
+record StageMenu(LabViewModel lab) {
+  ActionGroup menu(Action architecture) {
+    var positions = lab.positions();
+    return ActionGroup.of(
+        "name.stage",
+        choice(StageView.GRAPH),
+        choice(StageView.BOTH),
+        choice(StageView.DIAGRAM),
+        Action.of(KeyCommand.WHOLE, this::showNext).enabledIf(this::allowsDiagram),
+        SEPARATOR,
+        architecture,
+        Action.toggle("view.tree", lab.selection().treeShownProperty()),
+        Action.of("view.arrange", positions::clear).enabledIf(() -> !positions.isEmpty()));
+  }
+
+  private Action choice(StageView view) {
+    var shown = lab.appearance().stageProperty();
+    return Action.of("stage." + view.name().toLowerCase(Locale.ROOT), () -> shown.set(view))
+        .checkedIf(() -> shown.get() == view)
+        .enabledIf(() -> !view.hasDiagram() || allowsDiagram());
+  }
+
+  private void showNext() {
+    var shown = lab.appearance().stageProperty();
+    var views = StageView.values();
+    shown.set(views[(shown.get().ordinal() + 1) % views.length]);
+  }
+
+  /// The diagram would give away the fault or the outcome that a lesson asks for.
+  private boolean allowsDiagram() {
+    var question = lab.question();
+    return !question.setupHiddenProperty().get() && !question.historyHiddenProperty().get();
+  }
+}

@@ -1,0 +1,280 @@
+package hearsay.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Language;
+import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.ui.control.Visibility;
+import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.StageView;
+import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.shell.action.ActionMenus;
+import hearsay.ui.shell.action.ActionSearch;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.event.Event;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ComboBoxBase;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.Slider;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The size of the toolbar and the menus, and the switch that chooses what the stage shows.
+@Tag("long")
+class ToolbarTest {
+  private static final int MAX_CONTROLS = 20;
+  private static final int MAX_MENU_ITEMS = 55;
+
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+
+  @Test
+  void atMostTwentyControlsAreAboveTheStage() {
+    lab.click("#projector");
+    lab.click("#showMenus");
+    inEveryMode(
+        mode -> {
+          for (var isProjector : List.of(true, false)) {
+            appearance().projectorProperty().set(isProjector);
+            layOut();
+            double stageTop = bounds(lab.node("#graph")).getMinY();
+            var above = controls(root()).filter(it -> bounds(it).getMaxY() <= stageTop);
+            assertThat(above).as(mode).hasSizeBetween(10, MAX_CONTROLS);
+          }
+        });
+  }
+
+  @Test
+  void menusAreShortAndTheSearchFindsEveryItem() {
+    inEveryMode(
+        mode -> {
+          var menus = ((MenuBar) lab.node("#menuBar")).getMenus();
+          assertThat(menus.stream().flatMap(ToolbarTest::open))
+              .as(mode)
+              .hasSizeLessThanOrEqualTo(MAX_MENU_ITEMS);
+          var found =
+              new ActionSearch(lab.window().actions())
+                  .find("").stream().map(it -> ActionMenus.item(it.action()).getText()).toList();
+          assertThat(menus.stream().flatMap(ToolbarTest::leaves))
+              .as(mode)
+              .containsExactlyInAnyOrderElementsOf(found);
+          assertThat(controls(lab.node("#bar"))).as(mode).allMatch(Node::isFocusTraversable);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1024, 12", "1366, 14"})
+  void oneRowFitsAProjectorAndNoControlMoves(int width, int smallestFont) {
+    lab.run(
+        () -> {
+          lab.stage().setWidth(width);
+          lab.stage().setHeight(768);
+          appearance().projectorProperty().set(true);
+        });
+    lab.until(() -> root().getLayoutBounds().getWidth() == width);
+    for (var language : Language.ALL) {
+      lab.run(() -> appearance().setLanguage(language.toLanguageTag()));
+      var first = lab.onFx(this::places);
+      Consumer<String> check =
+          mode -> {
+            assertThat(first).as("%s, %s", language, mode).containsAllEntriesOf(places());
+            assertFits(width, smallestFont);
+          };
+      for (var rule : Rule.BUILT_IN.reversed()) {
+        startOver(rule);
+        lab.run(() -> check.accept(rule.keyword()));
+      }
+      lab.click("#pause");
+      lab.until(lab.viewModel().pace().pausedProperty()::get);
+      lab.run(() -> check.accept("paused"));
+      lab.click("#pause");
+      lab.click("#manual");
+      lab.until(() -> lab.now().isManual() && lab.node("#pause").isDisabled());
+      lab.run(() -> check.accept("manual"));
+      lab.click("#manual");
+      lab.untilSnapshot(now -> !now.isManual());
+    }
+  }
+
+  private void assertFits(int width, int smallestFont) {
+    assertThat(bounds(lab.node("#header")).getHeight()).isBetween(48.0, 52.0);
+    var strip = bounds(lab.node("#stepStrip"));
+    assertThat(strip.getHeight()).isLessThanOrEqualTo(38);
+    assertThat(strip.getMinY()).isGreaterThanOrEqualTo(bounds(lab.node("#graph")).getMaxY());
+    assertThat(strip.getMaxY()).isLessThanOrEqualTo(bounds(lab.node("#words")).getMinY());
+    for (var control : controls(lab.node("#bar")).map(Labeled.class::cast).toList()) {
+      assertThat(bounds(control).getMaxX()).isLessThanOrEqualTo(width);
+      assertThat(control.getFont().getSize()).isGreaterThanOrEqualTo(smallestFont);
+      if (control.getContentDisplay() != ContentDisplay.GRAPHIC_ONLY) {
+        assertThat(((Text) control.lookup(".text")).getText()).isEqualTo(control.getText());
+      }
+    }
+  }
+
+  @Test
+  void switchFollowsClicksAndItsKey() {
+    lab.click("#stageDiagram");
+    untilChosen(StageView.DIAGRAM, "stageDiagram");
+    lab.click("#stageDiagram");
+    untilChosen(StageView.DIAGRAM, "stageDiagram");
+    lab.robot().type(KeyCode.F);
+    untilChosen(StageView.GRAPH, "stageGraph");
+    lab.robot().type(KeyCode.F);
+    untilChosen(StageView.BOTH, "stageBoth");
+    assertThat(appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
+
+    lab.run(() -> appearance().hiddenProperty().set(Set.of("stage")));
+
+    assertThat(lab.isShown("#stageSwitch")).isFalse();
+  }
+
+  @Test
+  void huntShowsTheGraphAndLocksTheDiagram() {
+    lab.click("#stageDiagram");
+
+    var hunt = LessonLibrary.open().find("which-rule", 1).orElseThrow().lesson().orElseThrow();
+    lab.run(() -> lab.viewModel().lessons().start(hunt));
+
+    lab.until(() -> lab.node("#stageBoth").isDisabled() && lab.node("#stageDiagram").isDisabled());
+    lab.robot().type(KeyCode.F);
+    untilChosen(StageView.GRAPH, "stageGraph");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "en, diagram, stage.diagram",
+    "de, diagramm, stage.diagram",
+    "tr, diyagram, stage.diagram",
+    "en, empty boxes, stage.diagram",
+    "en, all messages, view.all_messages"
+  })
+  void searchFindsTheViewFirst(String language, String query, String id) {
+    lab.run(() -> appearance().setLanguage(language));
+
+    var best = lab.onFx(() -> new ActionSearch(lab.window().actions()).find(query).getFirst());
+
+    assertThat(best.action().id()).isEqualTo(id);
+  }
+
+  private void untilChosen(StageView view, String segment) {
+    lab.until(
+        () ->
+            appearance().stageProperty().get() == view
+                && controls(lab.node("#stageSwitch"))
+                    .filter(it -> ((ToggleButton) it).isSelected())
+                    .map(Node::getId)
+                    .toList()
+                    .equals(List.of(segment)));
+  }
+
+  /// Runs a check on the JavaFX thread in each mode of the Lecture view.
+  private void inEveryMode(Consumer<String> check) {
+    var model = lab.viewModel();
+    for (var rule : Rule.BUILT_IN.reversed()) {
+      startOver(rule);
+      lab.run(() -> check.accept(rule.keyword()));
+    }
+    enter("bug", () -> model.choice().askFor(InjectedBug.SUMS), check);
+    assertThat(lab.isShown("#rule .broken-icon")).isTrue();
+    enter("no bug", () -> model.choice().askFor(Rule.PN), check);
+    enter("comparison", () -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)), check);
+    assertThat(lab.isShown("#twin")).isTrue();
+    lab.run(model.twin()::end);
+    enter("manual", model.delivery()::toggle, check);
+    enter("waiting", () -> model.operations().operate("n1", 1), check);
+    enter("history", model.steps()::back, check);
+    enter("story", () -> assertThat(model.storyPlayer().open("n1+1>m1 m1>n2")).isEmpty(), check);
+    enter("lesson", model.lessons()::startNextLesson, check);
+  }
+
+  private void enter(String mode, Runnable change, Consumer<String> check) {
+    settle();
+    lab.run(change);
+    settle();
+    lab.run(() -> check.accept(mode));
+  }
+
+  private void startOver(Rule rule) {
+    lab.run(() -> lab.viewModel().choice().startOver(rule));
+    lab.untilSnapshot(now -> now.rule().equals(rule));
+    settle();
+  }
+
+  private void settle() {
+    lab.until(
+        () -> {
+          boolean wasBusy = lab.viewModel().isBusy();
+          lab.viewModel().pulse(System.nanoTime());
+          return !wasBusy;
+        });
+  }
+
+  private Map<String, List<Double>> places() {
+    layOut();
+    return controls(lab.node("#bar"))
+        .collect(
+            Collectors.toMap(
+                Node::getId, it -> List.of(bounds(it).getMinX(), bounds(it).getMaxX())));
+  }
+
+  private static Stream<Node> controls(Node node) {
+    if (!Visibility.isShowing(node)) {
+      return Stream.empty();
+    }
+    return switch (node) {
+      case MenuBar _, ButtonBase _, Slider _, ChoiceBox<?> _, ComboBoxBase<?> _ -> Stream.of(node);
+      case Parent it -> it.getChildrenUnmodifiable().stream().flatMap(ToolbarTest::controls);
+      default -> Stream.empty();
+    };
+  }
+
+  private static Stream<MenuItem> open(Menu menu) {
+    Event.fireEvent(menu, new Event(Menu.ON_SHOWING));
+    return menu.getItems().stream().filter(item -> !(item instanceof SeparatorMenuItem));
+  }
+
+  private static Stream<String> leaves(MenuItem item) {
+    return item instanceof Menu menu
+        ? open(menu).flatMap(ToolbarTest::leaves)
+        : Stream.of(item.getText());
+  }
+
+  private static Bounds bounds(Node node) {
+    return node.localToScene(node.getLayoutBounds());
+  }
+
+  private void layOut() {
+    root().applyCss();
+    root().layout();
+  }
+
+  private Parent root() {
+    return lab.stage().getScene().getRoot();
+  }
+
+  private Appearance appearance() {
+    return lab.viewModel().appearance();
+  }
+}
