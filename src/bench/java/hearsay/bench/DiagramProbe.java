@@ -13,7 +13,7 @@ import hearsay.journal.importer.SessionLoader;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.settings.PaneChoice.Maximized;
+import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Random;
@@ -55,7 +55,8 @@ final class DiagramProbe implements Probe {
     WindowProbe.rest(effort.span());
     onScreen(
         () -> {
-          lab.panes().toggleMaximized(Maximized.BOTTOM);
+          lab.appearance().stageProperty().set(StageView.DIAGRAM);
+          lab.panes().rightProperty().set(false);
           lab.timeline().seekTo(session.journal().entry(session.journal().end() - 1));
           return lab;
         });

@@ -42,6 +42,12 @@ public final class Bands {
   /// The journal position at which the current batch of link changes began, or -1 between batches.
   private long changeFrom = -1;
 
+  /// Whether the current batch only starts and stops nodes.
+  private boolean isOnlyNodes;
+
+  /// The sides after the previous batch. Those of the open band also name nodes that have crashed.
+  private PartitionSummary latestSides;
+
   private long changeFromNanos;
   private long changeEnd;
   private long changeMillis;
@@ -52,9 +58,9 @@ public final class Bands {
     if (base.isPaused()) {
       begin(Interval.Kind.PAUSE, base.position(), base.atNanos(), PartitionSummary.NONE);
     }
-    var sides = PartitionSummary.of(groups(base));
-    if (!sides.equals(PartitionSummary.NONE)) {
-      begin(Interval.Kind.PARTITION, base.position(), base.atNanos(), sides);
+    latestSides = PartitionSummary.of(groups(base));
+    if (!latestSides.equals(PartitionSummary.NONE)) {
+      begin(Interval.Kind.PARTITION, base.position(), base.atNanos(), latestSides);
     }
   }
 
@@ -78,11 +84,10 @@ public final class Bands {
       case JournalEvent.Resumed _ -> end(Interval.Kind.PAUSE, entry.position(), entry.atNanos());
       case JournalEvent.LinkFaultsChanged _,
           JournalEvent.TopologyChanged _,
-          JournalEvent.NodeStarted _,
-          JournalEvent.NodeCrashed _,
-          JournalEvent.NodeFailed _,
           JournalEvent.NodeRemoved _ ->
-          changed(entry);
+          changed(entry, false);
+      case JournalEvent.NodeStarted _, JournalEvent.NodeCrashed _, JournalEvent.NodeFailed _ ->
+          changed(entry, true);
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
@@ -123,7 +128,8 @@ public final class Bands {
         || entry.atNanos() - changeNanos > CHANGE_NANOS;
   }
 
-  private void changed(JournalEntry entry) {
+  private void changed(JournalEntry entry, boolean isNodeChange) {
+    isOnlyNodes = isNodeChange && (changeFrom < 0 || isOnlyNodes);
     if (changeFrom < 0) {
       changeFrom = entry.position();
       changeFromNanos = entry.atNanos();
@@ -142,9 +148,16 @@ public final class Bands {
   }
 
   private void completeChange() {
-    var sides = PartitionSummary.of(groupsAt.apply(changeEnd));
+    var groups = groupsAt.apply(changeEnd);
+    var sides = PartitionSummary.of(groups);
     var open = indexOfOpen(Interval.Kind.PARTITION);
-    if (!sides.equals(open < 0 ? PartitionSummary.NONE : bands.get(open).sides())) {
+    var goesOn =
+        open >= 0
+            && (isOnlyNodes
+                ? bands.get(open).sides().includes(groups)
+                : sides.equals(latestSides) && !sides.equals(PartitionSummary.NONE));
+    latestSides = sides;
+    if (!goesOn) {
       end(Interval.Kind.PARTITION, changeFrom, changeFromNanos);
       if (!sides.equals(PartitionSummary.NONE)) {
         begin(Interval.Kind.PARTITION, changeFrom, changeFromNanos, sides);

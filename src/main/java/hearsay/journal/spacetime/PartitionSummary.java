@@ -20,6 +20,15 @@ record PartitionSummary(List<Group> sides) {
     return groups.size() < 2 ? NONE : new PartitionSummary(List.copyOf(groups));
   }
 
+  /// Whether each of the groups lies within a side of its own, as after a crash or a restart.
+  boolean includes(List<Group> groups) {
+    var matched =
+        sides.stream()
+            .filter(
+                side -> groups.stream().anyMatch(it -> side.members().containsAll(it.members())));
+    return matched.count() == groups.size();
+  }
+
   /// Names the sides by their nodes, as in "n1 n4 | n2 n3", or counts them if there are many.
   String shortText(UnaryOperator<String> titles) {
     return sides.size() > MAX_NAMED

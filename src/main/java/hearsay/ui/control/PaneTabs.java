@@ -23,10 +23,25 @@ public final class PaneTabs {
   private final List<@Nullable Node> views = new ArrayList<>();
   private final List<ToggleButton> buttons = new ArrayList<>();
   private final IntegerProperty selected;
+
+  /// The value of `selected` for the first tab. A lower value selects none.
+  private final int first;
+
   private final HBox header = new HBox();
   private final StackPane content = new StackPane();
 
-  public PaneTabs(List<Tab> tabs, IntegerProperty selected) {
+  /// Creates tabs of which one is always selected, counting from 0.
+  public static PaneTabs of(List<Tab> tabs, IntegerProperty selected) {
+    return new PaneTabs(tabs, selected, 0);
+  }
+
+  /// Creates tabs that count from 1. Choosing the selected tab again closes it and selects 0.
+  public static PaneTabs closable(List<Tab> tabs, IntegerProperty selected) {
+    return new PaneTabs(tabs, selected, 1);
+  }
+
+  private PaneTabs(List<Tab> tabs, IntegerProperty selected, int first) {
+    this.first = first;
     this.tabs = List.copyOf(tabs);
     this.selected = selected;
     header.getStyleClass().add("pane-tabs");
@@ -65,20 +80,19 @@ public final class PaneTabs {
   }
 
   private void choose(int index) {
-    selected.set(index);
+    var isClosing = first > 0 && selected.get() == first + index;
+    selected.set(isClosing ? 0 : first + index);
     show();
   }
 
   private void show() {
-    var wanted = selected.get();
+    var wanted = selected.get() - first;
     var shown =
-        wanted < tabs.size() && Boolean.TRUE.equals(tabs.get(wanted).isOffered().getValue())
-            ? wanted
-            : 0;
+        wanted < 0 || Boolean.TRUE.equals(tabs.get(wanted).isOffered().getValue()) ? wanted : 0;
     for (var index = 0; index < buttons.size(); index++) {
       buttons.get(index).setSelected(index == shown);
     }
-    if (!content.isVisible()) {
+    if (shown < 0 || !content.isVisible()) {
       content.getChildren().clear();
       return;
     }

@@ -136,7 +136,7 @@ public final class GraphView extends Region {
             viewportGestures);
     addListeners();
     sizeText();
-    model.pulses().add(this::show);
+    model.pulses().add(this::isVisible, this::show);
   }
 
   private void addListeners() {

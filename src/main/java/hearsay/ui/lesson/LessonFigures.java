@@ -7,45 +7,46 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.PaneChoice;
-import hearsay.ui.model.settings.PaneChoice.Maximized;
+import hearsay.ui.model.settings.StageView;
 import java.util.Optional;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// The container that adds the open lesson's [Figure] to the graph area. The user's pane layout is
-/// restored when the lesson closes. JavaFX thread only.
+/// The container that puts the open lesson's [Figure] on the stage. The user's view and labels
+/// return when the lesson closes. JavaFX thread only.
 public final class LessonFigures extends BorderPane {
-  private static final int SPACE_TIME_TAB = 0;
-
   private final Lessons lessons;
   private final ReadOnlyObjectProperty<ClusterSnapshot> snapshot;
   private final PaneChoice panes;
   private final Appearance appearance;
+  private final ObservableValue<Optional<Figure>> figure;
   private Subscription shown = Subscription.EMPTY;
 
   /// The user's choice of labels while a lesson overrides it; otherwise null.
   private @Nullable EventLabels usersLabels;
 
   public LessonFigures(
-      Node graphArea,
+      Node stage,
       Lessons lessons,
       ReadOnlyObjectProperty<ClusterSnapshot> snapshot,
       PaneChoice panes,
       Appearance appearance) {
-    super(graphArea);
+    super(stage);
+    setMinSize(0, 0);
     this.lessons = lessons;
     this.snapshot = snapshot;
     this.panes = panes;
     this.appearance = appearance;
-    lessons
-        .viewProperty()
-        .map(view -> view instanceof View.Playing(var lesson, _) ? lesson.figure() : Figure.GRAPH)
-        .subscribe(this::show);
+    figure =
+        Bindings.createObjectBinding(
+            this::wantedFigure, lessons.viewProperty(), lessons.comparison().shownProperty());
+    figure.subscribe(this::show);
     lessons.viewProperty().map(view -> new ShownPage(view).labels()).subscribe(this::showLabels);
   }
 
@@ -60,59 +61,36 @@ public final class LessonFigures extends BorderPane {
     }
   }
 
-  private void show(Figure figure) {
+  private Optional<Figure> wantedFigure() {
+    if (!(lessons.viewProperty().get() instanceof View.Playing(var lesson, _))) {
+      return Optional.empty();
+    }
+    // A what-if scenario is about the values on the cards of both clusters.
+    var isWhatIf = lessons.comparison().shownProperty().get() != null;
+    return Optional.of(isWhatIf ? Figure.GRAPH : lesson.figure());
+  }
+
+  private void show(Optional<Figure> wanted) {
     shown.unsubscribe();
-    shown =
-        switch (figure) {
-          case GRAPH -> Subscription.EMPTY;
-          case ENTRIES -> showEntries();
-          case SPACE_TIME -> showDiagram();
-        };
+    shown = wanted.map(this::show).orElse(Subscription.EMPTY);
+  }
+
+  private Subscription show(Figure wanted) {
+    return switch (wanted) {
+      case GRAPH -> showGraph();
+      case ENTRIES -> showGraph().and(showEntries());
+      case SPACE_TIME -> StageView.DIAGRAM.override(appearance.stageProperty());
+    };
+  }
+
+  private Subscription showGraph() {
+    var stage = appearance.stageProperty();
+    return stage.get().hasGraph() ? Subscription.EMPTY : StageView.GRAPH.override(stage);
   }
 
   private Subscription showEntries() {
     var table = new EntriesTable();
     setBottom(table);
     return snapshot.subscribe(table::show).and(() -> setBottom(null));
-  }
-
-  private Subscription showDiagram() {
-    var level = appearance.levelProperty();
-    var previousLevel = level.get();
-    var previousTab = panes.bottomTabProperty().get();
-    var hadBottom = panes.bottomProperty().get();
-    if (previousLevel == DetailLevel.LECTURE) {
-      level.set(DetailLevel.EXPLORE);
-    }
-    // Maximise again on every step, because Esc or a notice brings the graph back.
-    var maximising = lessons.viewProperty().subscribe(_ -> maximiseDiagram());
-    var whatIf = lessons.comparison().shownProperty().subscribe(_ -> maximiseDiagram());
-    return maximising
-        .and(whatIf)
-        .and(
-            () -> {
-              panes.restoreLayout();
-              panes.temporarily(
-                  () -> {
-                    panes.bottomProperty().set(hadBottom);
-                    panes.bottomTabProperty().set(previousTab);
-                  });
-              level.set(previousLevel);
-            });
-  }
-
-  private void maximiseDiagram() {
-    if (lessons.comparison().shownProperty().get() != null) {
-      panes.restoreLayout(); // a what-if scenario is shown as a second graph
-    } else if (lessons.viewProperty().get() instanceof View.Playing(var lesson, _)
-        && lesson.figure() == Figure.SPACE_TIME) {
-      panes.temporarily(
-          () -> {
-            panes.bottomTabProperty().set(SPACE_TIME_TAB);
-            if (panes.maximizedProperty().get() != Maximized.BOTTOM) {
-              panes.toggleMaximized(Maximized.BOTTOM);
-            }
-          });
-    }
   }
 }

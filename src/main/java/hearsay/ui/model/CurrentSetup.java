@@ -10,6 +10,7 @@ record CurrentSetup(Appearance appearance, ClusterChoice choice, PaceControl pac
   LabSettings.Start start(LabSettings.WindowSize size) {
     return new LabSettings.Start(
         appearance.levelProperty().get(),
+        appearance.stageProperty().get(),
         appearance.chosenDark(),
         appearance.projectorProperty().get(),
         size,

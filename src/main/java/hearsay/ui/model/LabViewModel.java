@@ -42,6 +42,7 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.PaneChoice;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
@@ -217,6 +218,8 @@ public final class LabViewModel implements AutoCloseable {
   private void resetView() {
     discovery.resetShown();
     appearance.levelProperty().set(DetailLevel.LECTURE);
+    appearance.stageProperty().set(StageView.GRAPH);
+    appearance.allMessagesProperty().set(false);
     panes.reset();
     positions.clear();
   }

@@ -209,6 +209,8 @@ public final class Twin implements Comparison, AutoCloseable {
     otherTitle = name;
     var looks = model.appearance();
     share(looks.levelProperty(), appearance.levelProperty());
+    share(looks.stageProperty(), appearance.stageProperty());
+    share(looks.allMessagesProperty(), appearance.allMessagesProperty());
     share(looks.darkProperty(), appearance.darkProperty());
     share(looks.projectorProperty(), appearance.projectorProperty());
     share(looks.reducedMotionProperty(), appearance.reducedMotionProperty());

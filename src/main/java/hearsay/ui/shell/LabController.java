@@ -1,6 +1,8 @@
 package hearsay.ui.shell;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.lesson.LessonFigures;
 import hearsay.ui.lesson.LessonPane;
@@ -18,27 +20,29 @@ import hearsay.ui.shell.rule.RuleStrip;
 import hearsay.ui.shell.steps.StepStrip;
 import hearsay.ui.timeline.HistoryBanner;
 import hearsay.ui.timeline.PlayButton;
-import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
-import javafx.geometry.Pos;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
+import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/// The controller of the window's root layout: graph, panes, banners and screen reader
+/// The controller of the window's root layout: stage, panes, banners and screen reader
 /// announcements.
 public final class LabController {
   private static final Texts TEXTS = Texts.of(LabController.class);
 
-  /// The minimum graph width at which the long "Paused" banner covers no central node card.
-  private static final int FULL_BANNER_EM = 48;
+  /// The width from which the step strip leaves room for the long "Paused" sign.
+  private static final int FULL_SIGN_EM = 48;
 
   private final LabViewModel viewModel;
-  private final Region graph;
+  private final Region pictures;
   private final Overlays panels;
   private final FileMenu files;
   private final ClusterMenus menus;
@@ -46,14 +50,18 @@ public final class LabController {
   @FXML private BorderPane room;
   @FXML private BorderPane body;
   @FXML private BorderPane middle;
-  @FXML private StackPane graphArea;
+  @FXML private StackPane stage;
   @FXML private Region announcement;
   @FXML private Region blank;
 
   LabController(
-      LabViewModel viewModel, Region graph, Overlays panels, FileMenu files, ClusterMenus menus) {
+      LabViewModel viewModel,
+      Region pictures,
+      Overlays panels,
+      FileMenu files,
+      ClusterMenus menus) {
     this.viewModel = viewModel;
-    this.graph = graph;
+    this.pictures = pictures;
     this.panels = panels;
     this.files = files;
     this.menus = menus;
@@ -61,39 +69,38 @@ public final class LabController {
 
   @FXML
   private void initialize() {
-    var banner = new HistoryBanner(viewModel.timeline(), viewModel.pulses(), viewModel.sessions());
-    var frame = new Region();
-    frame.getStyleClass().add("past-frame");
-    frame.setMouseTransparent(true);
-    frame.visibleProperty().bind(banner.visibleProperty());
-    StackPane.setAlignment(banner, Pos.TOP_LEFT);
-    graphArea.getChildren().addFirst(graph);
-    // The history banner occupies the same position.
+    var banner =
+        new HistoryBanner(
+            viewModel.timeline(), viewModel.pulses(), viewModel.sessions(), body.widthProperty());
+    var figures =
+        new LessonFigures(
+            pictures,
+            viewModel.lessons(),
+            viewModel.snapshotProperty(),
+            viewModel.panes(),
+            viewModel.appearance());
+    stage.getChildren().addFirst(figures);
+    stage.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
+    // The engine's settings do not apply to the past.
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));
     engine.visibleProperty().bind(banner.visibleProperty().not());
     middle.setTop(new VBox(new ClassroomBanner(viewModel.discovery().network()), engine));
     var isPaused = viewModel.pace().pausedProperty().and(banner.visibleProperty().not());
-    // A narrow graph or a side-by-side comparison only has room for the short text.
-    var em = viewModel.appearance().textSize();
-    var isWide =
-        Bindings.createBooleanBinding(
-                () -> middle.getWidth() >= FULL_BANNER_EM * em.get(), middle.widthProperty(), em)
-            .and(viewModel.twin().shownProperty().isNull());
-    Supplier<String> pausedText = () -> TEXTS.get(isWide.get() ? "paused" : "paused.short");
-    var paused = new StatusOverlay("paused", pausedText, "pause-icon", isPaused, isWide);
     var dropped =
         new StatusOverlay(
             "dropped", () -> TEXTS.get("drop"), "down-icon", panels.dropHoveredProperty());
     dropped.getStyleClass().add("offer");
-    var twins = new TwinFrame(middle, viewModel, files, menus);
-    twins.keepOffHeading(banner);
-    twins.keepOffHeading(paused.label());
-    var framed = new StackPane(twins, paused, frame, banner, dropped);
+    var strip = strip(banner, pausedSign(isPaused));
+    var framed =
+        new StackPane(
+            new TwinFrame(middle, strip, viewModel, files, menus),
+            frame("sign-frame", isPaused),
+            frame("past-frame", banner.visibleProperty()),
+            dropped);
     Visibility.detachWhileHidden(framed.getChildren());
-    graphArea.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     framed.setMinSize(0, 0);
-    body.setCenter(withPanes(framed));
-    addStrips();
+    body.setCenter(new PaneFactory(viewModel, files).around(framed));
+    addRuleStrip();
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());
     new LessonPaneHost(
@@ -107,26 +114,57 @@ public final class LabController {
     bindAnnouncements();
   }
 
+  private static Region frame(String styleClass, ObservableValue<Boolean> isShown) {
+    var frame = new Region();
+    frame.getStyleClass().add(styleClass);
+    frame.setMouseTransparent(true);
+    frame.visibleProperty().bind(isShown);
+    return frame;
+  }
+
+  private Region pausedSign(ObservableValue<Boolean> isPaused) {
+    var sign = new Label("", FormControls.icon("pause-icon"));
+    sign.setId("paused");
+    sign.getStyleClass().add("paused-sign");
+    sign.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
+    var isWide =
+        body.widthProperty()
+            .greaterThanOrEqualTo(viewModel.appearance().textSize().multiply(FULL_SIGN_EM));
+    LocalizedBindings.bind(
+        sign.textProperty(), () -> TEXTS.get(isWide.get() ? "paused" : "paused.short"), isWide);
+    Visibility.bind(sign, isPaused);
+    return sign;
+  }
+
+  /// Returns the row below the stage: the steps, and the signs for history and a pause. The signs
+  /// add no height, so they move no card.
+  private Region strip(Region... signs) {
+    var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons());
+    var hidden = viewModel.appearance().hiddenProperty();
+    var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
+    // The strip also holds the field for a story.
+    Visibility.bind(steps, isWanted.or(viewModel.storyPlayer().enteringProperty()));
+    steps.setPrefWidth(0);
+    HBox.setHgrow(steps, Priority.ALWAYS);
+    var corner = new StackPane(signs);
+    corner.setMinSize(Region.USE_PREF_SIZE, 0);
+    corner.setPrefHeight(0);
+    var row = new HBox(steps, corner);
+    row.getStyleClass().add("stage-strip");
+    return row;
+  }
+
   /// Creates a rule file's strip when it is first needed, so that it costs the counter nothing.
-  private void addStrips() {
-    var strips = new BorderPane();
-    strips.setMinWidth(0);
-    body.setTop(strips);
+  private void addRuleStrip() {
     var rules = viewModel.rules();
     rules
         .statusProperty()
         .subscribe(
             status -> {
-              if (status != null && strips.getTop() == null) {
-                strips.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
+              if (status != null && body.getTop() == null) {
+                body.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
               }
             });
-    var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons());
-    strips.setBottom(steps);
-    var hidden = viewModel.appearance().hiddenProperty();
-    var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
-    // The strip also holds the field for a story.
-    Visibility.bind(steps, isWanted.or(viewModel.storyPlayer().enteringProperty()));
   }
 
   private void onRecordingChanged(String recording) {
@@ -143,14 +181,5 @@ public final class LabController {
         .accessibleTextProperty()
         .addListener(
             changed -> announcement.notifyAccessibleAttributeChanged(AccessibleAttribute.TEXT));
-  }
-
-  private Region withPanes(Region framed) {
-    return new LessonFigures(
-        new PaneFactory(viewModel, files).around(framed),
-        viewModel.lessons(),
-        viewModel.snapshotProperty(),
-        viewModel.panes(),
-        viewModel.appearance());
   }
 }

@@ -25,6 +25,7 @@ import hearsay.ui.shell.menu.MainMenu;
 import hearsay.ui.shell.menu.MenuPlacement;
 import hearsay.ui.shell.menu.PartitionController;
 import hearsay.ui.shell.menu.ScaleWindow;
+import hearsay.ui.shell.pane.StagePane;
 import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.KioskGuard;
 import hearsay.ui.shell.presenter.NotesWindow;
@@ -86,6 +87,7 @@ public final class LabWindow {
             viewModel.appearance(),
             viewModel.momentLinks());
     var graph = new GraphView(viewModel);
+    var pictures = new StagePane(viewModel, graph);
     var pen = new TeacherPen();
     var scale =
         new ScaleWindow(
@@ -96,13 +98,13 @@ public final class LabWindow {
     new NotesWindow(
         viewModel.notes(), viewModel.lessons(), viewModel.appearance(), stage, remote::install);
     // An explicit size avoids an extra layout pass at the preferred size.
-    var scene = new Scene(load(graph, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
+    var scene = new Scene(load(pictures, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
     LabTheme.apply(scene, viewModel.appearance());
     var strip = new KeyStrip((BorderPane) scene.lookup("#room"), viewModel.appearance());
     new LabKeys(viewModel, panels, graph, actions, pen, strip, stage).install(scene);
     pen.install(scene);
     files.acceptDrops(scene, panels.dropHoveredProperty());
-    FocusGuard.install(scene, graph);
+    FocusGuard.install(scene, pictures);
     var secondClick = new DoubleClickGuard(System::nanoTime);
     secondClick.protect(scene.lookup("#room"));
     secondClick.watchMenu(scene.lookup(".partition-panel"));
@@ -110,7 +112,7 @@ public final class LabWindow {
     scene.addEventFilter(InputEvent.ANY, event -> clock.onInput());
     var root = (Region) scene.getRoot();
     viewModel.partitions().setPositionSource(graph::places);
-    graph.addEventFilter(MouseEvent.MOUSE_PRESSED, panels::onPressOutside);
+    pictures.addEventFilter(MouseEvent.MOUSE_PRESSED, panels::onPressOutside);
     viewModel
         .appearance()
         .windowScaleProperty()
@@ -210,11 +212,11 @@ public final class LabWindow {
         : TEXTS.get("window.broken", title, InjectedBugText.name(bug));
   }
 
-  private Parent load(Region graph, ClusterMenus menus) {
+  private Parent load(Region pictures, ClusterMenus menus) {
     var controllers = new HashMap<>(statusControllers(viewModel, files));
     controllers.putAll(
         Map.<Class<?>, Supplier<Object>>of(
-            LabController.class, () -> new LabController(viewModel, graph, panels, files, menus),
+            LabController.class, () -> new LabController(viewModel, pictures, panels, files, menus),
             BarController.class, () -> new BarController(viewModel, actions, menus),
             PartitionController.class,
                 () ->

@@ -11,20 +11,23 @@ import hearsay.ui.model.Twin;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
-import javafx.beans.binding.Bindings;
+import hearsay.ui.shell.pane.StagePane;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
+import javafx.geometry.Insets;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// A container that shows the main cluster and, during a comparison, a second cluster beside it.
-/// Headings name the setting in which the two clusters differ. JavaFX thread only.
-final class TwinFrame extends HBox {
-
+/// The stage and the message bar of the main cluster and, during a comparison, those of a second
+/// cluster beside them. Headings name the setting in which the two clusters differ. One strip runs
+/// across the whole width, between the stages and the message bars. JavaFX thread only.
+final class TwinFrame extends Region {
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
@@ -35,61 +38,54 @@ final class TwinFrame extends HBox {
 
   private final LabViewModel first;
 
+  private final Region strip;
   private final Label mainHeading;
+  private final Region mainColumn;
   private final Region mainVerdict;
   private @Nullable Region twinColumn;
   private @Nullable Region twinVerdict;
+  private Subscription sharedLabels = Subscription.EMPTY;
 
-  TwinFrame(BorderPane view, LabViewModel viewModel, FileMenu files, ClusterMenus menus) {
+  TwinFrame(
+      BorderPane view, Region strip, LabViewModel viewModel, FileMenu files, ClusterMenus menus) {
     this.twin = viewModel.twin();
     this.menus = menus;
     this.files = files;
+    this.strip = strip;
     first = viewModel;
     mainVerdict = (Region) view.getBottom();
     mainHeading = heading("twinHere");
     Visibility.bind(mainHeading, twin.shownProperty().isNotNull().and(twin.visibleProperty()));
     viewModel.verdict().comparedProperty().bind(mainHeading.visibleProperty());
-    var side = new VBox(mainHeading, view);
+    mainColumn = new VBox(mainHeading, view);
     VBox.setVgrow(view, Priority.ALWAYS);
-    markWhenWrong(side, viewModel);
-    add(side);
-
+    markWhenWrong(mainColumn, viewModel);
+    getChildren().addAll(mainColumn, strip);
+    setMinSize(0, 0);
     twin.shownProperty().subscribe(this::show);
   }
 
-  /// Moves a banner below the main cluster's heading whenever the two would overlap.
-  void keepOffHeading(Region sign) {
-    sign.translateYProperty()
-        .bind(
-            Bindings.createDoubleBinding(
-                () ->
-                    mainHeading.isVisible()
-                            && sign.getWidth() + mainHeading.prefWidth(-1) > mainHeading.getWidth()
-                        ? mainHeading.getHeight()
-                        : 0,
-                mainHeading.visibleProperty(),
-                mainHeading.textProperty(),
-                mainHeading.layoutBoundsProperty(),
-                sign.widthProperty()));
-  }
-
-  /// Gives the graphs of both compared clusters the same size, so that they are drawn alike.
+  /// Gives the stages of both compared clusters the same size, so that they are drawn alike.
   @Override
   protected void layoutChildren() {
-    var right = twinColumn;
-    var verdict = twinVerdict;
-    if (right == null || verdict == null || !twin.visibleProperty().get()) {
-      mainVerdict.setMinHeight(USE_COMPUTED_SIZE);
-      super.layoutChildren();
-      return;
+    var right = twin.visibleProperty().get() ? twinColumn : null;
+    var line = right == null ? 0 : right.snappedLeftInset();
+    var width = right == null ? getWidth() : Math.floor((getWidth() - line) / 2);
+    var bars =
+        Stream.concat(Stream.of(mainVerdict), Stream.ofNullable(right == null ? null : twinVerdict))
+            .toList();
+    var barHeight = bars.stream().mapToDouble(bar -> bar.prefHeight(width)).reduce(0, Math::max);
+    var stripHeight = snapSizeY(strip.prefHeight(getWidth()));
+    for (var bar : bars) {
+      bar.setMinHeight(barHeight);
+      BorderPane.setMargin(bar, new Insets(stripHeight, 0, 0, 0));
     }
-    var line = right.snappedLeftInset();
-    var half = Math.floor((getWidth() - line) / 2);
-    var below = Math.max(mainVerdict.prefHeight(half), verdict.prefHeight(half));
-    mainVerdict.setMinHeight(below);
-    verdict.setMinHeight(below);
-    getChildren().getFirst().resizeRelocate(0, 0, half, getHeight());
-    right.resizeRelocate(half, 0, half + line, getHeight());
+    mainColumn.resizeRelocate(0, 0, width, getHeight());
+    if (right != null) {
+      right.resizeRelocate(width, 0, width + line, getHeight());
+    }
+    var stripTop = getHeight() - snapSizeY(barHeight) - stripHeight;
+    strip.resizeRelocate(0, stripTop, getWidth(), stripHeight);
   }
 
   private static void markWhenWrong(Region column, LabViewModel model) {
@@ -100,18 +96,12 @@ final class TwinFrame extends HBox {
         .subscribe(status -> column.pseudoClassStateChanged(WRONG, status.kind().isWrong()));
   }
 
-  private void add(Region side) {
-    side.setMinWidth(0);
-    side.setPrefWidth(1);
-    HBox.setHgrow(side, Priority.ALWAYS);
-    getChildren().add(side);
-  }
-
   private void show(@Nullable LabViewModel model) {
     getChildren().remove(twinColumn);
     twinColumn = null;
     twinVerdict = null;
-
+    sharedLabels.unsubscribe();
+    sharedLabels = Subscription.EMPTY;
     if (model != null) {
       LocalizedBindings.bind(
           mainHeading.textProperty(),
@@ -119,8 +109,11 @@ final class TwinFrame extends HBox {
           first.timeline().liveProperty(),
           first.timeline().positionProperty(),
           first.snapshotProperty());
+      var labels = model.panes().diagramLabelsProperty();
+      labels.bindBidirectional(first.panes().diagramLabelsProperty());
+      sharedLabels = () -> labels.unbindBidirectional(first.panes().diagramLabelsProperty());
       twinColumn = side(model);
-      add(twinColumn);
+      getChildren().add(1, twinColumn);
     }
   }
 
@@ -128,7 +121,7 @@ final class TwinFrame extends HBox {
     var name = heading("twinThere");
     model.verdict().comparedProperty().set(true);
     LocalizedBindings.bind(name.textProperty(), twin::otherTitle, model.snapshotProperty());
-    var side = new BorderPane(new GraphView(model));
+    var side = new BorderPane(new StagePane(model, new GraphView(model)));
     side.getStyleClass().add("middle");
     side.setMinSize(0, 0);
     side.setTop(new EngineBanner(model.engine(), menus));

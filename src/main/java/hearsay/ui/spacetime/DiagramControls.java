@@ -5,9 +5,9 @@ import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.FrameFilter;
+import hearsay.ui.control.FoldingBar;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
-import hearsay.ui.control.Visibility;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.ArrayList;
@@ -26,6 +26,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
@@ -34,8 +35,9 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// The legend and toolbar above the space–time diagram.
-final class DiagramControls extends HBox {
+/// The legend and toolbar above the space–time diagram, in one row. Controls that do not fit move
+/// to an overflow menu.
+final class DiagramControls extends FoldingBar {
   private static final Texts TEXTS = Texts.of(DiagramControls.class);
 
   private final DiagramViewModel viewModel;
@@ -50,6 +52,7 @@ final class DiagramControls extends HBox {
   private final Button fit = new Button();
   private final Button follow = new Button();
   private final IntegerProperty hiddenCount = new SimpleIntegerProperty();
+  private List<ButtonBase> offered = List.of();
   private List<Sign> signs = List.of();
   private SelectionState.Highlight legendHighlight = SelectionState.Highlight.NONE;
 
@@ -57,6 +60,7 @@ final class DiagramControls extends HBox {
       DiagramViewModel viewModel,
       SelectionState selectionState,
       MenuButton labelMenu,
+      BooleanProperty allMessages,
       Runnable zoomToMeasured) {
     this.viewModel = viewModel;
     this.selectionState = selectionState;
@@ -64,6 +68,7 @@ final class DiagramControls extends HBox {
     legend.getStyleClass().add("diagram-legend");
     legend.setAlignment(Pos.CENTER_LEFT);
     legend.setMinWidth(0);
+    legend.setPrefWidth(0);
     HBox.setHgrow(legend, Priority.ALWAYS);
     setAlignment(Pos.CENTER_LEFT);
     bindText(time, () -> TEXTS.get("time"), () -> TEXTS.get("time.tip"));
@@ -85,7 +90,7 @@ final class DiagramControls extends HBox {
             selectionState
                 .rowOrderProperty()
                 .set(selectionState.rowOrderProperty().get().showingAll()));
-    all.setOnAction(_ -> viewModel.show(all.isSelected() ? FrameFilter.ALL : FrameFilter.UPDATES));
+    all.selectedProperty().bindBidirectional(allMessages);
     fit.setOnAction(_ -> viewModel.fit());
     follow.setOnAction(_ -> viewModel.follow());
     clearHighlight.setOnAction(_ -> selectionState.clearHighlight());
@@ -97,20 +102,31 @@ final class DiagramControls extends HBox {
     hidden.setId("diagramHidden");
     zoomIn.setId("diagramZoomIn");
     compressIdle.setId("diagramSilence");
-    getChildren()
-        .addAll(
-            legend,
-            hidden,
-            clearHighlight,
-            zoomIn,
-            follow,
-            fit,
-            compressIdle,
-            time,
-            all,
-            labelMenu);
+    arrange(labelMenu);
     LocalizedBindings.onLanguageChange(legend, () -> updateLegend(legendHighlight));
     refresh(SelectionState.Highlight.NONE);
+  }
+
+  private void arrange(MenuButton labelMenu) {
+    var more = new MenuButton("⋯");
+    more.setId("diagramMore");
+    more.getStyleClass().add("no-arrow");
+    more.setMinWidth(USE_PREF_SIZE);
+    LocalizedBindings.bind(more.accessibleTextProperty(), () -> TEXTS.get("more"));
+    setOverflowMenu(more);
+    getChildren().addAll(legend, hidden, clearHighlight, zoomIn, follow, fit);
+    getChildren().addAll(compressIdle, time, all, labelMenu, more);
+    for (var button :
+        List.of(compressIdle, time, fit, hidden, zoomIn, all, clearHighlight, follow)) {
+      addFoldable(button, () -> offered.contains(button), () -> menuItem(button));
+    }
+  }
+
+  private static MenuItem menuItem(ButtonBase button) {
+    var item = new CheckMenuItem(button.getText());
+    item.setSelected(button instanceof ToggleButton toggle && toggle.isSelected());
+    item.setOnAction(_ -> button.fire());
+    return item;
   }
 
   static MenuButton labelMenu(
@@ -155,15 +171,14 @@ final class DiagramControls extends HBox {
   }
 
   void refresh(SelectionState.Highlight light) {
-    var axis = viewModel.viewport().axis();
-    time.setSelected(axis != Axis.ORDER);
-    Visibility.set(compressIdle, axis != Axis.ORDER && viewModel.hasIdlePeriods());
-    countHidden();
-    all.setSelected(viewModel.filter() == FrameFilter.ALL);
-    Visibility.set(follow, viewModel.isBehind());
-    // There is no room for a button that clears the measurement; any click clears it.
-    Visibility.set(zoomIn, !(selectionState.measureProperty().get() instanceof Measure.None));
-    Visibility.set(clearHighlight, !(light instanceof SelectionState.Highlight.None));
+    time.setSelected(viewModel.viewport().axis() != Axis.ORDER);
+    var nodes = viewModel.nodes();
+    hiddenCount.set(nodes.size() - selectionState.rowOrderProperty().get().shown(nodes).size());
+    var useful = usefulButtons(light);
+    if (!useful.equals(offered)) {
+      offered = useful;
+      refold();
+    }
     if (!light.equals(legendHighlight) || !signs.equals(viewModel.legend())) {
       signs = viewModel.legend();
       legendHighlight = light;
@@ -171,12 +186,25 @@ final class DiagramControls extends HBox {
     }
   }
 
-  private void countHidden() {
-    var order = selectionState.rowOrderProperty().get();
-    var nodes = viewModel.nodes();
-    var count = nodes.size() - order.shown(nodes).size();
-    hiddenCount.set(count);
-    Visibility.set(hidden, count > 0);
+  private List<ButtonBase> usefulButtons(SelectionState.Highlight light) {
+    var buttons = new ArrayList<ButtonBase>(List.of(fit, time, all));
+    if (time.isSelected() && viewModel.hasIdlePeriods()) {
+      buttons.add(compressIdle);
+    }
+    if (hiddenCount.get() > 0) {
+      buttons.add(hidden);
+    }
+    if (viewModel.isBehind()) {
+      buttons.add(follow);
+    }
+    // There is no button that clears the measurement; any click clears it.
+    if (!(selectionState.measureProperty().get() instanceof Measure.None)) {
+      buttons.add(zoomIn);
+    }
+    if (!(light instanceof SelectionState.Highlight.None)) {
+      buttons.add(clearHighlight);
+    }
+    return buttons;
   }
 
   private void updateLegend(SelectionState.Highlight light) {

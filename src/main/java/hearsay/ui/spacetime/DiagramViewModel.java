@@ -34,15 +34,24 @@ final class DiagramViewModel {
 
   private static final double MAX_SPACING = 40;
 
-  /// The ratio of diagram height to font size, used to enlarge the text of a tall diagram.
-  private static final double LINES_OF_TEXT = 38;
+  /// The side of a square diagram, in lines of its usual text.
+  private static final double LINES_OF_TEXT = 25;
 
-  static final double LARGEST_EM = 24;
-
-  /// How much smaller than other text the labels may become before the diagram scrolls.
-  private static final double CROWDED_TEXT = 0.75;
-
+  /// The limits of the usual font size, in pixels.
   private static final double SMALLEST_EM = 12;
+
+  private static final double LARGEST_EM = 36;
+
+  /// The font size in pixels up to which labels grow in a small diagram, if they have the room.
+  private static final double ROOMY_EM = 24;
+
+  /// How much smaller than usual the labels may become before the diagram scrolls sideways.
+  private static final double CROWDED_TEXT = 0.6;
+
+  /// The height that a line without labels needs, and that of the margins, in ems.
+  private static final double LINE_EM = 1.6;
+
+  private static final double MARGINS_EM = 4;
 
   private Viewport viewport = new Viewport(Axis.ORDER, 0, DefaultSpan.STEPS, true);
   private FrameFilter filter = FrameFilter.UPDATES;
@@ -101,16 +110,23 @@ final class DiagramViewModel {
     return viewport.isFollowing();
   }
 
+  /// Returns the usual font size in pixels. It depends only on the diagram's size, so the text is
+  /// large on any large stage, and projector mode cannot take room from the lines.
+  static double usualEm(double width, double height) {
+    var em = Math.floor(Math.sqrt(width * height) / LINES_OF_TEXT);
+    return Math.clamp(em, SMALLEST_EM, LARGEST_EM);
+  }
+
   /// Lays out the diagram, or returns the previous layout if it can be reused.
   ///
-  /// @param smallestEm the least usual font size in pixels
+  /// @param usualEm the font size in pixels where there is room for it; see [#usualEm]
   /// @param outputScale physical pixels per logical pixel
   DiagramFrame frame(
       DiagramIndex newIndex,
       DiagramMoment moment,
       double width,
       double height,
-      double smallestEm,
+      double usualEm,
       double outputScale) {
     var last = frame;
     if (last != null
@@ -118,7 +134,7 @@ final class DiagramViewModel {
         && canReuse(newIndex, last, moment)
         && last.plot().width() == width
         && last.plot().height() == height
-        && laidOutEm == smallestEm) {
+        && laidOutEm == usualEm) {
       reusedPulses++;
       return last;
     }
@@ -131,11 +147,12 @@ final class DiagramViewModel {
     boolean isNewTrace = traced >= 0 && traced != shownMoment.traced();
     shownMoment = moment;
     laidOutEnd = newIndex.end();
-    laidOutEm = smallestEm;
+    laidOutEm = usualEm;
     if (index != newIndex) {
       index = newIndex;
       // Reset the zoom for a new run.
-      viewport = new Viewport(viewport.axis(), 0, DefaultSpan.of(viewport.axis(), newIndex), true);
+      viewport =
+          new Viewport(viewport.axis(), 0, DefaultSpan.of(viewport.axis(), newIndex, filter), true);
       isUserAdjusted = viewport.axis() != Axis.ORDER;
     }
     if (!isUserAdjusted && !isHovered) {
@@ -143,12 +160,12 @@ final class DiagramViewModel {
           (moment.isLive() || moment.isAtEndOf(newIndex) || newIndex.isManual())
                   && viewport.isFollowing()
               ? DefaultSpan.ofLastBurst(newIndex, filter)
-              : Math.max(viewport.span(), DefaultSpan.of(Axis.ORDER, newIndex));
+              : Math.max(viewport.span(), DefaultSpan.of(Axis.ORDER, newIndex, filter));
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
     }
     autoScroll(newIndex, moment);
     var plan = new LabelPlan(newIndex, filter, labels, moment.focus().lines(), viewport);
-    var em = fontSize(plan, width, height, smallestEm);
+    var em = fontSize(plan, width, height, usualEm);
     if (!isUserAdjusted && !plan.spacing().isEven()) {
       var span = plan.spanWithin(viewport, width / em);
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
@@ -167,15 +184,15 @@ final class DiagramViewModel {
   }
 
   /// Returns the font size in pixels, which is as large as the labels in view allow.
-  private double fontSize(LabelPlan plan, double width, double height, double smallest) {
+  private double fontSize(LabelPlan plan, double width, double height, double usual) {
+    var smallest = Math.min(usual, SMALLEST_EM);
     if (plan.spacing().isEven()) {
-      var step = viewport.axis() == Axis.ORDER ? width / viewport.span() : 0;
-      var roomy = 2 * Math.floor(Math.min(step / 2, height / (4 * nodes().size() + 4)) / 2);
-      return Math.max(smallest, Math.min(Math.max(roomy, height / LINES_OF_TEXT), LARGEST_EM));
+      var fitting = Math.floor(height / (LINE_EM * nodes().size() + MARGINS_EM));
+      return Math.clamp(fitting, smallest, usual);
     }
-    var fitting = Math.floor(Math.min(width / plan.width(viewport), height / plan.height(0)));
-    var least = Math.max(CROWDED_TEXT * smallest, Math.min(smallest, SMALLEST_EM));
-    return Math.clamp(fitting, least, Math.max(smallest, LARGEST_EM));
+    var least = Math.max(Math.floor(CROWDED_TEXT * usual), smallest);
+    var across = Math.clamp(width / plan.width(viewport), least, Math.max(usual, ROOMY_EM));
+    return Math.max(Math.floor(Math.min(across, height / plan.height(0))), smallest);
   }
 
   private boolean canReuse(DiagramIndex source, DiagramFrame last, DiagramMoment moment) {
@@ -229,9 +246,12 @@ final class DiagramViewModel {
       }
     } else if (!moment.isLive() && (viewport.isFollowing() || moment.isJump())) {
       var first = source.coordinate(viewport.axis(), filter, source.begin());
-      var isAutomatic = source.isManual() && !isUserAdjusted; // its span fits the run
-      viewport =
-          moment.isAtEndOf(source) || isAutomatic ? viewport.at(at, first) : viewport.showing(at);
+      // A step back moves nothing while the cursor stays in view.
+      viewport = moment.isAtEndOf(source) ? viewport.at(at, first) : viewport.showing(at);
+      if (!isUserAdjusted) {
+        var end = source.coordinate(viewport.axis(), filter, source.end() - 1);
+        viewport = viewport.between(first, end + 0.5);
+      }
     }
   }
 
@@ -249,7 +269,7 @@ final class DiagramViewModel {
       return;
     }
     if (old.isFollowing()) {
-      viewport = new Viewport(axis, 0, DefaultSpan.of(axis, index), true);
+      viewport = new Viewport(axis, 0, DefaultSpan.of(axis, index, filter), true);
     } else {
       convertViewport(old, filter, axis, filter);
     }

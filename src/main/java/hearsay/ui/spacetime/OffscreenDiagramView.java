@@ -138,7 +138,7 @@ public final class OffscreenDiagramView {
             em,
             viewport,
             look.filter(),
-            new LaneOptions(lines, 0, 0), // fit all lines, since an image cannot scroll
+            LaneOptions.forImage(lines),
             position,
             index.nanos(position - 1),
             index.wallMillis(position - 1),

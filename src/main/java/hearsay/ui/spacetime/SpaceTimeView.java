@@ -6,10 +6,11 @@ import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;
-import hearsay.ui.draw.TextSize;
+import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.pulse.PulseListeners;
@@ -17,7 +18,6 @@ import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.spacetime.layout.DefaultSpan;
 import hearsay.ui.spacetime.layout.DiagramHits;
 import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.layout.Labelling;
@@ -50,7 +50,15 @@ public final class SpaceTimeView extends StackPane {
   /// seeking redraw the diagram immediately.
   private static final long REDRAW_NANOS = 95_000_000;
 
+  /// The height in pixels below which the explanation of the clocks is left out.
   private static final double CRAMPED_HEIGHT = 260;
+
+  /// The font size of the row of controls, in pixels. It does not grow on a projector, where it
+  /// would take room from the picture.
+  private static final double CONTROL_TEXT = 15;
+
+  /// The font size of the explanation, as a share of the diagram's usual one.
+  private static final double EXPLANATION_TEXT = 0.7;
 
   private final SelectionState selectionState;
   private final Timeline timeline;
@@ -65,10 +73,6 @@ public final class SpaceTimeView extends StackPane {
   private final ExplanationBar explanation = new ExplanationBar();
   private final DiagramControls controls;
   private final DiagramTooltip tip = new DiagramTooltip();
-
-  /// The index of the open recording. It is null until all of the recording's entries have been
-  /// read.
-  private @Nullable DiagramIndex recording;
 
   private final StringProperty description = new SimpleStringProperty("");
 
@@ -101,14 +105,27 @@ public final class SpaceTimeView extends StackPane {
     var ruler = new DiagramRuler(timeline, selectionState, viewModel);
     var labelMenu = DiagramControls.labelMenu(labels, chosenLabels::set, isBlank);
     labelMenu.disableProperty().bind(question.openProperty());
-    controls = new DiagramControls(viewModel, selectionState, labelMenu, ruler::zoomToMeasurement);
+    controls =
+        new DiagramControls(
+            viewModel,
+            selectionState,
+            labelMenu,
+            appearance.allMessagesProperty(),
+            ruler::zoomToMeasurement);
+    appearance
+        .scaleProperty()
+        .map(zoom -> "-fx-font-size: " + Math.round(CONTROL_TEXT * zoom.doubleValue()) + "px;")
+        .subscribe(controls::setStyle);
+    appearance
+        .allMessagesProperty()
+        .subscribe(isAll -> viewModel.show(isAll ? FrameFilter.ALL : FrameFilter.UPDATES));
     // A lesson that chooses the labels also decides whether they are blank.
     labels.subscribe(kind -> isBlank.set(kind == EventLabels.BOXES));
     question.openProperty().subscribe(() -> isBlank.set(labels.getValue() == EventLabels.BOXES));
     labels.subscribe(kind -> viewModel.setLabels(Labelling.of(kind, isBlank.get())));
     isBlank.subscribe(blank -> viewModel.setLabels(Labelling.of(labels.getValue(), blank)));
+    timeline.runProperty().subscribe((_, run) -> fillBoxes(run, chosenLabels));
     diagram.setId("diagram");
-
     diagram.setFocusTraversable(true);
     VBox.setVgrow(diagram, Priority.ALWAYS);
     getChildren().addAll(new VBox(controls, diagram, explanation), tip);
@@ -127,6 +144,16 @@ public final class SpaceTimeView extends StackPane {
     pulses.add(this::onFrame);
   }
 
+  /// Turns empty boxes off when a fresh run begins. A lesson decides that for itself.
+  private void fillBoxes(Run run, ObjectProperty<EventLabels> chosenLabels) {
+    if (run.steps().isEmpty() && !question.isLessonPlaying()) {
+      isBlank.set(false);
+      if (chosenLabels.get() == EventLabels.BOXES) {
+        chosenLabels.set(EventLabels.NONE);
+      }
+    }
+  }
+
   /// A journal range, `from` (inclusive) to `to` (exclusive), and the options used to display it.
   public record VisibleRange(long from, long to, OffscreenDiagramView.DisplayOptions options) {}
 
@@ -135,9 +162,9 @@ public final class SpaceTimeView extends StackPane {
     return isShowing() ? viewModel.visibleRange() : null;
   }
 
-  /// Whether the view is too low for the labels of events and their explanation.
-  public boolean isCramped() {
-    return getHeight() < CRAMPED_HEIGHT;
+  @Override
+  public void requestFocus() {
+    diagram.requestFocus();
   }
 
   private void onFrame(ShownMoment showing) {
@@ -172,21 +199,19 @@ public final class SpaceTimeView extends StackPane {
                 selectionState.rowOrderProperty().get()),
             timeline.bookmarks());
     var scale = getScene().getWindow().getOutputScaleX();
-    var em = TextSize.of(appearance).smallest();
+    var zoom = appearance.scaleProperty().get();
+    var em = zoom * DiagramViewModel.usualEm(diagram.getWidth(), diagram.getHeight());
     var frame = viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
-    var whole = timeline.isRecording() && index.end() == journal.end() ? index : null;
-    if (whole != null && whole != recording && DefaultSpan.isTooWide(whole, viewModel.filter())) {
-      viewModel.fit();
-      frame = viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
-    }
-    recording = whole;
     var isDark = appearance.darkProperty().get();
     diagram.show(frame, Palette.of(isDark), scale);
     description.set(
         frame.bracket() == null ? selectionText() : frame.bracket().labels().getFirst());
     explanation.show(
-        explain(index, moment.focus()).filter(_ -> !isCramped() && !isBlank.get()),
-        Math.max(em, Math.min(getHeight() / 32, DiagramViewModel.LARGEST_EM)));
+        explain(index, moment.focus()).filter(_ -> getHeight() >= CRAMPED_HEIGHT && !isBlank.get()),
+        zoom
+            * Math.max(
+                CONTROL_TEXT,
+                EXPLANATION_TEXT * DiagramViewModel.usualEm(getWidth(), getHeight())));
     controls.refresh(selectionState.highlightProperty().get());
   }
 

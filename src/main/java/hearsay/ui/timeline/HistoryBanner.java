@@ -7,33 +7,37 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.session.Sessions;
+import javafx.beans.value.ObservableDoubleValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 
-/// The banner shown while the graph displays a past state or a recording. The banner is placed in
-/// the margin so that it does not cover the graph. JavaFX thread only.
+/// The banner shown below the stage while it displays a past state or a recording. Only the name of
+/// a recording is ever cut short. JavaFX thread only.
 public final class HistoryBanner extends HBox {
   private static final Texts TEXTS = Texts.of(HistoryBanner.class);
 
-  /// The banner's maximum width, as a fraction of its parent's width. The rest is left for the top
-  /// node.
-  private static final double MAX_WIDTH_FRACTION = 0.45;
+  /// The share of the available width that the banner may take. The rest is left for the steps.
+  private static final double MAX_WIDTH_FRACTION = 0.35;
 
   private static final String BEFORE_DATE = " · ";
 
   private final Sessions sessions;
   private final Timeline timeline;
+  private final ObservableDoubleValue room;
   private final Label label = new Label();
   private final Button leave = new Button();
   private String wholeText = "";
 
-  public HistoryBanner(Timeline timeline, PulseListeners pulses, Sessions sessions) {
+  /// @param room the width that the banner shares with the steps
+  public HistoryBanner(
+      Timeline timeline, PulseListeners pulses, Sessions sessions, ObservableDoubleValue room) {
+    this.room = room;
     this.sessions = sessions;
     this.timeline = timeline;
     setId("pastBanner");
     getStyleClass().add("past-banner");
+    setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     var icon = FormControls.icon("past-icon");
     label.setId("pastWords");
@@ -43,17 +47,16 @@ public final class HistoryBanner extends HBox {
     leave.setOnAction(event -> leave());
     getChildren().addAll(icon, label, leave);
     setVisible(false);
-    // Resizing the parent does not otherwise recompute the preferred width.
-    parentProperty().flatMap(around -> ((Region) around).widthProperty()).subscribe(width -> fit());
+    managedProperty().bind(visibleProperty());
+    room.subscribe((_, _) -> fit());
+    label.fontProperty().subscribe((_, _) -> wholeText = ""); // fit again in the next frame
     pulses.add(this::onFrame);
   }
 
   @Override
   protected double computePrefWidth(double height) {
     var wanted = super.computePrefWidth(height);
-    return getParent() instanceof Region around && around.getWidth() > 0
-        ? Math.min(wanted, MAX_WIDTH_FRACTION * around.getWidth())
-        : wanted;
+    return timeline.isRecording() ? Math.min(wanted, MAX_WIDTH_FRACTION * room.get()) : wanted;
   }
 
   private void onFrame(ShownMoment showing) {
@@ -88,7 +91,7 @@ public final class HistoryBanner extends HBox {
   }
 
   private boolean isTruncated() {
-    return computePrefWidth(-1) < super.computePrefWidth(-1);
+    return super.computePrefWidth(-1) > MAX_WIDTH_FRACTION * room.get();
   }
 
   private String text(ShownMoment showing) {

@@ -6,7 +6,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.inspector.view.InspectorPane;
 import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.spacetime.SpaceTimeView;
+import hearsay.ui.model.settings.StageView;
 import java.util.Collection;
 import javafx.scene.input.KeyCode;
 
@@ -93,7 +93,7 @@ final class HistoryChapter {
     driver.showUpdate(3);
     driver.until("the middle update is shown", now -> !driver.isLive() && acknowledged(now) == 3);
     driver.robot().clickSelectedRow();
-    driver.robot().click("tab-spaceTime");
+    driver.showStage(StageView.BOTH);
     driver.capture("22-space-time");
     driver.captureDark("22-space-time");
     driver.robot().clickButton(Texts.of(InspectorPane.class).get("do.causality"));
@@ -109,10 +109,10 @@ final class HistoryChapter {
     driver.until(
         "the path of the update is highlighted",
         now -> driver.highlight() instanceof SelectionState.Highlight.Trace);
-    driver.robot().clickButton(Texts.of(SpaceTimeView.class).get("fit"));
     driver.capture("24-rumour");
     driver.captureDark("24-rumour");
     driver.robot().type(KeyCode.ESCAPE);
+    driver.showStage(StageView.GRAPH);
   }
 
   private void askWhy() {

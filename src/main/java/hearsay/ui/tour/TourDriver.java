@@ -12,6 +12,7 @@ import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.selection.SelectionState;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabWindow;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -182,6 +183,10 @@ final class TourDriver {
   /// Removes a caption that would distract from the next pictures.
   void clearCaption() {
     FxThread.run(() -> viewModel().captions().clear());
+  }
+
+  void showStage(StageView view) {
+    FxThread.run(() -> viewModel().appearance().stageProperty().set(view));
   }
 
   void startOver() {

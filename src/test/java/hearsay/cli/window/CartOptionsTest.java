@@ -107,7 +107,8 @@ class CartOptionsTest {
     var cluster =
         new LabSettings.Nodes(8, saved, first.cluster().topology(), 0, saved.supportsLog());
     var start =
-        new LabSettings.Start(first.level(), null, false, first.size(), cluster, first.sight());
+        new LabSettings.Start(
+            first.level(), first.stage(), null, false, first.size(), cluster, first.sight());
 
     var settings =
         LabOptions.of(

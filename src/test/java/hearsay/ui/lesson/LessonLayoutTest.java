@@ -12,7 +12,7 @@ import hearsay.ui.OnFx;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.settings.PaneChoice.Maximized;
+import hearsay.ui.model.settings.StageView;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
@@ -45,13 +45,32 @@ class LessonLayoutTest {
   }
 
   @Test
-  void diagramIsMaximisedOnlyDuringItsLesson() {
+  void diagramIsShownOnlyDuringItsLesson() {
+    var stage = model.appearance().stageProperty();
+    stage.set(StageView.BOTH);
+
     play("happens-before");
-    assertThat(model.panes().maximizedProperty().get()).isEqualTo(Maximized.BOTTOM);
+    assertThat(stage.get()).isEqualTo(StageView.DIAGRAM);
+    assertThat(model.appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
 
     play("corner");
-    assertThat(model.panes().maximizedProperty().get()).isEqualTo(Maximized.NONE);
-    assertThat(model.appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
+    assertThat(stage.get()).isEqualTo(StageView.BOTH);
+  }
+
+  @Test
+  void aLessonAboutTheGraphShowsItUntilItCloses() {
+    var stage = model.appearance().stageProperty();
+    stage.set(StageView.DIAGRAM);
+
+    play("corner");
+    assertThat(stage.get()).isEqualTo(StageView.GRAPH);
+
+    onFx(
+        () -> {
+          model.lessons().close();
+          return true;
+        });
+    assertThat(stage.get()).isEqualTo(StageView.DIAGRAM);
   }
 
   @Test

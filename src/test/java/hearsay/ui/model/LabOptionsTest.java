@@ -9,6 +9,7 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.GraphViewport;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,7 @@ class LabOptionsTest {
     var wanted =
         new LabSettings.Start(
             DetailLevel.EXPLORE,
+            StageView.DIAGRAM,
             false,
             false,
             LabSettings.DEFAULT.start().size(),

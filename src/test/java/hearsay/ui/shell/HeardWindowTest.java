@@ -13,6 +13,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.StageView;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,12 +38,13 @@ class HeardWindowTest {
     lab.fillScreen();
     lab.run(
         () -> {
+          lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
           lab.viewModel().panes().rightProperty().set(true);
           lab.viewModel().panes().bottomProperty().set(true);
         });
     var nameless = new TreeSet<String>();
 
-    for (var tab : List.of("spaceTime", "values", "traffic", "events", "inspector", "faults")) {
+    for (var tab : List.of("values", "traffic", "events", "inspector", "faults")) {
       lab.click("#tab-" + tab);
       lab.run(() -> look(lab.stage().getScene().getRoot(), tab, nameless));
     }
@@ -90,6 +92,7 @@ class HeardWindowTest {
   @Test
   void chartAndDiagramAreWalkedByArrowsAndSayWhereOneIs() {
     var heard = new CopyOnWriteArrayList<String>();
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.BOTH));
     lab.click("#plus-n1");
     lab.untilWords(VERDICT.text("converged", 1));
     lab.run(() -> SpokenFeedback.install(lab.window(), heard::add));

@@ -9,7 +9,7 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.Clipped;
 import hearsay.ui.Untranslated;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.settings.PaneChoice;
+import hearsay.ui.model.settings.StageView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +45,7 @@ class LanguageOnScreenTest {
     lab.fillScreen();
     lab.run(
         () -> {
+          lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
           lab.viewModel().panes().rightProperty().set(true);
           lab.viewModel().panes().bottomProperty().set(true);
         });
@@ -52,7 +53,7 @@ class LanguageOnScreenTest {
     lab.run(() -> lab.viewModel().appearance().setLanguage(Language.PSEUDO.toLanguageTag()));
     lab.click("#plus-n1"); // what was said before stays as it was
 
-    for (var tab : List.of("spaceTime", "values", "traffic", "events", "inspector", "faults")) {
+    for (var tab : List.of("values", "traffic", "events", "inspector", "faults")) {
       lab.click("#tab-" + tab);
       lab.until(() -> plain().isEmpty());
     }
@@ -94,11 +95,13 @@ class LanguageOnScreenTest {
     see("a node", () -> model.selection().selectedNodeProperty().set("n1"));
     see("the past", model.steps()::back);
     lab.run(model.timeline()::backToLive);
-    lab.run(() -> model.panes().toggleMaximized(PaneChoice.Maximized.BOTTOM));
-    for (var tab : List.of("values", "traffic", "events", "spaceTime")) {
+    for (var tab : List.of("values", "traffic", "events")) {
       see(tab, () -> press("#tab-" + tab));
     }
-    lab.run(model.panes()::restoreLayout);
+    lab.run(() -> press("#tab-events"));
+    see("both", () -> looks.stageProperty().set(StageView.BOTH));
+    see("diagram", () -> looks.stageProperty().set(StageView.DIAGRAM));
+    lab.run(() -> looks.stageProperty().set(StageView.GRAPH));
     see("lecture", () -> looks.levelProperty().set(DetailLevel.LECTURE));
     for (var panel : List.of("why", "partition", "help")) {
       see(panel, () -> press("#" + panel));

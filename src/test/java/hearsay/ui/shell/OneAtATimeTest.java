@@ -38,20 +38,20 @@ class OneAtATimeTest {
 
   @Test
   @Tag("long")
-  void aTabChosenWhereLargeTextLeavesNoRoomForItGetsTheWindow() {
+  void aTabOpensAndClosesEvenWithLargeText() {
     lab.run(
         () -> {
           lab.stage().setWidth(1280);
           lab.stage().setHeight(780);
         });
     lab.robot().type(KeyCode.P);
-    lab.until(() -> lab.isShown("#tab-values") && !lab.isShown("#diagram"));
+    lab.until(() -> lab.isShown("#tab-values") && !lab.isShown("#valuesChart"));
 
     lab.click("#tab-values");
 
-    lab.until(() -> !lab.isShown("#graph") && lab.isInside("#valuesChart"));
-    lab.robot().type(KeyCode.ESCAPE);
-    lab.until(() -> lab.isShown("#graph"));
+    lab.until(() -> lab.isShown("#graph") && lab.isInside("#valuesChart"));
+    lab.click("#tab-values");
+    lab.until(() -> !lab.isShown("#valuesChart"));
   }
 
   @Test

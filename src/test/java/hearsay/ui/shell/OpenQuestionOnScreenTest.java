@@ -14,6 +14,7 @@ import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState.Highlight;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
@@ -161,11 +162,11 @@ class OpenQuestionOnScreenTest {
         .orElseThrow();
   }
 
-  /// Brings back the graph, as Esc does, and waits for its cards.
+  /// Brings back the graph and waits for its cards.
   private void untilVectorsShown(boolean isShown) {
     lab.until(
         () -> {
-          lab.viewModel().panes().restoreLayout();
+          lab.viewModel().appearance().stageProperty().set(StageView.GRAPH);
           return lab.isShown("#node-n1") && lab.isShown(".vector-entry") == isShown;
         });
   }

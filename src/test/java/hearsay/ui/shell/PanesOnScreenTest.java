@@ -8,6 +8,7 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.PaneSizes;
+import hearsay.ui.model.settings.StageView;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.geometry.Point2D;
@@ -48,25 +49,13 @@ class PanesOnScreenTest {
   }
 
   @Test
-  void theDiagramTakesTheWindowUntilEscapeOrUntilThereIsAQuestion() {
-    lab.robot().type(KeyCode.F);
-    lab.until(() -> !lab.isShown("#graph") && lab.isInside("#diagram"));
-    lab.robot().type(KeyCode.ESCAPE);
-    lab.until(() -> lab.isShown("#graph"));
-
-    lab.robot().type(KeyCode.F);
-    lab.until(() -> !lab.isShown("#graph"));
-    lab.increment();
-    lab.run(() -> lab.viewModel().choice().askToEndRun(() -> {}));
-    lab.until(() -> lab.isShown("#graph"));
-  }
-
-  @Test
   void onlyTheChosenTabIsInTheWindow() {
+    lab.click("#tab-traffic");
+    lab.until(() -> lab.isShown("#trafficChart"));
     lab.click("#tab-values");
     lab.until(() -> lab.isShown("#valuesChart"));
 
-    assertThat(lab.robot().lookup("#spaceTimeView").tryQuery()).isEmpty();
+    assertThat(lab.robot().lookup("#trafficChart").tryQuery()).isEmpty();
   }
 
   @Test
@@ -102,6 +91,7 @@ class PanesOnScreenTest {
 
   @Test
   void dividersAreDraggedButNoPaneIsLostByIt() {
+    lab.click("#tab-values");
     lab.until(() -> lab.isInside("#rightDivider") && lab.isInside("#bottomDivider"));
     var panes = lab.viewModel().panes();
     var height = lab.onFx(() -> ((Region) lab.node("#timeline")).getHeight());
@@ -115,7 +105,7 @@ class PanesOnScreenTest {
     lab.until(() -> panes.rightWidthProperty().get() == PaneSizes.MIN_RIGHT_WIDTH);
     assertThat(lab.isInside("#rightPane")).isTrue();
     dragBy("#bottomDivider", 0, 300);
-    lab.until(() -> panes.bottomHeightProperty().get() == LabSettings.Panes.MIN_SIDE);
+    lab.until(() -> panes.bottomHeightProperty().get() == PaneSizes.MIN_BOTTOM_HEIGHT);
     assertThat(lab.isInside("#scrubber")).isTrue();
   }
 
@@ -163,7 +153,7 @@ class PanesOnScreenTest {
   @Test
   void aWindowWithUnsavedNotesStaysWhenItIsToldToCloseAndShowsItsQuestion() {
     lab.run(() -> lab.viewModel().timeline().bookmarkModel().put(1, "look here"));
-    lab.robot().type(KeyCode.F);
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.DIAGRAM));
     lab.until(() -> !lab.isShown("#graph"));
 
     lab.run(

@@ -9,6 +9,7 @@ import hearsay.journal.importer.SessionLoader;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.SettingsFile;
+import hearsay.ui.model.settings.StageView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ class ReleasedFilesOnScreenTest {
     var stored = new RowOrder(List.of("n2", "n1"), Set.of("n1"), Set.of("n3"));
     var sessions = lab.viewModel().sessions();
     var rowOrder = lab.viewModel().selection().rowOrderProperty();
-    lab.click("#tab-spaceTime");
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.DIAGRAM));
 
     lab.run(() -> sessions.open(RELEASE.resolve("every-event.hearsay")));
     lab.until(() -> rowOrder.get().equals(stored));

@@ -40,11 +40,11 @@ class UnsavedLayoutTest {
     var saver = saver(file);
 
     lab.run(() -> lab.viewModel().lessons().start(lesson));
-    lab.until(() -> panes.bottomProperty().get() && panes.bottomTabProperty().get() == 0);
+    lab.until(() -> lab.isShown("#diagram"));
     lab.run(saver::close);
 
     assertThat(lab.onFx(panes::saved)).isEqualTo(new LabSettings.Panes(true, false, 400, 300, 2));
-    assertThat(file.load().settings().panes()).isEqualTo(LabSettings.Panes.DEFAULT);
+    assertThat(file.load().settings()).isEqualTo(LabSettings.DEFAULT);
   }
 
   private SettingsSaver saver(SettingsFile file) {

@@ -111,7 +111,7 @@ class WindowTest {
   private double graphHeight() {
     lab.stage().getScene().getRoot().applyCss();
     lab.stage().getScene().getRoot().layout();
-    return lab.node("#graphArea").getLayoutBounds().getHeight();
+    return lab.node("#stage").getLayoutBounds().getHeight();
   }
 
   @Test

@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabOnScreen;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import java.util.Objects;
@@ -33,7 +34,7 @@ class LabelsOnScreenTest {
     lab.run(() -> model.sessions().show(session, "story"));
     var journal = session.journal();
     lab.run(() -> model.timeline().seekTo(journal.entry(journal.end() - 1)));
-    lab.click("#wholePane");
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.DIAGRAM));
     lab.until(() -> lab.isShown("#diagramLabels"));
 
     lab.run(

@@ -6,6 +6,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Arrow;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PartitionDiagramTest {
   @Test
@@ -20,5 +22,17 @@ class PartitionDiagramTest {
         .hasSize(2)
         .allMatch(it -> it.x2() > band.x1() && it.x2() < band.x2());
     assertThat(Figures.texts(frame)).anyMatch(it -> it.contains("n1 n4 n5 | n2 n3"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "split n1 n2 | n3 n4; n1+1; crash n2; n3+1; restart n2; n1+1; heal everything, 1",
+    "split n1 n2 n3 | n4; n1+1; crash n4; n3+1; restart n4; n1+1; heal everything, 1",
+    "split n1 n2 | n3 n4; n1+1; crash n2; heal everything; n1+1; split n1 | n3 n4; n3+1, 2"
+  })
+  void aCrashDoesNotSplitTheBand(String steps, int bands) throws Exception {
+    var frame = Figures.frame(Figures.record(Rule.PN, "nodes 4; " + steps), EventLabels.NONE);
+
+    assertThat(frame.bands()).hasSize(bands);
   }
 }

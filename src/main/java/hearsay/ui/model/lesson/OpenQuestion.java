@@ -21,7 +21,7 @@ public final class OpenQuestion {
   private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper setupHidden = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper statusHidden = new ReadOnlyBooleanWrapper();
-  private final ReadOnlyBooleanWrapper historyHidden = new ReadOnlyBooleanWrapper();
+  private final ReadOnlyBooleanWrapper diagramHidden = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper stateHidden = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<Optional<EventLabels>> labels =
       new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -36,14 +36,18 @@ public final class OpenQuestion {
     return open.getReadOnlyProperty();
   }
 
+  public boolean isLessonPlaying() {
+    return playing.isPresent();
+  }
+
   public boolean isOpen() {
     return open.get();
   }
 
-  /// Whether the bottom pane is hidden. It is while a question is open, unless the lesson asks
-  /// about the space–time diagram.
-  public ReadOnlyBooleanProperty historyHiddenProperty() {
-    return historyHidden.getReadOnlyProperty();
+  /// Whether the space–time diagram is hidden. It is while a question is open, unless the lesson
+  /// asks about the diagram.
+  public ReadOnlyBooleanProperty diagramHiddenProperty() {
+    return diagramHidden.getReadOnlyProperty();
   }
 
   /// Whether the status and the verdicts on a partition's sides are hidden. They are hidden while a
@@ -127,7 +131,7 @@ public final class OpenQuestion {
     playing = view instanceof View.Playing(var lesson, _) ? Optional.of(lesson) : Optional.empty();
     open.set(setupHidden.get() || page.awaitsAnswer());
     var needsDiagram = playing.filter(it -> it.figure() == Lesson.Figure.SPACE_TIME).isPresent();
-    historyHidden.set(setupHidden.get() || (open.get() && !needsDiagram));
+    diagramHidden.set(setupHidden.get() || (open.get() && !needsDiagram));
     stateHidden.set(setupHidden.get() || (open.get() && needsDiagram));
     labels.set(open.get() ? Optional.of(page.labels().orElse(EventLabels.NONE)) : Optional.empty());
     statusHidden.set(open.get() || page.hidesStatus());

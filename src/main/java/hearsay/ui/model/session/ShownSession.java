@@ -9,6 +9,7 @@ import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.StageView;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -18,6 +19,7 @@ import java.util.Map;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.collections.ObservableMap;
+import javafx.util.Subscription;
 
 /// The window state that a recording stores: journal, bookmarks, node positions and row order.
 /// Closing a recording restores the running cluster's window state. Application thread only.
@@ -29,6 +31,7 @@ public final class ShownSession {
   private final ObservableMap<String, double[]> positions;
   private final ObjectProperty<RowOrder> rowOrder;
   private final LocalizedProperty recording = new LocalizedProperty();
+  private Subscription traceView = Subscription.EMPTY;
 
   public ShownSession(
       Timeline timeline,
@@ -76,11 +79,16 @@ public final class ShownSession {
     }
     rowOrder.set(now.rows());
     now.title().ifPresentOrElse(recording::set, recording::clear);
+    // An imported trace is opened for its diagram.
+    traceView.unsubscribe();
+    var stage = appearance.stageProperty();
+    var needsDiagram = now.journal().latest().isTraced() && !stage.get().hasDiagram();
+    traceView = needsDiagram ? StageView.DIAGRAM.override(stage) : Subscription.EMPTY;
   }
 
   /// Switches to the Explore detail level if the current level is Lecture, which has no timeline. A
   /// story, or a run that waits at its start, stays there, because the timeline would give away its
-  /// ending. An imported trace is opened for its diagram.
+  /// ending. An imported trace has no ending to give away.
   void ensureTimelineVisible() {
     var isPresented =
         timeline.isStory()

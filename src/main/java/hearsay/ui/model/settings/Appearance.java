@@ -67,6 +67,7 @@ public final class Appearance {
 
   private void load(LabSettings settings) {
     level.set(settings.start().level());
+    stage.set(settings.start().stage());
     dark.chosen.set(settings.start().isDark());
     projector.set(settings.start().isProjector());
     viewport.set(settings.start().sight());
@@ -90,7 +91,6 @@ public final class Appearance {
     load(LabSettings.DEFAULT);
     setKeys(KeyChoice.DEFAULT);
     hidden.set(Set.of());
-    stage.set(StageView.GRAPH);
     allMessages.set(false);
   }
 
@@ -182,6 +182,7 @@ public final class Appearance {
 
   public void show(WindowPreset preset) {
     level.set(preset.start().level());
+    stage.set(preset.start().stage());
     dark.chosen.set(preset.start().isDark());
     projector.set(preset.start().isProjector());
     hidden.set(preset.hidden());

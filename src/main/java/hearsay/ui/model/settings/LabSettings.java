@@ -38,6 +38,7 @@ public record LabSettings(
       new LabSettings(
           new Start(
               DetailLevel.LECTURE,
+              StageView.GRAPH,
               null,
               false,
               new WindowSize(1280, 800),
@@ -53,6 +54,7 @@ public record LabSettings(
   /// follows the operating system.
   public record Start(
       DetailLevel level,
+      StageView stage,
       @Nullable Boolean isDark,
       boolean isProjector,
       WindowSize size,
@@ -61,11 +63,11 @@ public record LabSettings(
     public Start {
       check(
           level != null && size != null && cluster != null, "level, size and cluster are required");
-      check(sight != null, "sight is required");
+      check(stage != null && sight != null, "stage and sight are required");
     }
 
     public Start withDark(@Nullable Boolean dark) {
-      return new Start(level, dark, isProjector, size, cluster, sight);
+      return new Start(level, stage, dark, isProjector, size, cluster, sight);
     }
   }
 
@@ -146,7 +148,7 @@ public record LabSettings(
   /// The state of the right and bottom panes. Sizes are pixels at normal text size, from
   /// [#MIN_SIDE] to [#MAX_SIDE].
   ///
-  /// @param bottomTab zero-based tab index
+  /// @param bottomTab the open tab: 1 for values, 2 for traffic, 3 for events, or [#NO_TAB]
   /// @param filters search texts for the event list, by name; the window only reads them
   public record Panes(
       boolean isRightShown,
@@ -159,7 +161,12 @@ public record LabSettings(
 
     public static final double MAX_SIDE = 4_000;
 
-    public static final Panes DEFAULT = new Panes(true, true, 344, 264, 0);
+    /// Only the timeline slider is shown. In files without a stage, this is the diagram's tab.
+    public static final int NO_TAB = 0;
+
+    private static final int LAST_TAB = 3;
+
+    public static final Panes DEFAULT = new Panes(true, true, 344, 264, NO_TAB);
 
     public Panes(
         boolean isRightShown,
@@ -170,6 +177,13 @@ public record LabSettings(
       this(isRightShown, isBottomShown, rightWidth, bottomHeight, bottomTab, Map.of());
     }
 
+    /// Returns the stage for a file that names none. Such a file asks for the diagram through its
+    /// tab, which was visible only in Explore.
+    StageView impliedStage(DetailLevel level) {
+      var showsDiagram = level != DetailLevel.LECTURE && isBottomShown && bottomTab == NO_TAB;
+      return showsDiagram ? StageView.BOTH : StageView.GRAPH;
+    }
+
     Panes withFilters(Map<String, String> kept) {
       return new Panes(isRightShown, isBottomShown, rightWidth, bottomHeight, bottomTab, kept);
     }
@@ -178,7 +192,7 @@ public record LabSettings(
       filters = Map.copyOf(filters);
       check(rightWidth >= MIN_SIDE && rightWidth <= MAX_SIDE, "rightWidth is out of range");
       check(bottomHeight >= MIN_SIDE && bottomHeight <= MAX_SIDE, "bottomHeight is out of range");
-      check(bottomTab >= 0 && bottomTab < PaneChoice.BOTTOM_TABS, "bottomTab is out of range");
+      check(bottomTab >= NO_TAB && bottomTab <= LAST_TAB, "bottomTab is out of range");
     }
   }
 

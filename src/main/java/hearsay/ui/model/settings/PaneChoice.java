@@ -10,7 +10,6 @@ import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleIntegerProperty;
@@ -19,15 +18,10 @@ import javafx.beans.property.SimpleObjectProperty;
 /// Visibility and preferred sizes of the right and bottom panes. The Lecture level has no panes.
 /// Application thread only.
 public final class PaneChoice {
-  /// The number of tabs in the bottom pane: space–time, values, traffic and events.
-  static final int BOTTOM_TABS = 4;
-
   private final ReadOnlyObjectProperty<DetailLevel> level;
   private final BooleanProperty right = new SimpleBooleanProperty();
   private final BooleanProperty bottom = new SimpleBooleanProperty();
   private final BooleanProperty cramped = new SimpleBooleanProperty();
-  private final BooleanProperty bottomCollapsed = new SimpleBooleanProperty();
-  private final BooleanProperty bottomTabRequested = new SimpleBooleanProperty();
   private final DoubleProperty rightWidth = new SimpleDoubleProperty();
   private final DoubleProperty bottomHeight = new SimpleDoubleProperty();
   private final IntegerProperty rightTab = new SimpleIntegerProperty();
@@ -35,25 +29,16 @@ public final class PaneChoice {
   private final ObjectProperty<EventLabels> diagramLabels =
       new SimpleObjectProperty<>(EventLabels.NONE);
   private final Map<String, String> filters;
-  private final ReadOnlyObjectWrapper<Maximized> maximized =
-      new ReadOnlyObjectWrapper<>(Maximized.NONE);
-  private final BooleanExpression rightVisible =
-      right.and(cramped.not().or(maximized.isEqualTo(Maximized.RIGHT)));
+
+  /// Whether the right pane is shown although the window is too narrow for it.
+  private final BooleanProperty rightForced = new SimpleBooleanProperty();
+
+  private final BooleanExpression rightVisible = right.and(cramped.not().or(rightForced));
 
   /// The layout to save: the user's own choices, without those of presets and lessons.
   private final ObjectProperty<LabSettings.Panes> saved;
 
   private boolean isTemporary;
-
-  public enum Maximized {
-    NONE,
-    GRAPH,
-    BOTTOM,
-    /// The bottom pane takes the whole height, beside the graph.
-    BESIDE,
-    /// The right pane is shown even if it leaves too little space for the graph.
-    RIGHT
-  }
 
   public PaneChoice(LabSettings settings, ReadOnlyObjectProperty<DetailLevel> level) {
     this.level = level;
@@ -62,9 +47,7 @@ public final class PaneChoice {
     saved = new SimpleObjectProperty<>(toSettings());
     Stream.of(right, bottom, rightWidth, bottomHeight, bottomTab)
         .forEach(property -> property.subscribe((_, _) -> onChange(property)));
-    Stream.of(level, right, bottom).forEach(any -> any.addListener(changed -> restoreLayout()));
-    cramped.subscribe(
-        () -> maximized.set(maximized.get() == Maximized.RIGHT ? Maximized.NONE : maximized.get()));
+    Stream.of(level, right, cramped).forEach(any -> any.subscribe((_, _) -> restoreLayout()));
   }
 
   private void onChange(Observable changed) {
@@ -108,9 +91,6 @@ public final class PaneChoice {
     rightWidth.set(Math.max(remembered.rightWidth(), PaneSizes.MIN_RIGHT_WIDTH));
     bottomHeight.set(remembered.bottomHeight());
     bottomTab.set(remembered.bottomTab());
-    bottomTabRequested.set(
-        remembered.bottomTab() != LabSettings.Panes.DEFAULT.bottomTab()
-            || remembered.bottomHeight() != LabSettings.Panes.DEFAULT.bottomHeight());
   }
 
   public Stream<Observable> savedProperties() {
@@ -122,6 +102,7 @@ public final class PaneChoice {
     load(LabSettings.Panes.DEFAULT);
     remember(LabSettings.Panes.DEFAULT);
     rightTab.set(0);
+    diagramLabels.set(EventLabels.NONE);
   }
 
   /// Whether the inspector pane is enabled; ignored at the Lecture detail level.
@@ -153,7 +134,7 @@ public final class PaneChoice {
     return rightTab;
   }
 
-  /// The zero-based index of the bottom pane's selected tab.
+  /// The bottom pane's open tab; see [LabSettings.Panes#bottomTab].
   public IntegerProperty bottomTabProperty() {
     return bottomTab;
   }
@@ -173,7 +154,7 @@ public final class PaneChoice {
     return cramped;
   }
 
-  /// Whether the right pane is enabled and either fits or is maximised.
+  /// Whether the right pane is enabled and either fits or was asked for.
   public BooleanExpression rightVisible() {
     return rightVisible;
   }
@@ -181,59 +162,32 @@ public final class PaneChoice {
   public void toggleRight() {
     if (cramped.get()) {
       right.set(true);
-      toggleMaximized(Maximized.RIGHT);
+      rightForced.set(!rightForced.get());
     } else {
       right.set(!right.get());
     }
   }
 
-  /// Opens the right pane at a tab, even if that leaves little space for the graph.
+  /// Opens the right pane at a tab, even if that leaves little space for the stage.
   public void showRightTab(int index) {
     rightTab.set(index);
     right.set(true);
-    maximized.set(cramped.get() && allowed().get() ? Maximized.RIGHT : Maximized.NONE);
+    rightForced.set(cramped.get() && allowed().get());
   }
 
-  /// Opens the bottom pane at a tab, and maximises the pane if the tab would not fit otherwise.
-  public void showBottomTab(int index) {
-    bottomTab.set(index);
-    bottomTabRequested.set(true);
+  public void showBottomTab(int tab) {
+    bottomTab.set(tab);
     bottom.set(true);
-    maximized.set(bottomCollapsed.get() && allowed().get() ? Maximized.BOTTOM : Maximized.NONE);
-  }
-
-  /// Whether the user has chosen a tab or height for the bottom pane. Until then, projector mode
-  /// shows only the timeline slider.
-  public BooleanProperty bottomTabRequestedProperty() {
-    return bottomTabRequested;
-  }
-
-  /// Whether the bottom pane has space only for the timeline slider. Set by the view.
-  public BooleanProperty bottomCollapsedProperty() {
-    return bottomCollapsed;
   }
 
   public void toggleBottom() {
     bottom.set(!bottom.get());
   }
 
-  public ReadOnlyObjectProperty<Maximized> maximizedProperty() {
-    return maximized.getReadOnlyProperty();
-  }
-
-  /// Maximises or restores a part of the window. No part can be maximised at the Lecture level.
-  public void toggleMaximized(Maximized part) {
-    var next = maximized.get() == part || !allowed().get() ? Maximized.NONE : part;
-    if (next == Maximized.BOTTOM || next == Maximized.BESIDE) {
-      bottom.set(true);
-    }
-    maximized.set(next);
-  }
-
-  /// Restores the normal layout, and returns whether a part was maximised.
+  /// Closes the right pane if the window is too narrow for it, and returns whether it was open.
   public boolean restoreLayout() {
-    var was = maximized.get() != Maximized.NONE;
-    maximized.set(Maximized.NONE);
+    var was = rightForced.get();
+    rightForced.set(false);
     return was;
   }
 

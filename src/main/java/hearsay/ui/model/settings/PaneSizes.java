@@ -1,9 +1,8 @@
 package hearsay.ui.model.settings;
 
-/// The pane sizes in pixels. When the graph lacks space, the right pane collapses completely and
-/// the bottom pane shrinks to the height of the timeline slider.
-public record PaneSizes(double rightWidth, double bottomHeight) {
-  /// Minimum size of the graph and status area, at normal text size.
+/// The sizes of the panes around the stage, in pixels. `zoom` is the text scale.
+public final class PaneSizes {
+  /// Minimum size of the stage and the message bar, at normal text size.
   private static final double MIN_GRAPH_WIDTH = 480;
 
   private static final double MIN_GRAPH_HEIGHT = 420;
@@ -14,39 +13,34 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
   /// Extra width for the graph in projector mode, where it must be legible from a distance.
   public static final double PROJECTOR_GRAPH_WIDTH = 160;
 
-  /// The largest share of the height that the bottom pane takes until the user resizes it.
-  public static final double DEFAULT_BOTTOM_SHARE = 1.0 / 3;
-
   public static final double MIN_RIGHT_WIDTH = 240;
 
-  static final double MIN_TAB_HEIGHT = 84;
+  /// The least height of the bottom pane with an open tab, at normal text size.
+  public static final double MIN_BOTTOM_HEIGHT = 170;
 
-  /// Divides the area below the toolbar among the panes. A pane with preferred size 0 is hidden.
+  /// The largest share of the width that the right pane takes in a window too narrow for it.
+  private static final double MAX_RIGHT_SHARE = 0.6;
+
+  private PaneSizes() {}
+
+  /// Returns the width of the right pane, which shrinks to its minimum for the sake of the stage.
   ///
-  /// @param scrubber the height of the part of the bottom pane that never collapses
-  /// @param zoom the text scale
-  public static PaneSizes of(
-      double width,
-      double height,
-      double wantedRight,
-      double wantedBottom,
-      double scrubber,
-      double zoom) {
-    return new PaneSizes(
-        wantedRight == 0
-            ? 0
-            : right(width - MIN_GRAPH_WIDTH * zoom, wantedRight * growth(zoom), zoom),
-        wantedBottom == 0
-            ? 0
-            : bottom(
-                height - MIN_GRAPH_HEIGHT * growth(zoom),
-                wantedBottom * growth(zoom),
-                scrubber,
-                zoom));
+  /// @param width the width of the window's area for the stage and the pane
+  /// @param reserved the width that the stage needs beyond its usual minimum
+  public static double right(double width, double reserved, double wanted, double zoom) {
+    var min = Math.min(MIN_RIGHT_WIDTH * zoom, MAX_RIGHT_SHARE * width);
+    var available = width - reserved - MIN_GRAPH_WIDTH * zoom;
+    return Math.floor(Math.max(min, Math.min(wanted * growth(zoom), available)));
+  }
+
+  /// Returns the height of the bottom pane with an open tab, which shrinks in the same way.
+  public static double bottom(double height, double wanted, double zoom) {
+    var given = Math.min(wanted, height / growth(zoom) - MIN_GRAPH_HEIGHT);
+    return Math.floor(Math.min(Math.max(MIN_BOTTOM_HEIGHT, given) * growth(zoom), height / 2));
   }
 
   /// Returns the factor by which the panes grow at a text scale. They grow more slowly than the
-  /// text, so that the graph keeps most of the window.
+  /// text, so that the stage keeps most of the window.
   public static double growth(double zoom) {
     return Math.min(zoom, (1 + zoom) / 2);
   }
@@ -60,15 +54,5 @@ public record PaneSizes(double rightWidth, double bottomHeight) {
   /// Whether this width is too small for both the graph and the right pane.
   public static boolean isCramped(double width, double zoom) {
     return width < (MIN_GRAPH_WIDTH + MIN_RIGHT_WIDTH) * zoom;
-  }
-
-  private static double right(double available, double wanted, double zoom) {
-    var min = MIN_RIGHT_WIDTH * zoom;
-    return available < min ? 0 : Math.floor(Math.clamp(wanted, min, available));
-  }
-
-  private static double bottom(double available, double wanted, double scrubber, double zoom) {
-    var given = Math.min(wanted, available);
-    return given < scrubber + MIN_TAB_HEIGHT * zoom ? scrubber : Math.floor(given);
   }
 }

@@ -30,6 +30,7 @@ record PresetText(Map<String, Line> entries) {
   private static final List<String> NAMES =
       List.of(
           "level",
+          "stage",
           "projector",
           "dark",
           "inspector",
@@ -49,7 +50,9 @@ record PresetText(Map<String, Line> entries) {
   /// Matches a trailing comment, but not the `#` in a file name such as `week #3.yaml`.
   private static final Pattern COMMENT = Pattern.compile("(^| )#(?!\\d[^#]*\\.ya?ml).*");
 
+  /// The bottom pane's tabs by number. For the first, see [Panes#impliedStage].
   private static final List<String> TABS = List.of("space-time", "values", "traffic", "events");
+
   private static final double SECOND_NANOS = 1e9;
   private static final double LONGEST_HOP = PaceScale.SLOWEST_NANOS / SECOND_NANOS;
 
@@ -146,20 +149,25 @@ record PresetText(Map<String, Line> entries) {
 
   private WindowPreset preset() {
     var first = LabSettings.DEFAULT.start();
-    return new WindowPreset(
-        new Start(
-            find("level").map(Line::level).orElse(first.level()),
-            find("dark").map(Line::isOn).orElse(null),
-            isOn("projector", false),
-            first.size(),
-            nodes(first.cluster()),
-            first.sight()),
+    var level = find("level").map(Line::level).orElse(first.level());
+    var tab = find("tab").map(line -> TABS.indexOf(line.oneOf(TABS, line.value())));
+    var panes =
         new Panes(
             isOn("inspector", true),
             isOn("timeline", true),
             Panes.DEFAULT.rightWidth(),
             Panes.DEFAULT.bottomHeight(),
-            find("tab").map(line -> TABS.indexOf(line.oneOf(TABS, line.value()))).orElse(0)),
+            tab.orElse(Panes.NO_TAB));
+    return new WindowPreset(
+        new Start(
+            level,
+            word("stage", tab.isPresent() ? panes.impliedStage(level) : first.stage()),
+            find("dark").map(Line::isOn).orElse(null),
+            isOn("projector", false),
+            first.size(),
+            nodes(first.cluster()),
+            first.sight()),
+        panes,
         find("hide").map(PresetText::parts).orElse(Set.of()),
         find("lesson").map(Line::value).orElse(""));
   }
@@ -236,10 +244,10 @@ record PresetText(Map<String, Line> entries) {
         """
         # %s
         level: %s
+        stage: %s
         projector: %s
         inspector: %s
         timeline: %s
-        tab: %s
         nodes: %d
         rule: %s
         topology: %s
@@ -249,10 +257,10 @@ record PresetText(Map<String, Line> entries) {
             .formatted(
                 TEXTS.get("preset.title"),
                 word(start.level()),
+                word(start.stage()),
                 yes(start.isProjector()),
                 yes(panes.isRightShown()),
                 yes(panes.isBottomShown()),
-                TABS.get(panes.bottomTab()),
                 nodes.count(),
                 nodes.rule().listedAs().keyword(),
                 word(nodes.topology()),
@@ -262,6 +270,7 @@ record PresetText(Map<String, Line> entries) {
     var isDark = start.isDark();
     return text
         + nodes.rule().deliveryOrder().map(order -> "delivery: " + word(order) + "\n").orElse("")
+        + (panes.bottomTab() == Panes.NO_TAB ? "" : "tab: " + TABS.get(panes.bottomTab()) + "\n")
         + (isDark == null ? "" : "dark: " + yes(isDark) + "\n")
         + (hidden.isEmpty() ? "" : "hide: " + String.join(", ", hidden) + "\n")
         + (preset.lesson().isEmpty() ? "" : "lesson: " + preset.lesson() + "\n");

@@ -105,6 +105,12 @@ final class SettingsJson {
         .retain(Stream.of(KeyCommand.values()).map(Enum::name).toList())
         .removeIf(JsonNode::isContainer);
     try {
+      var settings = MAPPER.treeToValue(tree, LabSettings.class);
+      if (file.path("start").has("stage") || !file.path("panes").has("bottomTab")) {
+        return settings;
+      }
+      var stage = settings.panes().impliedStage(settings.start().level());
+      tree.withObject("/start").put("stage", stage.name());
       return MAPPER.treeToValue(tree, LabSettings.class);
     } catch (JacksonException e) {
       if (e instanceof ValueInstantiationException

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// A window setup for one lecture, which can hide the controls that are not needed.
 ///
-/// @param start the level, theme, projector mode and cluster; its window size is ignored
+/// @param start the level, stage, theme, projector mode and cluster; its window size is ignored
 /// @param hidden the [#PARTS] to hide
 /// @param lesson the name or file of a lesson to open; empty for none
 public record WindowPreset(
@@ -101,6 +101,7 @@ public record WindowPreset(
     var begin =
         new LabSettings.Start(
             start.level(),
+            start.stage(),
             start.isDark(),
             start.isProjector(),
             remembered.start().size(),

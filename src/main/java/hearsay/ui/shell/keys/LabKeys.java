@@ -425,6 +425,7 @@ public final class LabKeys {
     if (owner instanceof Slider
         || panels.partitionShownProperty().get()
         || panels.helpShownProperty().get()
+        || !graph.isVisible()
         || FocusGuard.isWithin(owner, graph)
         || (isInPane(owner) && !event.getCode().isDigitKey())
         // The forwarded event passes through this filter again.
@@ -441,6 +442,7 @@ public final class LabKeys {
         && (node.getStyleClass().contains("right-pane")
             || node.getStyleClass().contains("lesson-pane")
             || node.getStyleClass().contains("timeline")
+            || node.getStyleClass().contains("space-time")
             || "question".equals(node.getId())
             || node.getStyleClass().contains("pane-divider")
             || isInPane(node.getParent()));

@@ -6,13 +6,10 @@ import hearsay.cluster.settings.Capability;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.KeyCommand;
-import hearsay.ui.model.settings.PaneChoice.Maximized;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.Shortcut;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
@@ -27,15 +24,9 @@ record PaneActions(LabViewModel lab, Stage stage) {
         toggle(KeyCommand.INSPECTOR, panes.rightVisible()::get, panes::toggleRight),
         toggle(KeyCommand.TIMELINE, panes.bottomProperty()::get, panes::toggleBottom),
         SEPARATOR,
-        bottomTab("tab.space_time", 0),
         bottomTab("tab.values", 1),
         bottomTab("tab.traffic", 2),
-        bottomTab("tab.events", 3),
-        SEPARATOR,
-        Action.of(KeyCommand.WHOLE, this::maximizeBottom).enabledIf(this::hasPanes),
-        Action.of("view.maximize_graph", () -> panes.toggleMaximized(Maximized.GRAPH))
-            .withKeys(Shortcut.of(KeyCommand.WHOLE).withShift(true))
-            .enabledIf(this::hasPanes));
+        bottomTab("tab.events", 3));
   }
 
   ActionGroup history() {
@@ -125,14 +116,5 @@ record PaneActions(LabViewModel lab, Stage stage) {
         handler.run();
       }
     };
-  }
-
-  /// Maximizes or restores the bottom pane, and focuses the diagram if the graph becomes hidden.
-  private void maximizeBottom() {
-    lab.panes().toggleMaximized(Maximized.BOTTOM);
-    layOut();
-    if (lab.panes().maximizedProperty().get() == Maximized.BOTTOM) {
-      Optional.ofNullable(stage.getScene().lookup("#diagram")).ifPresent(Node::requestFocus);
-    }
   }
 }

@@ -23,15 +23,13 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// A split layout for the graph, the right pane and the bottom pane. Dividers respond to the mouse
-/// and arrow keys, and panes collapse when the graph would become too small. JavaFX thread only.
+/// A split layout for the stage, the right pane and the bottom pane. Dividers respond to the mouse
+/// and arrow keys. The right pane collapses when the stage would become too narrow. JavaFX thread
+/// only.
 final class PaneContainer extends Region {
   private static final Texts TEXTS = Texts.of(PaneContainer.class);
 
   private static final double DIVIDER_WIDTH = 8;
-
-  /// The share of the width that the graph keeps when the bottom pane is beside it.
-  private static final double BESIDE_GRAPH_SHARE = 0.42;
 
   private static final double KEY_STEP = 16;
 
@@ -55,12 +53,11 @@ final class PaneContainer extends Region {
     getChildren().add(center);
     for (var dependency :
         List.of(
-            choice.rightProperty(),
+            choice.rightVisible(),
             choice.bottomProperty(),
             choice.rightWidthProperty(),
             choice.bottomHeightProperty(),
-            choice.maximizedProperty(),
-            choice.bottomTabRequestedProperty(),
+            choice.bottomTabProperty(),
             twinned,
             projector,
             predicting,
@@ -86,10 +83,7 @@ final class PaneContainer extends Region {
     var bottomDivider =
         divider(
             Orientation.HORIZONTAL,
-            wanted -> {
-              choice.bottomTabRequestedProperty().set(true);
-              resize(choice.bottomHeightProperty(), wanted, LabSettings.Panes.MIN_SIDE);
-            },
+            wanted -> resize(choice.bottomHeightProperty(), wanted, PaneSizes.MIN_BOTTOM_HEIGHT),
             bottom::getHeight);
     bottomDivider.setId("bottomDivider");
     getChildren().addAll(right, bottom, rightDivider, bottomDivider);
@@ -161,7 +155,7 @@ final class PaneContainer extends Region {
 
   @Override
   protected void layoutChildren() {
-    choice.crampedProperty().set(PaneSizes.isCramped(width(), zoom));
+    choice.crampedProperty().set(PaneSizes.isCramped(getWidth() - reservedWidth(), zoom));
     if (sides == null) {
       center.resizeRelocate(0, 0, getWidth(), getHeight());
     } else {
@@ -169,83 +163,35 @@ final class PaneContainer extends Region {
     }
   }
 
-  private PaneSizes paneSizes(Sides sides) {
-    return switch (choice.maximizedProperty().get()) {
-      case GRAPH, BESIDE -> new PaneSizes(0, 0);
-      case BOTTOM -> new PaneSizes(0, getHeight());
-      case RIGHT ->
-          new PaneSizes(
-              Math.floor(Math.min(PaneSizes.MIN_RIGHT_WIDTH * zoom, 0.6 * getWidth())), 0);
-      case NONE -> {
-        var both = sizesIfShown(sides);
-        var bottomHeight =
-            projector.get() && !choice.bottomTabRequestedProperty().get()
-                ? sides.bottom().minHeight(getWidth())
-                : both.bottomHeight();
-        yield new PaneSizes(
-            isAllowed.get() && choice.rightProperty().get() ? both.rightWidth() : 0,
-            isAllowed.get() && choice.bottomProperty().get() ? bottomHeight : 0);
-      }
-    };
-  }
-
-  private PaneSizes sizesIfShown(Sides sides) {
-    var bottomHeight = choice.bottomHeightProperty().get();
-    if (bottomHeight == LabSettings.Panes.DEFAULT.bottomHeight()) {
-      var share = PaneSizes.DEFAULT_BOTTOM_SHARE * getHeight() / PaneSizes.growth(zoom);
-      bottomHeight = Math.min(bottomHeight, share);
-    }
-    return PaneSizes.of(
-        width(),
-        getHeight(),
-        choice.rightWidthProperty().get(),
-        bottomHeight,
-        sides.bottom().minHeight(getWidth()),
-        zoom);
-  }
-
-  /// Returns the width available to one graph of ordinary size and the right pane.
-  private double width() {
+  /// Returns the width that the stage needs beyond that of one graph of ordinary size.
+  private double reservedWidth() {
     var reserved =
         (twinned.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
             + (projector.get() ? PaneSizes.PROJECTOR_GRAPH_WIDTH : 0);
     var lessonWidth = getScene() == null ? 0 : getScene().getWidth() - getWidth();
-    return getWidth() - Math.max(reserved * zoom, PaneSizes.extraWidthBeside(lessonWidth, zoom));
+    return Math.max(reserved * zoom, PaneSizes.extraWidthBeside(lessonWidth, zoom));
   }
 
   private void layout(Sides sides) {
-    choice
-        .bottomCollapsedProperty()
-        .set(sizesIfShown(sides).bottomHeight() <= sides.bottom().minHeight(getWidth()));
-    if (choice.maximizedProperty().get() == PaneChoice.Maximized.BESIDE && !predicting.get()) {
-      layoutBeside(sides);
-      return;
-    }
-    var sizes = paneSizes(sides);
-    if (predicting.get()) {
-      sizes = new PaneSizes(sizes.rightWidth(), 0);
-    }
-    var width = getWidth() - sizes.rightWidth();
-    var height = getHeight() - sizes.bottomHeight();
-    center.setVisible(height > 0);
+    var hasRight = isAllowed.get() && choice.rightVisible().get();
+    var hasBottom = isAllowed.get() && choice.bottomProperty().get() && !predicting.get();
+    var hasTab = choice.bottomTabProperty().get() != LabSettings.Panes.NO_TAB;
+    place(sides.right(), sides.rightDivider(), hasRight);
+    place(sides.bottom(), sides.bottomDivider(), hasBottom);
+    sides.bottomDivider().setVisible(hasBottom && hasTab);
+    var right =
+        PaneSizes.right(getWidth(), reservedWidth(), choice.rightWidthProperty().get(), zoom);
+    var bottom =
+        hasTab
+            ? PaneSizes.bottom(getHeight(), choice.bottomHeightProperty().get(), zoom)
+            : sides.bottom().minHeight(getWidth());
+    var width = getWidth() - (hasRight ? right : 0);
+    var height = getHeight() - (hasBottom ? bottom : 0);
     center.resizeRelocate(0, 0, width, height);
-    place(sides.right(), sides.rightDivider(), sizes.rightWidth() > 0);
-    place(sides.bottom(), sides.bottomDivider(), sizes.bottomHeight() > 0);
-    sides.bottomDivider().setVisible(height > 0 && sizes.bottomHeight() > 0);
-    sides.right().resizeRelocate(width, 0, sizes.rightWidth(), height);
+    sides.right().resizeRelocate(width, 0, right, height);
     sides.rightDivider().resizeRelocate(width - DIVIDER_WIDTH / 2, 0, DIVIDER_WIDTH, height);
-    sides.bottom().resizeRelocate(0, height, getWidth(), sizes.bottomHeight());
+    sides.bottom().resizeRelocate(0, height, getWidth(), bottom);
     sides.bottomDivider().resizeRelocate(0, height - DIVIDER_WIDTH / 2, getWidth(), DIVIDER_WIDTH);
-  }
-
-  private void layoutBeside(Sides sides) {
-    var width = Math.floor(BESIDE_GRAPH_SHARE * getWidth());
-    center.setVisible(true);
-    center.resizeRelocate(0, 0, width, getHeight());
-    place(sides.right(), sides.rightDivider(), false);
-    place(sides.bottom(), sides.bottomDivider(), true);
-    sides.bottomDivider().setVisible(false);
-    sides.bottom().resizeRelocate(width, 0, getWidth() - width, getHeight());
   }
 
   private static void place(Region pane, Region divider, boolean isShown) {

@@ -3,26 +3,19 @@ package hearsay.ui.shell.presenter;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import java.util.function.Supplier;
-import javafx.beans.Observable;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/// A mouse-transparent overlay with a large status label in its corner, such as "Paused". The
-/// overlay does not affect its parent's layout.
+/// A mouse-transparent overlay with a large status label in its corner, such as an offer to open a
+/// dropped file. The overlay does not affect its parent's layout.
 public final class StatusOverlay extends StackPane {
-  private final Label label = new Label();
-
   public StatusOverlay(
-      String id,
-      Supplier<String> text,
-      String icon,
-      ObservableValue<Boolean> isShown,
-      Observable... dependencies) {
+      String id, Supplier<String> text, String icon, ObservableValue<Boolean> isShown) {
+    var label = new Label();
     label.setGraphic(FormControls.icon(icon));
-    LocalizedBindings.bind(label.textProperty(), text, dependencies);
+    LocalizedBindings.bind(label.textProperty(), text);
     label.setId(id);
     label.getStyleClass().add("sign-words");
     setAlignment(label, Pos.TOP_LEFT);
@@ -30,9 +23,5 @@ public final class StatusOverlay extends StackPane {
     getStyleClass().add("sign-frame");
     setMouseTransparent(true);
     visibleProperty().bind(isShown);
-  }
-
-  public Region label() {
-    return label;
   }
 }

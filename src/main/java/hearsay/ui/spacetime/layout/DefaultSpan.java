@@ -8,7 +8,7 @@ import java.util.ArrayList;
 
 /// The default span of the viewport, used until the user zooms.
 public final class DefaultSpan {
-  /// The minimum default width of the viewport on the event-order axis, in events.
+  /// The least width to which the viewport grows with an automatic run, in events.
   public static final double STEPS = 36;
 
   /// The default number of visible events per node. The span grows with the number of nodes,
@@ -27,26 +27,26 @@ public final class DefaultSpan {
   /// quarter of the maximum latency of one message hop.
   private static final long BURST_NANOS = 10_000_000;
 
-  /// The least and greatest width of a viewport that grows with a manual run, in events.
-  private static final double MIN_MANUAL_STEPS = 8;
+  /// The width of the viewport before a run fills it, in events.
+  private static final double MIN_STEPS = 4;
 
+  /// The width to which the viewport grows with a manual run, in events.
   private static final double MAX_MANUAL_STEPS = 48;
 
   private DefaultSpan() {}
 
-  public static double of(Axis axis, DiagramIndex index) {
+  /// Returns the span, which on the event-order axis grows with a short run so that it is filled.
+  public static double of(Axis axis, DiagramIndex index, FrameFilter filter) {
     return switch (axis) {
       case ORDER ->
-          index.isManual()
-              ? ofManualRun(index)
-              : Math.max(STEPS, STEPS_PER_NODE * index.lifetimes().size());
+          Math.clamp(
+              (steps(index, filter) + 1) / (1 - 2 * Viewport.LEAD),
+              MIN_STEPS,
+              index.isManual()
+                  ? MAX_MANUAL_STEPS
+                  : Math.max(STEPS, STEPS_PER_NODE * index.lifetimes().size()));
       case TIME, BUSY_TIME -> index.defaultSpanNanos();
     };
-  }
-
-  private static double ofManualRun(DiagramIndex index) {
-    var all = (steps(index, FrameFilter.UPDATES) + 1) / (1 - 2 * Viewport.LEAD);
-    return Math.clamp(all, MIN_MANUAL_STEPS, MAX_MANUAL_STEPS);
   }
 
   private static double steps(DiagramIndex index, FrameFilter filter) {
@@ -54,15 +54,10 @@ public final class DefaultSpan {
         - index.coordinate(Axis.ORDER, filter, index.begin());
   }
 
-  /// Whether all indexed events would fill less than three quarters of the default viewport.
-  public static boolean isTooWide(DiagramIndex index, FrameFilter filter) {
-    return !index.isManual() && steps(index, filter) < 0.75 * of(Axis.ORDER, index);
-  }
-
   /// Returns the span needed on the event-order axis to show the last burst of operations and all
   /// later events.
   public static double ofLastBurst(DiagramIndex index, FrameFilter filter) {
-    var usual = of(Axis.ORDER, index);
+    var usual = of(Axis.ORDER, index, filter);
     var now = index.coordinate(Axis.ORDER, filter, index.end() - 1);
     var operations = new ArrayList<Long>();
     index.marks(

@@ -6,4 +6,13 @@ import hearsay.journal.RowOrder;
 /// the default spacing, and the scroll offset is in pixels.
 public record LaneOptions(RowOrder order, double spacing, double scroll) {
   public static final LaneOptions DEFAULT = new LaneOptions(RowOrder.DEFAULT, 1, 0);
+
+  /// Returns the options for an image, which cannot scroll and so fits all lines.
+  public static LaneOptions forImage(RowOrder order) {
+    return new LaneOptions(order, 0, 0);
+  }
+
+  boolean isForImage() {
+    return spacing == 0;
+  }
 }

@@ -25,7 +25,7 @@ public record Lanes(
   /// The largest distance to which the user can spread lines that do not all fit.
   private static final double MAX_PITCH_EM = 8;
 
-  /// The largest distance to which a few lines spread to fill the diagram.
+  /// The largest distance to which a few lines spread in an image. On screen they fill the height.
   private static final double MAX_FITTING_EM = 14;
 
   /// The smallest distance between lines at which every node name is readable.
@@ -50,7 +50,8 @@ public record Lanes(
     var height = plot.bottom() - plot.top();
     var seen = nodes.size() - Math.max(0, externalCount - MAX_EXTERNAL);
     var readable = READABLE_EM * plot.em();
-    var widest = Math.max(MIN_PITCH, MAX_FITTING_EM * plot.em() + needed);
+    var widest =
+        Math.max(MIN_PITCH, options.isForImage() ? MAX_FITTING_EM * plot.em() + needed : height);
     var fitting = Math.clamp(height / Math.max(1, seen), MIN_PITCH, widest);
     var farthest = Math.max(fitting, Math.max(needed, MAX_PITCH_EM * plot.em()));
     var usual =

@@ -65,6 +65,13 @@ public record Viewport(Axis axis, double from, double span, boolean isFollowing)
     return new Viewport(axis, left, span, isFollowing);
   }
 
+  /// Moves this viewport so that it leaves as little empty room as possible before the coordinate
+  /// `first` and after the coordinate `last`.
+  public Viewport between(double first, double last) {
+    var left = Math.clamp(from, first - LEAD * span, at(last, first).from);
+    return new Viewport(axis, left, span, isFollowing);
+  }
+
   public Viewport showing(double place) {
     if (place >= from + LEAD * span && place <= to() - LEAD * span) {
       return this;

@@ -5,36 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class PaneRoomTest {
-  private static final double SCRUBBER = 72;
-
   @Test
-  void atTheUsualSizeBothPanesAreAsWished() {
-    assertThat(PaneSizes.of(1280, 746, 344, 224, SCRUBBER, 1)).isEqualTo(new PaneSizes(344, 224));
+  void aLargeWindowGivesThePanesTheirPreferredSizes() {
+    assertThat(PaneSizes.right(1280, 0, 344, 1)).isEqualTo(344);
+    assertThat(PaneSizes.bottom(746, 224, 1)).isEqualTo(224);
   }
 
   @Test
-  void inASmallWindowTheGraphKeepsItsRoom() {
-    var room = PaneSizes.of(800, 546, 344, 224, SCRUBBER, 1);
-
-    assertThat(800 - room.rightWidth()).isGreaterThanOrEqualTo(480);
-    assertThat(room.bottomHeight()).as("only the scrubber").isEqualTo(SCRUBBER);
+  void thePanesShrinkBeforeTheStageDoes() {
+    assertThat(PaneSizes.right(800, 0, 344, 1)).isEqualTo(320);
+    assertThat(PaneSizes.bottom(620, 224, 1)).isEqualTo(200);
   }
 
   @Test
-  void aPaneTooNarrowToReadLeaves() {
-    assertThat(PaneSizes.of(700, 746, 344, 224, SCRUBBER, 1).rightWidth()).isZero();
+  void aNarrowWindowHasNoRoomForTheRightPane() {
+    assertThat(PaneSizes.isCramped(700, 1)).isTrue();
+    assertThat(PaneSizes.isCramped(800, 1)).isFalse();
   }
 
   @Test
-  void onAProjectorAllIsLargerAndTheGraphComesFirst() {
-    var room = PaneSizes.of(1280, 717, 344, 224, 120, 24 / 14.0);
-
-    assertThat(1280 - room.rightWidth()).isGreaterThanOrEqualTo(820);
-    assertThat(room.bottomHeight()).isEqualTo(120);
-  }
-
-  @Test
-  void whatIsNotWantedTakesNoRoom() {
-    assertThat(PaneSizes.of(1280, 746, 0, 0, SCRUBBER, 1)).isEqualTo(new PaneSizes(0, 0));
+  void aPaneThatWasAskedForIsUsableAndLeavesRoomForTheStage() {
+    assertThat(PaneSizes.right(700, 0, 344, 1)).isEqualTo(PaneSizes.MIN_RIGHT_WIDTH);
+    assertThat(PaneSizes.bottom(546, 224, 1)).isEqualTo(PaneSizes.MIN_BOTTOM_HEIGHT);
+    assertThat(PaneSizes.right(800, 0, 344, 3)).isEqualTo(480);
+    assertThat(PaneSizes.bottom(546, 224, 3)).isEqualTo(273);
   }
 }

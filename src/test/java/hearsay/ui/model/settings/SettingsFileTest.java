@@ -19,6 +19,7 @@ class SettingsFileTest {
       new LabSettings(
           new LabSettings.Start(
               DetailLevel.EXPLORE,
+              StageView.DIAGRAM,
               true,
               true,
               new LabSettings.WindowSize(1000, 700),

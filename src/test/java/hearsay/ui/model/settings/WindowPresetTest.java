@@ -26,6 +26,7 @@ class WindowPresetTest {
         new WindowPreset(
             new LabSettings.Start(
                 DetailLevel.EXPLORE,
+                StageView.DIAGRAM,
                 true,
                 true,
                 LabSettings.DEFAULT.start().size(),

@@ -33,7 +33,7 @@ class PaneContainerTest {
     assertThat(graph.getWidth()).isGreaterThan(0.75 * 1920);
     assertThat(bottom.getHeight()).isEqualTo(bottom.getMinHeight());
 
-    choice.showBottomTab(0);
+    choice.showBottomTab(1);
     container.layout();
     assertThat(graph.getHeight()).isBetween(0.6 * 980, 0.7 * 980);
   }
@@ -50,13 +50,13 @@ class PaneContainerTest {
 
     choice.showBottomTab(1);
     container.layout();
-    assertThat(bottom.getHeight()).isEqualTo(670);
+    assertThat(bottom.getHeight()).isBetween(200.0, 670 / 2.0);
   }
 
   @Test
-  void aPredictionHidesEvenAMaximizedBottomPane() {
+  void aPredictionHidesTheBottomPane() {
     project(1920, 980, 24);
-    choice.toggleMaximized(PaneChoice.Maximized.BOTTOM);
+    choice.showBottomTab(1);
 
     container.predictingProperty().set(true);
     container.layout();

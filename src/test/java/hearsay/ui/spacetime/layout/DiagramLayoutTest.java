@@ -350,12 +350,6 @@ class DiagramLayoutTest {
   }
 
   @Test
-  void onlyAFewStepsLeaveTheFirstPictureMostlyEmpty() {
-    assertThat(DefaultSpan.isTooWide(index(2, 10, 1), FrameFilter.ALL)).isTrue();
-    assertThat(DefaultSpan.isTooWide(index(2, 500, 1), FrameFilter.ALL)).isFalse();
-  }
-
-  @Test
   void inTheEvenOrderAPartitionBeginsBetweenTheClicksBeforeAndAfterIt() {
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1).cut("n1", "n2");
     var journal = story.click("n1", 1).spread(1_000);
