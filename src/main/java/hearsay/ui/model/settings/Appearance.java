@@ -67,6 +67,7 @@ public final class Appearance {
 
   private void load(LabSettings settings) {
     level.set(settings.start().level());
+    stage.set(settings.start().stage());
     dark.chosen.set(settings.start().isDark());
     projector.set(settings.start().isProjector());
     viewport.set(settings.start().sight());
@@ -90,7 +91,6 @@ public final class Appearance {
     load(LabSettings.DEFAULT);
     setKeys(KeyChoice.DEFAULT);
     hidden.set(Set.of());
-    stage.set(StageView.GRAPH);
     allMessages.set(false);
   }
 
@@ -163,14 +163,11 @@ public final class Appearance {
   }
 
   /// Zooms out to show the whole graph. If the lesson asks the user to find a fault, also hides the
-  /// panes and the diagram, which would reveal the answer.
+  /// panes that would reveal the answer.
   public void beginLesson(Lesson.Kind kind) {
     viewport.set(GraphViewport.ALL);
     if (kind == Lesson.Kind.HUNT) {
       level.set(DetailLevel.LECTURE);
-      stage.set(StageView.GRAPH);
-    } else if (!stage.get().hasGraph()) {
-      stage.set(StageView.BOTH);
     }
   }
 
@@ -185,6 +182,7 @@ public final class Appearance {
 
   public void show(WindowPreset preset) {
     level.set(preset.start().level());
+    stage.set(preset.start().stage());
     dark.chosen.set(preset.start().isDark());
     projector.set(preset.start().isProjector());
     hidden.set(preset.hidden());

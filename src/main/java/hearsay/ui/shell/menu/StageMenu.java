@@ -38,9 +38,8 @@ record StageMenu(LabViewModel lab) {
     shown.set(views[(shown.get().ordinal() + 1) % views.length]);
   }
 
-  /// The diagram would give away the fault or the outcome that a lesson asks for.
+  /// The diagram would give away the fault that a lesson asks the user to find.
   private boolean allowsDiagram() {
-    var question = lab.question();
-    return !question.setupHiddenProperty().get() && !question.historyHiddenProperty().get();
+    return !lab.question().setupHiddenProperty().get();
   }
 }
