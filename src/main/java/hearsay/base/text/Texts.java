@@ -1,11 +1,14 @@
 package hearsay.base.text;
 
+import java.text.ChoiceFormat;
 import java.text.MessageFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /// The localized texts of a package, from `texts.properties` and its translations. Each text is a
 /// whole sentence with numbered placeholders, so translators can change the word order.
@@ -63,13 +66,25 @@ public final class Texts {
     if (arguments.length == 0) {
       return text(present, key);
     }
-    var sentence =
-        present
-            .formats()
-            .computeIfAbsent(key, _ -> new MessageFormat(text(present, key), present.language()));
+    var sentence = present.formats().computeIfAbsent(key, _ -> format(present, key));
     synchronized (sentence) { // MessageFormat is not thread-safe
       return sentence.format(arguments);
     }
+  }
+
+  /// A choice that begins with the singular takes its plural for 0. Otherwise, no updates would
+  /// read as "1 update".
+  private static MessageFormat format(Localized present, String key) {
+    var sentence = new MessageFormat(text(present, key), present.language());
+    for (var format : sentence.getFormats()) {
+      if (format instanceof ChoiceFormat choice && choice.getLimits()[0] == 1) {
+        var texts = Stream.of(choice.getFormats()).map(String.class::cast).toList();
+        choice.setChoices(
+            DoubleStream.concat(DoubleStream.of(0), DoubleStream.of(choice.getLimits())).toArray(),
+            Stream.concat(Stream.of(texts.getLast()), texts.stream()).toArray(String[]::new));
+      }
+    }
+    return sentence;
   }
 
   private static String text(Localized present, String key) {
