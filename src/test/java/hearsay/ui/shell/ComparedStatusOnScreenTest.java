@@ -10,7 +10,6 @@ import hearsay.ui.model.setup.TwinVariant;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
-import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,23 +44,6 @@ class ComparedStatusOnScreenTest {
 
     lab.run(() -> lab.viewModel().twin().end());
     lab.until(() -> lab.isShown("#cost"));
-  }
-
-  @Test
-  void aHeadlineShrinksOnlyWhileItLacksRoom() {
-    lab.until(() -> fits("#words") && fits("#twin #words"));
-    assertThat(lab.onFx(() -> ((Text) lab.node("#ruler")).getFont()))
-        .isEqualTo(lab.onFx(() -> label("#twin #words").getFont()));
-
-    lab.run(() -> ((Region) lab.node("#twin #why")).setMinWidth(400));
-    lab.until(() -> has("#twin #words", "long"));
-
-    lab.run(() -> ((Region) lab.node("#twin #why")).setMinWidth(0));
-    lab.until(() -> fits("#twin #words"));
-  }
-
-  private boolean fits(String id) {
-    return !has(id, "long") && !label(id).isTextTruncated();
   }
 
   private boolean has(String id, String pseudoClass) {

@@ -29,6 +29,8 @@ public record Status(
     Map<String, Badge> badges,
     List<Link> heal,
     Optional<String> restart) {
+  public static final String TOTALS_SEPARATOR = " · ";
+
   static final Status NONE =
       new Status(
           new ClusterClaim.NoUpdates(),
@@ -71,6 +73,6 @@ public record Status(
   }
 
   public String totalsText() {
-    return totals.stream().map(Claim::text).collect(Collectors.joining(" · "));
+    return totals.stream().map(Claim::text).collect(Collectors.joining(TOTALS_SEPARATOR));
   }
 }

@@ -8,6 +8,7 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.narration.Headline;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.spread.CostText;
@@ -28,7 +29,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.text.Text;
 
 /// The controller of the status bar. The headline always describes the moment shown. Prompts and
 /// feedback on commands borrow the line under it. The height is fixed, so the bar never moves the
@@ -37,7 +37,6 @@ public final class VerdictController {
   private static final Texts TEXTS = Texts.of(VerdictController.class);
   private static final PseudoClass TROUBLE = PseudoClass.getPseudoClass("trouble");
   private static final PseudoClass NOTICE = PseudoClass.getPseudoClass("notice");
-  private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
   private enum Width {
     WIDE,
@@ -45,14 +44,17 @@ public final class VerdictController {
     TINY;
 
     static Width of(double ems) {
-      return ems >= 64 ? WIDE : ems >= 34 ? NARROW : TINY;
+      return ems >= 50 ? WIDE : ems >= 34 ? NARROW : TINY;
     }
   }
 
-  /// The least and most room that is kept for the totals, in ems of their own font.
-  private static final int MIN_TOTALS_EM = 7;
+  /// The room beside a one-line headline for the icon, the totals and "Why?", in ems of the bar.
+  private static final int BESIDE_HEADLINE_EM = 17;
 
-  private static final int MAX_TOTALS_EM = 14;
+  /// The room for the cost of the latest update, and the least width of a bar that shows it.
+  private static final int COST_EM = 14;
+
+  private static final int WIDTH_FOR_COST_EM = 64;
 
   private final LabViewModel viewModel;
   private final BookmarkEditor note;
@@ -60,8 +62,6 @@ public final class VerdictController {
   @FXML private HBox pill;
   @FXML private Region shape;
   @FXML private HBox headline;
-  @FXML private Text ruler;
-  @FXML private Text smallRuler;
   @FXML private Label words;
   @FXML private Label totals;
   @FXML private Label cost;
@@ -85,7 +85,7 @@ public final class VerdictController {
     Tooltips.install(why, () -> TEXTS.get("why.tip"));
     bindStatus();
     bindWidth();
-    shareHeadlineRow();
+    new HeadlineRow(viewModel.verdict(), headline, words, totals, why, detail).bind();
     HBox.setHgrow(note, Priority.ALWAYS);
     messages.getChildren().add(note);
     var bookmarks = viewModel.timeline().bookmarkModel();
@@ -109,11 +109,6 @@ public final class VerdictController {
 
   private void bindStatus() {
     var verdict = viewModel.verdict().verdictProperty();
-    words.textProperty().bind(verdict.map(VerdictText::text));
-    detail.textProperty().bind(verdict.map(VerdictText::detail));
-    totals
-        .textProperty()
-        .bind(viewModel.verdict().totalsProperty().map(VerdictController::withUnbrokenSums));
     cost.textProperty().bind(viewModel.story().costProperty().map(CostText::text));
     pill.accessibleTextProperty().bind(verdict.map(VerdictText::spoken));
     pill.setAccessibleRole(AccessibleRole.TEXT);
@@ -122,11 +117,6 @@ public final class VerdictController {
           selectPseudoClass(pill, VerdictText.Tone.values(), now.tone());
           selectPseudoClass(shape, VerdictText.Shape.values(), now.shape());
         });
-  }
-
-  /// Keeps an equation such as "1 − 1 = 0" on one line when the totals wrap.
-  private static String withUnbrokenSums(String totals) {
-    return totals.replaceAll(" ([−=]) ", "\u00a0$1\u00a0");
   }
 
   private void bindWidth() {
@@ -138,65 +128,26 @@ public final class VerdictController {
     var isCounter = viewModel.setupProperty().map(setup -> setup.rule().type().isCounter());
     Runnable fit =
         () -> {
-          var width = Width.of(pill.getWidth() / em.get());
-          selectPseudoClass(pill, Width.values(), width);
+          var ems = pill.getWidth() / em.get();
+          selectPseudoClass(pill, Width.values(), Width.of(ems));
           // The explanation needs the room on a projector, and a cart's is long.
           var isForReader =
               level.get() != DetailLevel.LECTURE && !projector.get() && !compared.get();
-          Visibility.set(cost, width == Width.WIDE && isForReader && isCounter.getValue());
+          var hasCost = ems >= WIDTH_FOR_COST_EM && isForReader && isCounter.getValue();
+          Visibility.set(cost, hasCost);
+          var size = Math.floor(em.get() * headlineEm(hasCost ? ems - COST_EM : ems));
+          words.setStyle("-fx-font-size: " + size + "px;");
         };
     Stream.<Observable>of(pill.widthProperty(), em, level, compared, projector, isCounter)
         .forEach(cause -> cause.subscribe(fit));
   }
 
-  /// Gives a headline a smaller font if it would not fit beside the totals in the normal one. The
-  /// totals give way only if that is not enough. Invisible copies are measured, so the result
-  /// depends only on the texts and the room, and not on earlier layouts.
-  private void shareHeadlineRow() {
-    ruler.textProperty().bind(words.textProperty());
-    smallRuler.textProperty().bind(words.textProperty());
-    smallRuler.pseudoClassStateChanged(LONG, true);
-    Runnable fit =
-        () -> {
-          var room = headline.getWidth() - why.getWidth() - 2 * headline.getSpacing();
-          var wanted = totalsWidth();
-          var hasTotals = !totals.getText().isEmpty() && fits(smallRuler, room - wanted);
-          var reserved = hasTotals ? wanted : 0;
-          totals.setMinWidth(reserved);
-          totals.setVisible(hasTotals);
-          words.pseudoClassStateChanged(LONG, !fits(ruler, room - reserved));
-        };
-    Stream.<ObservableValue<?>>of(
-            ruler.textProperty(),
-            ruler.fontProperty(),
-            smallRuler.textProperty(),
-            smallRuler.fontProperty(),
-            totals.textProperty(),
-            totals.fontProperty(),
-            totals.lineSpacingProperty(),
-            why.widthProperty(),
-            headline.widthProperty(),
-            headline.heightProperty(),
-            headline.spacingProperty())
-        .forEach(cause -> cause.subscribe((_, _) -> fit.run()));
-  }
-
-  /// Returns the width that the totals need when they wrap, in pixels.
-  private double totalsWidth() {
-    var copy = new Text(totals.getText());
-    copy.setFont(totals.getFont());
-    copy.setLineSpacing(totals.getLineSpacing());
-    var em = totals.getFont().getSize();
-    var ems = MIN_TOTALS_EM;
-    while (ems < MAX_TOTALS_EM && !fits(copy, ems * em)) {
-      ems++;
-    }
-    return Math.ceil(ems * em);
-  }
-
-  private boolean fits(Text text, double width) {
-    text.setWrappingWidth(Math.max(1, width));
-    return text.getLayoutBounds().getHeight() <= headline.getHeight();
+  /// Returns the headline's font size, which depends only on the bar's width. A wide bar holds
+  /// [Headline#WIDTH_EM] in one line, and the others hold it in two.
+  private static double headlineEm(double barEms) {
+    return Width.of(barEms) == Width.WIDE
+        ? Math.min(1.6, (barEms - BESIDE_HEADLINE_EM) / Headline.WIDTH_EM)
+        : Math.clamp(1.75 * (barEms - BESIDE_HEADLINE_EM / 2.0) / Headline.WIDTH_EM, 0.7, 1.1);
   }
 
   private static void selectPseudoClass(Node node, Enum<?>[] values, Enum<?> present) {

@@ -44,6 +44,7 @@ final class CartClaimChecker {
   }
 
   void check(Status status, ClusterSnapshot now) {
+    HeadlineTest.assertFits(status);
     var states = now.running().stream().map(it -> (CartState) it.state()).distinct().toList();
     for (var claim : ClaimChecker.claims(status).toList()) {
       seen.add(claim.getClass());

@@ -79,6 +79,7 @@ final class ClaimChecker {
   }
 
   void check(Status status, ClusterSnapshot now) {
+    HeadlineTest.assertFits(status);
     status.badges().forEach((node, badge) -> check(node, badge, now));
     claims(status)
         .forEach(

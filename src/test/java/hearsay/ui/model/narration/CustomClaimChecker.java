@@ -50,6 +50,7 @@ final class CustomClaimChecker {
   }
 
   void check(Status status, ClusterSnapshot now) {
+    HeadlineTest.assertFits(status);
     var states = now.running().stream().map(NodeSnapshot::state).distinct().toList();
     var isDefective =
         states.stream().anyMatch(it -> !RuleValue.shown(it).equals(expected(it)))

@@ -168,6 +168,7 @@ class ManualStatusPropertyTest {
         claims.addAll(parts);
       }
       try {
+        HeadlineTest.assertFits(status);
         claims.forEach(this::check);
         checkNothingIsOmitted(claims);
       } catch (AssertionError e) {
@@ -296,6 +297,7 @@ class ManualStatusPropertyTest {
                 .filteredOn(it -> name.equals(it.name()) && to.contains(it.link().to()))
                 .map(it -> it.link().to())
                 .containsExactlyInAnyOrderElementsOf(to);
+        case ManualClaim.Invitation() -> throw new AssertionError("a viewer cannot click");
         case ManualClaim.Unsent() -> assertThat(now.waiting()).isEqualTo(before.waiting());
         case ManualClaim.Shows(var node, var value, var isChange) -> {
           assertThat(RuleValue.shown(state(now, node))).isEqualTo(value);

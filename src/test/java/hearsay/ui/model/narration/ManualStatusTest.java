@@ -16,10 +16,14 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Verdict;
 import hearsay.story.Stories;
 import hearsay.ui.model.narration.cart.CartClaim;
+import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.manual.ManualClaim;
+import hearsay.ui.model.pulse.ShownMoment;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +61,22 @@ class ManualStatusTest {
             ManualClaim.EffectBeforeCause.class, it -> assertThat(it.isOnItsWay()).isFalse());
     assertThat(after(Rule.PN, "n1+1 n1>n2 n2-1 n2>n3", 4).headline())
         .isInstanceOf(ManualClaim.Received.class);
+  }
+
+  @Test
+  void onlySomeoneWhoCanClickIsToldToAndOnlyOfTheFirstWaitingMessages() throws Exception {
+    var session = Stories.record(Rule.PN, "n1+1>m1 n2+1>m2 m1>n2");
+    var free = new Audience(true, false, false, false, Optional.empty());
+    var invitation = new ManualClaim.Invitation().text();
+    var lines = new ArrayList<String>();
+    for (var bookmark : session.bookmarks()) {
+      var now = session.journal().snapshotAt(bookmark.position());
+      var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
+      lines.add(new StatusFollower(session::journal).onFrame(jump, free).text().detail());
+    }
+
+    assertThat(lines).map(line -> line.contains(invitation)).containsExactly(true, false, false);
+    assertThat(after(Rule.PN, "n1+1>m1 m1>n2", 1).text().detail()).doesNotContain(invitation);
   }
 
   @Test

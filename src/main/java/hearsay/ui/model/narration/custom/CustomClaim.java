@@ -64,7 +64,7 @@ public sealed interface CustomClaim extends Claim {
               shown.text(),
               expected.text());
       case SomeWrong(var nodes, var shown, var expected) ->
-          texts.get("wrong", Mentions.text(nodes), nodes.size(), shown.text(), expected.text());
+          texts.get("wrong", Mentions.text(nodes), shown.text(), expected.text());
       case Diverged(var one, var oneShows, var other, var otherShows) ->
           oneShows.equals(otherShows)
               ? texts.get("differ.states", one, other)

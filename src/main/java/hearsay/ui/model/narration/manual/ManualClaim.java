@@ -73,6 +73,9 @@ public sealed interface ManualClaim extends Claim {
   /// The receivers for which a message waits, once for each copy.
   record Waits(String message, List<String> to) implements ManualClaim {}
 
+  /// Tells the user what to do with the first waiting messages.
+  record Invitation() implements ManualClaim {}
+
   /// The step sent no message.
   record Unsent() implements ManualClaim {}
 
@@ -139,6 +142,7 @@ public sealed interface ManualClaim extends Claim {
             ? say("waits.copies", message, nodes.getFirst(), to.size())
             : say("waits", message, Mentions.text(nodes));
       }
+      case Invitation() -> say("invitation");
       case Unsent() -> say("unsent");
       case Shows(var node, var value, var isChange) ->
           say(isChange ? "shows.now" : "shows.still", node, value.text());
@@ -174,7 +178,7 @@ public sealed interface ManualClaim extends Claim {
           case NotHigher it -> List.of(it.node());
           case Refused it -> List.of(it.node());
           case Account(var parts) -> Mentions.all(parts.stream().map(Claim::nodes));
-          case Unsent _, Unconverged _, Waiting _ -> List.<String>of();
+          case Invitation _, Unsent _, Unconverged _, Waiting _ -> List.<String>of();
         };
     return named.stream().distinct().toList();
   }

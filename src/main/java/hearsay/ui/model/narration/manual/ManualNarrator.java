@@ -27,6 +27,7 @@ public final class ManualNarrator {
   private final ManualStep step;
   private final ClusterSnapshot now;
   private final DataNarrator data;
+  private final boolean isFree;
   private final Optional<Arrival> arrival;
   private final ManualClaim.Step made;
   private final Optional<Claim> anomaly;
@@ -35,6 +36,7 @@ public final class ManualNarrator {
     this.step = step;
     this.data = data;
     now = situation.now();
+    isFree = situation.audience().isFree();
     arrival = situation.arrival();
     made = describe(step.move());
     anomaly = data.claim(Topic.STEP_ANOMALY);
@@ -118,7 +120,15 @@ public final class ManualNarrator {
         .filter(it -> !it.equals(headline) && !(it instanceof ManualClaim.WrongCart))
         .ifPresent(parts::add);
     parts.addAll(effects());
+    if (isFree && hasSentAllThatWait()) {
+      parts.add(new ManualClaim.Invitation());
+    }
     return new ManualClaim.Account(List.copyOf(parts));
+  }
+
+  private boolean hasSentAllThatWait() {
+    return !now.waiting().isEmpty()
+        && now.waiting().stream().allMatch(it -> it.position() > step.position());
   }
 
   private List<Claim> effects() {
