@@ -28,7 +28,8 @@ class ReleasedSettingsTest {
     file.save(settings);
 
     assertThat(settings.start().cluster()).isEqualTo(CLUSTER);
-    var migrated = Files.readString(stored).replace("EXPERT", "EXPLORE");
+    var migrated =
+        Files.readString(stored).replace("\"EXPERT\"", "\"EXPLORE\", \"stage\": \"GRAPH\"");
     var expected = Files.writeString(scratch.resolve("expected.json"), migrated);
     assertThat(Samples.json(file.path()).properties())
         .containsAll(Samples.json(expected).properties());

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime;
 
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
@@ -48,9 +49,11 @@ final class DiagramViewModel {
   /// How much smaller than usual the labels may become before the diagram scrolls sideways.
   private static final double CROWDED_TEXT = 0.6;
 
-  /// The height that a line without labels needs, and that of the margins, in ems.
+  /// The height in ems of a bare line, of one with the captions of a manual run, and of the
+  /// margins.
   private static final double LINE_EM = 1.6;
 
+  private static final double CAPTIONED_LINE_EM = 2.2;
   private static final double MARGINS_EM = 4;
 
   private Viewport viewport = new Viewport(Axis.ORDER, 0, DefaultSpan.STEPS, true);
@@ -163,12 +166,13 @@ final class DiagramViewModel {
               : Math.max(viewport.span(), DefaultSpan.of(Axis.ORDER, newIndex, filter));
       viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
     }
+    var from = viewport.from();
     autoScroll(newIndex, moment);
     var plan = new LabelPlan(newIndex, filter, labels, moment.focus().lines(), viewport);
     var em = fontSize(plan, width, height, usualEm);
     if (!isUserAdjusted && !plan.spacing().isEven()) {
       var span = plan.spanWithin(viewport, width / em);
-      viewport = new Viewport(Axis.ORDER, viewport.from(), span, viewport.isFollowing());
+      viewport = new Viewport(Axis.ORDER, from, span, viewport.isFollowing());
       autoScroll(newIndex, moment);
     }
     var plot = DiagramLayout.plot(newIndex, width, height, em);
@@ -192,7 +196,9 @@ final class DiagramViewModel {
     }
     var least = Math.max(Math.floor(CROWDED_TEXT * usual), smallest);
     var across = Math.clamp(width / plan.width(viewport), least, Math.max(usual, ROOMY_EM));
-    return Math.max(Math.floor(Math.min(across, height / plan.height(0))), smallest);
+    var captioned = CAPTIONED_LINE_EM * nodes().size() + MARGINS_EM;
+    var down = height / (labels.kind() == EventLabels.NONE ? captioned : plan.height(0));
+    return Math.max(Math.floor(Math.min(across, down)), smallest);
   }
 
   private boolean canReuse(DiagramIndex source, DiagramFrame last, DiagramMoment moment) {

@@ -8,6 +8,7 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.setup.TwinVariant;
+import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
@@ -127,6 +128,19 @@ class StageOnScreenTest {
     startOver(Rule.VERSIONED);
 
     assertThat(lab.onFx(labels::get)).isEqualTo(EventLabels.NONE);
+  }
+
+  @Test
+  void aTraceShowsItsDiagramUntilItCloses() {
+    var sessions = lab.viewModel().sessions();
+    var trace =
+        Path.of("src/test/resources/hearsay/journal/importer/traces/two-phase-commit.jsonl");
+
+    lab.run(() -> sessions.open(trace));
+    lab.until(() -> lab.isShown("#diagram") && !lab.isShown("#graph"));
+
+    lab.run(sessions::close);
+    lab.until(() -> lab.isShown("#graph") && !lab.isShown("#diagram"));
   }
 
   @Test

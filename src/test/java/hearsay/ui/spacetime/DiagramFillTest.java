@@ -20,12 +20,12 @@ class DiagramFillTest {
 
   @ParameterizedTest
   @CsvSource({
-    "nodes 2; n1+1; settle, 20",
-    "nodes 5; n1+1; settle, 20",
-    "nodes 12; n1+1; settle, 20",
+    "nodes 2; manual off; n1+1, 20",
+    "nodes 5; manual off; n1+1, 20",
+    "nodes 12; manual off; n1+1, 20",
     "nodes 2; n1+1>m1 m1>n2, 20",
     "nodes 3; n1+1>m1 m1>n2 n2-1>m2 m2>n3 m1>n3, 18",
-    "nodes 12; n1+1>m1 m1>n12 m1>n5, 12"
+    "nodes 12; n1+1>m1 m1>n12 m1>n5, 16"
   })
   void linesAndEventsSpreadOverTheStage(String story, int leastEm) throws Exception {
     var index = DiagramReader.readAll(Figures.record(Rule.PN, story).journal(), Long.MAX_VALUE);
@@ -46,7 +46,7 @@ class DiagramFillTest {
 
   @ParameterizedTest
   @CsvSource({
-    "nodes 3; n1+1; settle; n2+1; settle; n3-1; settle, NONE",
+    "nodes 3; manual off; n1+1; n2+1; n3-1, NONE",
     Figures.NINE_MESSAGES + ", NONE",
     Figures.NINE_MESSAGES + ", VECTOR"
   })

@@ -50,9 +50,6 @@ public final class DiagramLayout {
   /// The font size in pixels below which crowded labels are dropped instead of shrunk.
   private static final double SMALLEST_LABEL = 12;
 
-  /// The number of lines that must stay in view for mere captions to be worth scrolling.
-  private static final int MIN_SCROLLED_LINES = 3;
-
   /// The bookmarks that a recorded story has after each step. The events already show the steps.
   private static final Pattern STORY_STEP = Pattern.compile("[nm][0-9]+[-+>:]\\S+");
 
@@ -80,11 +77,11 @@ public final class DiagramLayout {
     plan = new LabelPlan(index, request.filter(), labelling, order, viewport);
     plot = plot(index, request.width(), request.height(), request.em()).spaced(plan.spacing());
     var pitch = plan.spacing().isEven() ? 0 : plan.pitch(plot.width() / plot.em()) * plot.em();
-    var mayScroll =
-        labelling.kind() != EventLabels.NONE || plot.height() > MIN_SCROLLED_LINES * pitch;
+    // On screen, mere captions are not worth scrolling for.
+    var keepsPitch = labelling.kind() != EventLabels.NONE || request.lanes().isForImage();
     var externalCount =
         (int) order.shown(nodes).stream().filter(index.lifetimes()::isExternal).count();
-    lanes = Lanes.of(nodes, externalCount, plot, request.lanes(), mayScroll ? pitch : 0);
+    lanes = Lanes.of(nodes, externalCount, plot, request.lanes(), keepsPitch ? pitch : 0);
     highlight = new DiagramHighlight(countedHighlight());
     first = index.firstAt(viewport.axis(), request.filter(), viewport.from());
     last = index.firstAt(viewport.axis(), request.filter(), Math.nextUp(viewport.to())) - 1;
