@@ -139,11 +139,7 @@ public final class LabController {
   /// Returns the row below the stage: the steps, and the signs for history and a pause. The signs
   /// add no height, so they move no card.
   private Region strip(Region... signs) {
-    var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons());
-    var hidden = viewModel.appearance().hiddenProperty();
-    var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
-    // The strip also holds the field for a story.
-    Visibility.bind(steps, isWanted.or(viewModel.storyPlayer().enteringProperty()));
+    var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons(), viewModel.appearance());
     steps.setPrefWidth(0);
     HBox.setHgrow(steps, Priority.ALWAYS);
     var corner = new StackPane(signs);
