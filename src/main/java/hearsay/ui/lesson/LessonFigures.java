@@ -85,7 +85,9 @@ public final class LessonFigures extends BorderPane {
 
   private Subscription showGraph() {
     var stage = appearance.stageProperty();
-    return stage.get().hasGraph() ? Subscription.EMPTY : StageView.GRAPH.override(stage);
+    // The diagram stays hidden throughout a lesson that asks the user to find a fault.
+    var isHunt = new ShownPage(lessons.viewProperty().get()).isHunt();
+    return stage.get().hasGraph() && !isHunt ? Subscription.EMPTY : StageView.GRAPH.override(stage);
   }
 
   private Subscription showEntries() {

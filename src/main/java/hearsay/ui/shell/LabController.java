@@ -20,7 +20,6 @@ import hearsay.ui.shell.rule.RuleStrip;
 import hearsay.ui.shell.steps.StepStrip;
 import hearsay.ui.timeline.HistoryBanner;
 import hearsay.ui.timeline.PlayButton;
-import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
 import javafx.scene.AccessibleAttribute;
@@ -139,7 +138,12 @@ public final class LabController {
   /// Returns the row below the stage: the steps, and the signs for history and a pause. The signs
   /// add no height, so they move no card.
   private Region strip(Region... signs) {
-    var steps = StepStrip.create(viewModel.steps(), viewModel.storyPlayer(), viewModel.lessons(), viewModel.appearance());
+    var steps =
+        StepStrip.create(
+            viewModel.steps(),
+            viewModel.storyPlayer(),
+            viewModel.lessons(),
+            viewModel.appearance());
     steps.setPrefWidth(0);
     HBox.setHgrow(steps, Priority.ALWAYS);
     var corner = new StackPane(signs);

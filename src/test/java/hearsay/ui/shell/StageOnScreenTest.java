@@ -85,9 +85,11 @@ class StageOnScreenTest {
     var model = lab.viewModel();
     var lesson = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
     show(StageView.BOTH);
-
     lab.run(() -> model.lessons().start(lesson));
-    lab.until(() -> model.question().isOpen() && lab.isShown("#diagramHiddenByQuestion"));
+    lab.until(() -> model.question().isOpen() && !lab.isShown(".diagram-area"));
+
+    show(StageView.BOTH);
+    lab.until(() -> lab.isShown("#diagramHiddenByQuestion"));
     assertThat(lab.isShown("#diagram")).isFalse();
 
     lab.run(model.lessons()::close);

@@ -28,6 +28,33 @@ class LabelsOnScreenTest {
   }
 
   @Test
+  void projectorModeMakesNothingInTheDiagramSmaller() {
+    var appearance = lab.viewModel().appearance();
+    lab.increment();
+    lab.run(() -> appearance.levelProperty().set(DetailLevel.LECTURE));
+    lab.run(() -> appearance.stageProperty().set(StageView.DIAGRAM));
+    var usual = laidOutFrame();
+
+    lab.run(() -> appearance.projectorProperty().set(true));
+    var projected = laidOutFrame();
+
+    assertThat(projected.plot().em()).isGreaterThanOrEqualTo(usual.plot().em());
+    assertThat(projected.lanes().pitch()).isGreaterThanOrEqualTo(usual.lanes().pitch());
+  }
+
+  private DiagramFrame laidOutFrame() {
+    lab.until(
+        () -> {
+          var root = lab.stage().getScene().getRoot();
+          root.applyCss();
+          root.layout();
+          var pane = (DiagramPane) lab.node("#diagram");
+          return pane.shown() != null && frame().plot().height() == pane.getHeight();
+        });
+    return lab.onFx(this::frame);
+  }
+
+  @Test
   void theMenuLabelsEveryEventAndAClickExplainsOne() throws Exception {
     var session = Figures.record(Rule.PN, Figures.NINE_MESSAGES);
     var model = lab.viewModel();
