@@ -25,6 +25,7 @@ import javafx.scene.layout.HBox;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.testfx.robot.Motion;
 
 /// The switches of those who explore: the log, amnesia, the architecture, with the mouse.
 @Tag("long")
@@ -165,7 +166,12 @@ class ExploreTest {
 
   @Test
   void aMenuInWhichNothingNewIsChosenLeavesTheFocusToTheGraph() {
-    lab.choose("#rule", SHELL.text("rule.pn", LAB.text("rule.pn")));
+    var same = SHELL.text("rule.pn", LAB.text("rule.pn"));
+    lab.robot().clickOn("#rule");
+    lab.until(() -> LabOnScreen.item(same).isPresent());
+    // Not by choose(), whose last press would focus the control beneath the item.
+    lab.robot()
+        .clickOn(lab.onFx(() -> LabOnScreen.item(same).orElseThrow()), Motion.VERTICAL_FIRST);
 
     lab.until(() -> lab.node("#graph").isFocused());
   }

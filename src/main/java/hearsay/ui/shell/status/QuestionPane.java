@@ -4,6 +4,7 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 
@@ -46,22 +47,24 @@ final class QuestionPane extends Region {
       var width = Math.min(room, Math.max(line, answersWidth));
       var below = snapSizeY(answers.prefHeight(width) + gap);
       var above = snapSizeY(text.prefHeight(width) + gap / 2);
-      var top = barTop() - below - above;
+      var top = stageBottom() - below - above;
       var left = layOutCard(width, top, above + below, gap);
       text.resizeRelocate(left, top, width, above);
       answers.resizeRelocate(left, top + above, width, below);
     }
   }
 
-  /// Returns the y coordinate of the status bar's upper edge.
-  private double barTop() {
+  /// Returns the y coordinate of the stage's lower edge. The message bar's margin is the room for
+  /// the strip of steps, which is drawn over it.
+  private double stageBottom() {
     double top = 0;
     Node node = this;
     while (node != null && !node.getStyleClass().contains("status-bar")) {
       top -= node.getLayoutY();
       node = node.getParent();
     }
-    return top;
+    var margin = node == null ? null : BorderPane.getMargin(node.getParent());
+    return margin == null ? top : top - margin.getTop();
   }
 
   /// Places the prompt's background around content of the given width. Returns the x coordinate of
