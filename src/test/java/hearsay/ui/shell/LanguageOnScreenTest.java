@@ -104,10 +104,12 @@ class LanguageOnScreenTest {
     see("diagram", () -> looks.stageProperty().set(StageView.DIAGRAM));
     lab.run(() -> looks.stageProperty().set(StageView.GRAPH));
     see("lecture", () -> looks.levelProperty().set(DetailLevel.LECTURE));
-    for (var panel : List.of("why", "partition", "help")) {
+    for (var panel : List.of("why", "partition")) {
       see(panel, () -> press("#" + panel));
       lab.run(() -> press("#" + panel));
     }
+    see("help", lab.window().actions().get("help.title")::run);
+    lab.robot().type(KeyCode.ESCAPE);
     lab.increment();
     see("a question", () -> model.choice().askToEndRun(() -> {}));
     lab.run(model.gate().confirmation()::dismiss);

@@ -155,13 +155,18 @@ class OpenQuestionOnScreenTest {
 
   private ActionGroup group(String id) {
     return lab.window().actions().menus().stream()
-        .flatMap(menu -> menu.entries().get().stream())
-        .flatMap(it -> it instanceof ActionGroup group ? Stream.of(group) : Stream.empty())
-        .flatMap(menu -> menu.entries().get().stream())
-        .flatMap(it -> it instanceof ActionGroup group ? Stream.of(group) : Stream.empty())
+        .flatMap(OpenQuestionOnScreenTest::groups)
         .filter(group -> group.id().equals(id))
         .findFirst()
         .orElseThrow();
+  }
+
+  private static Stream<ActionGroup> groups(MenuEntry entry) {
+    return entry instanceof ActionGroup group
+        ? Stream.concat(
+            Stream.of(group),
+            group.entries().get().stream().flatMap(OpenQuestionOnScreenTest::groups))
+        : Stream.empty();
   }
 
   /// Brings back the graph and waits for its cards.

@@ -246,7 +246,7 @@ class WindowTest {
             });
         WaitForAsyncUtils.waitForFxEvents();
 
-        for (var id : List.of("#pause", "#partition", "#healAll", "#lessons", "#pill")) {
+        for (var id : List.of("#pause", "#partition", "#healAll", "#stageDiagram", "#pill")) {
           lab.until(() -> lab.isInside(id));
         }
       }

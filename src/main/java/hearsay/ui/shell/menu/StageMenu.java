@@ -34,8 +34,12 @@ record StageMenu(LabViewModel lab) {
 
   private void showNext() {
     var shown = lab.appearance().stageProperty();
-    var views = StageView.values();
-    shown.set(views[(shown.get().ordinal() + 1) % views.length]);
+    shown.set(
+        switch (shown.get()) {
+          case GRAPH -> StageView.BOTH;
+          case BOTH -> StageView.DIAGRAM;
+          case DIAGRAM -> StageView.GRAPH;
+        });
   }
 
   /// The diagram would give away the fault that a lesson asks the user to find.
