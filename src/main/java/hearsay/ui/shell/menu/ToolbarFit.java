@@ -38,7 +38,7 @@ record ToolbarFit(
 
   void fit() {
     int full = (int) (basePixels() * appearance.scaleProperty().get());
-    toolbar.setPrefHeight(Math.round(full * HEIGHT_EM));
+    toolbar.setPrefHeight(Math.rint(full * HEIGHT_EM));
     if (!shrink(full, (int) Math.ceil(full * FOLD_BELOW), false)) {
       shrink(full, MIN_TEXT_PIXELS, true);
     }
