@@ -62,6 +62,7 @@ class LabelsOnScreenTest {
     var journal = session.journal();
     lab.run(() -> model.timeline().seekTo(journal.entry(journal.end() - 1)));
     lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.DIAGRAM));
+    lab.run(() -> model.panes().rightProperty().set(false));
     lab.until(() -> lab.isShown("#diagramLabels"));
 
     lab.run(
