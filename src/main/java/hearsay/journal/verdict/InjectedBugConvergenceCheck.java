@@ -97,9 +97,7 @@ record InjectedBugConvergenceCheck(
   }
 
   private Verdict spreading() {
-    var all = PnOperations.join(running);
-    var upToDate = running.stream().filter(node -> node.state().equals(all)).count();
-    return new Verdict.Spreading((int) upToDate, running.size());
+    return Lag.of(snapshot, running).spreading();
   }
 
   /// Returns each link whose receiver is missing updates made by its sender. Cut links are

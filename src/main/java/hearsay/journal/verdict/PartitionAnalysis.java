@@ -88,7 +88,7 @@ final class PartitionAnalysis {
             .toList();
     var names = holders.stream().map(node -> snapshot.displayName(node.name())).toList();
     return links.stream().anyMatch(LinkSnapshot::isPassable)
-        ? new Verdict.Spreading(0, snapshot.running().size())
+        ? Lag.of(snapshot).spreading()
         : new Verdict.Partitioned(
             links.stream().limit(1).map(link -> link.link().undirected()).toList(),
             List.of(TEXTS.get("foreign.keeps", NodeNames.list(names))));

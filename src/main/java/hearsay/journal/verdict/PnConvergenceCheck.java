@@ -21,6 +21,7 @@ final class PnConvergenceCheck {
 
   private final ClusterSnapshot snapshot;
   private final List<NodeSnapshot> running;
+  private final Lag lag;
 
   /// The merged state of all running nodes.
   private final PnCounter total;
@@ -28,15 +29,14 @@ final class PnConvergenceCheck {
   PnConvergenceCheck(ClusterSnapshot snapshot, List<NodeSnapshot> running) {
     this.snapshot = snapshot;
     this.running = running;
-    this.total = PnOperations.join(running);
+    this.lag = Lag.of(snapshot, running);
+    this.total = lag.merged();
   }
 
   Verdict check() {
-    int upToDate = 0;
-    for (var node : running) {
-      upToDate += isSame(PnOperations.of(node.state()), total) ? 1 : 0;
-    }
-    return upToDate == running.size() ? checkAgreement() : checkDifference(upToDate);
+    return running.stream().allMatch(node -> isSame(PnOperations.of(node.state()), total))
+        ? checkAgreement()
+        : checkDifference();
   }
 
   private Verdict checkAgreement() {
@@ -46,7 +46,7 @@ final class PnConvergenceCheck {
       return new Verdict.Converged(running.size(), total.value());
     }
     if (!PnOperations.missing(total, PnOperations.inFlight(snapshot)).isEmpty()) {
-      return new Verdict.Spreading(0, running.size());
+      return lag.spreading();
     }
     var keepers =
         snapshot.external().holders().stream()
@@ -73,7 +73,7 @@ final class PnConvergenceCheck {
         : new Verdict.LostToAmnesia(PnOperations.byNode(forgotten), PnOperations.byNode(others));
   }
 
-  private Verdict checkDifference(int upToDate) {
+  private Verdict checkDifference() {
     if (snapshot.groups().size() > 1) {
       var held =
           snapshot.groups().stream().map(group -> PnOperations.join(members(group))).toList();
@@ -88,9 +88,7 @@ final class PnConvergenceCheck {
             .filter(node -> PnOperations.of(node.state()).size() >= ActorLimit.MAX_ACTORS)
             .map(NodeSnapshot::name)
             .toList();
-    return full.isEmpty()
-        ? new Verdict.Spreading(upToDate, running.size())
-        : new Verdict.Full(full);
+    return full.isEmpty() ? lag.spreading() : new Verdict.Full(full);
   }
 
   private List<NodeSnapshot> members(Group group) {

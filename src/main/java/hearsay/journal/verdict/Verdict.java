@@ -27,7 +27,7 @@ public sealed interface Verdict {
 
   /// The verdict when updates are still propagating.
   ///
-  /// @param upToDate the number of running nodes whose state reflects every available update
+  /// @param upToDate the number of running nodes that are not [behind][Lag]
   record Spreading(int upToDate, int nodes) implements Verdict {}
 
   /// The verdict when a network partition prevents convergence.

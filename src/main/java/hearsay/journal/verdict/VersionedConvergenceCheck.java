@@ -37,14 +37,14 @@ final class VersionedConvergenceCheck {
   Verdict check() {
     int heard = (int) running.stream().filter(node -> top.contains(stateOf(node))).count();
     if (isHigherInFlight()) {
-      return new Verdict.Spreading(0, running.size());
+      return spreading();
     }
-    return top.size() == 1 && heard == running.size() ? checkAgreement() : checkDifference(heard);
+    return top.size() == 1 && heard == running.size() ? checkAgreement() : checkDifference();
   }
 
   private Verdict checkAgreement() {
     if (!lineages.onlyInFlight().isEmpty()) {
-      return new Verdict.Spreading(0, running.size());
+      return spreading();
     }
     var groups = snapshot.groups();
     if (LostUpdates.haveDifferentOperations(groups, lineages)) {
@@ -82,7 +82,7 @@ final class VersionedConvergenceCheck {
     return lineages.hasExternal() && !version.equals(BigInteger.valueOf(held.size()));
   }
 
-  private Verdict checkDifference(int heard) {
+  private Verdict checkDifference() {
     var groups = snapshot.groups();
     var topGroups = new BitSet();
     for (int place = 0; place < groups.size(); place++) {
@@ -97,20 +97,11 @@ final class VersionedConvergenceCheck {
         return cutOff(cut);
       }
     }
-    return top.size() > 1
-        ? stuck()
-        : new Verdict.Spreading(hasSingleTopLineage() ? heard : 0, running.size());
+    return top.size() > 1 ? stuck() : spreading();
   }
 
-  /// Whether all nodes with the highest version include the same operations. Comparing their states
-  /// is not enough, because different concurrent operations can produce equal states.
-  private boolean hasSingleTopLineage() {
-    return running.stream()
-            .filter(node -> top.contains(stateOf(node)))
-            .map(node -> lineages.heldBy(node.name()))
-            .distinct()
-            .count()
-        == 1;
+  private Verdict spreading() {
+    return Lag.of(snapshot, running).spreading();
   }
 
   private boolean isReachableFromTop(BitSet sources, BitSet topGroups) {

@@ -5,12 +5,10 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
-import hearsay.engine.crdt.WholeState;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +22,8 @@ final class WholeStateCheck {
 
   static Verdict check(ClusterSnapshot snapshot, List<NodeSnapshot> running) {
     var ofHistories = new PnConvergenceCheck(snapshot, running).check();
-    if (ofHistories instanceof Verdict.Spreading(int informed, int nodes)) {
-      return mergeFailure(snapshot, running)
-          .orElseGet(() -> new Verdict.Spreading(upToDate(snapshot, running, informed), nodes));
+    if (ofHistories instanceof Verdict.Spreading) {
+      return mergeFailure(snapshot, running).orElse(ofHistories);
     }
     if (ofHistories instanceof Verdict.Partitioned || ofHistories instanceof Verdict.Full) {
       return ofHistories;
@@ -39,31 +36,6 @@ final class WholeStateCheck {
               ? judge(counter, ofHistories)
               : new Verdict.CounterDiverged(counter.history().value());
       case PnCounter _, VersionedCounter _ -> new Verdict.NotChecked(); // an edited recording
-    };
-  }
-
-  /// Counts the nodes whose state is the one that all updates lead to. A node that lacks only the
-  /// history of a write that changed nothing is among them, unless the rule is custom and so may be
-  /// wrong.
-  private static int upToDate(ClusterSnapshot snapshot, List<NodeSnapshot> running, int informed) {
-    var all = PnOperations.join(running);
-    if (snapshot.rule().isCustom() || !all.covers(PnOperations.inFlight(snapshot))) {
-      return informed;
-    }
-    var payloads = running.stream().map(WholeStateCheck::payload).toList();
-    return payloads.stream().distinct().count() == 1
-        ? running.size()
-        : running.stream()
-            .filter(node -> node.state().history().covers(all))
-            .findFirst()
-            .map(node -> Math.max(informed, Collections.frequency(payloads, payload(node))))
-            .orElse(0);
-  }
-
-  private static String payload(NodeSnapshot node) {
-    return switch (node.state()) {
-      case WholeState state -> state.payload();
-      case PnCounter _, VersionedCounter _ -> ""; // an edited recording
     };
   }
 
