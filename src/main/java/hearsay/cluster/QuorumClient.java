@@ -138,6 +138,6 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
 
   /// A linearizable read gets twice the time because it may need several rounds.
   private long timeoutNanos(ConsistencyLevel level) {
-    return clock.pace().requestTimeoutNanos() * (level.isLinearizable() ? 2 : 1);
+    return clock.pace().requestTimeoutNanos(level);
   }
 }

@@ -2,6 +2,8 @@ package hearsay.cluster.clock;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.node.quorum.ConsistencyLevel;
+
 /// The speed of a cluster, derived from its message delay. A long message delay slows the cluster
 /// clock, and therefore slows all node timers equally. In real time, the anti-entropy interval is
 /// 200 ms or five times the message delay, whichever is longer.
@@ -31,6 +33,11 @@ public record Pace(long hopNanos) {
   /// times the message delay, whichever is longer.
   public long requestTimeoutNanos() {
     return Math.round(rate() * Math.max(MIN_REAL_TIMEOUT_NANOS, HOPS_PER_TIMEOUT * hopNanos));
+  }
+
+  /// Returns the timeout at a level. A linearizable request has two phases, so it may take longer.
+  public long requestTimeoutNanos(ConsistencyLevel level) {
+    return requestTimeoutNanos() * (level.isLinearizable() ? 2 : 1);
   }
 
   long hopClusterNanos() {

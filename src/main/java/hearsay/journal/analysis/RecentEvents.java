@@ -19,10 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// Tracks which events came last, which a snapshot does not record. Not thread-safe.
 public final class RecentEvents {
   private static final int MAX_MERGES = 32;
+  private static final int MAX_READ_EVENTS = 128;
 
   private final Map<String, JournalEntry> requestEntries = new HashMap<>();
   private final Set<String> down = new HashSet<>();
   private final Deque<FrameDelivered> merges = new ArrayDeque<>();
+  private final Deque<JournalEvent> reads = new ArrayDeque<>();
+  private final Map<String, Long> timerStarts = new HashMap<>();
+  private long manualSinceNanos;
   private @Nullable ClientRequest request;
   private @Nullable JournalEvent nodeChange;
   private boolean isUpdateNewer = true;
@@ -54,6 +58,7 @@ public final class RecentEvents {
     }
     switch (event) {
       case JournalEvent.RequestEvent changed -> accept(entry, changed.request());
+      case JournalEvent.DeliveryChanged(var isManual) -> modeChanged(isManual, entry.atNanos());
       case JournalEvent.OperationClicked _ -> request = null;
       case JournalEvent.OperationsApplied _ -> updated();
       case FrameDelivered delivered when delivered.reception() == Reception.CHANGED ->
@@ -64,6 +69,7 @@ public final class RecentEvents {
       case JournalEvent.NodeRemoved(var node) -> {
         down.remove(node);
         requestEntries.remove(node);
+        timerStarts.remove(node);
         nodeChange = null;
       }
       case JournalEvent.LinkFaultsChanged(_, var faults) -> {
@@ -94,6 +100,21 @@ public final class RecentEvents {
     if (isStart) {
       isRequestNewer = true;
       nodeChange = null;
+      timerStarts.put(changed.node(), entry.atNanos());
+    }
+    if (changed.isRead() && (isStart || !changed.isWaiting())) {
+      if (reads.size() == MAX_READ_EVENTS) {
+        reads.removeFirst();
+      }
+      reads.addLast(entry.event());
+    }
+  }
+
+  private void modeChanged(boolean isManual, long atNanos) {
+    if (isManual) {
+      manualSinceNanos = atNanos;
+    } else {
+      timerStarts.replaceAll((_, start) -> start + atNanos - Math.max(start, manualSinceNanos));
     }
   }
 
@@ -125,6 +146,17 @@ public final class RecentEvents {
   /// The entry in which a node's newest request last changed its status.
   public Optional<JournalEntry> requestEntry(String node) {
     return Optional.ofNullable(requestEntries.get(node));
+  }
+
+  /// The cluster time from which the timeout of a node's newest request counts. That is its start,
+  /// postponed by the time that it has spent in manual mode.
+  public Optional<Long> timerStartNanos(String node) {
+    return Optional.ofNullable(timerStarts.get(node));
+  }
+
+  /// The starts and ends of the last reads, oldest first.
+  public List<JournalEvent> reads() {
+    return List.copyOf(reads);
   }
 
   /// The latest crash, failure or restart, unless an update, a request or a fault has followed.

@@ -142,9 +142,10 @@ record Describer(Replicas replicas, boolean isAligned) {
     return Stream.concat(Stream.of(delivered(buffer.vector())), rows.stream()).toList();
   }
 
+  /// The letters D and V are those of the rule for causal delivery, in every language.
   private Row delivered(PnCounter vector) {
-    var text = OperationLabel.vector(vector, replicas.broadcasts().orElseThrow());
-    return new Row(Kind.DELIVERED, ROWS.get("vector"), "", List.of(Cell.of(text, Cell.NEUTRAL)));
+    var text = "D=" + OperationLabel.vector(vector, replicas.broadcasts().orElseThrow());
+    return new Row(Kind.DELIVERED, ROWS.get("delivered"), "", List.of(Cell.of(text, Cell.NEUTRAL)));
   }
 
   List<Row> operations(List<StampedOperation> operations, Function<OperationLabel, Row> row) {

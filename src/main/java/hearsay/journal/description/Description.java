@@ -59,13 +59,15 @@ public record Description(String value, List<Row> rows) {
     DELIVERED,
     /// The vector of an operation in a buffer.
     BUFFERED,
-    /// The vector of an operation in a message, or of one that is leaving a buffer.
+    /// The vector of an operation in a message.
     OPERATION
   }
 
   /// A reason to emphasise a cell on a card.
   public enum Mark {
     CHANGED,
+    /// The entry lacks updates that are available.
+    MISSING,
     UNCONFIRMED,
     POINTED_AT
   }

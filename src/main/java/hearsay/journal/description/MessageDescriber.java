@@ -48,7 +48,7 @@ record MessageDescriber(Replicas replicas) {
             label -> {
               var row = label.row(Kind.OPERATION);
               return message instanceof Message.Resend
-                  ? row.with(List.of(Cell.of(label.vector(), Cell.NEUTRAL)))
+                  ? row.with(List.of(Cell.of(row.content(), Cell.NEUTRAL)))
                   : new Row(row.kind(), row.label(), label.amount(), row.cells());
             });
   }

@@ -33,7 +33,7 @@ public record OperationLabel(String name, String amount, String vector, int colo
 
   public Description.Row row(Description.Kind kind) {
     return new Description.Row(
-        kind, title(), title(), List.of(Description.Cell.of(vector, colour)));
+        kind, title(), title(), List.of(Description.Cell.of("V=" + vector, colour)));
   }
 
   public String text() {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// Tells which updates a node, a state or a message has, under every rule.
@@ -63,6 +64,26 @@ public record Knowledge(ClusterSnapshot snapshot) {
     return snapshot.rule().type().hasHistory()
         ? PnOperations.byNode(PnOperations.missing(known.totals(), wanted.totals()))
         : lineages().countByOrigin(wanted.numbers().minus(known.numbers()));
+  }
+
+  /// Counts the updates in `wanted` that are not in `known`, if the snapshot has them all.
+  public OptionalInt countMissing(UpdateSet known, UpdateSet wanted) {
+    var numbers = wanted.numbers().minus(known.numbers());
+    if (!numbers.isEmpty()) {
+      return OptionalInt.of(numbers.size());
+    }
+    int count = 0;
+    var reached = known.totals();
+    for (var update : snapshot.operations().recent()) {
+      if (update.isFirstBeyond(reached.tally(update.actor()))
+          && wanted.totals().tally(update.actor()).covers(update.after())) {
+        reached = reached.merge(PnCounter.of(update.actor(), update.after()));
+        count++;
+      }
+    }
+    return count > 0 && reached.covers(wanted.totals())
+        ? OptionalInt.of(count)
+        : OptionalInt.empty();
   }
 
   /// Returns the updates with what their authors had seen, oldest first. Of a versioned counter's,

@@ -73,6 +73,12 @@ public final class Anomalies {
     return found;
   }
 
+  /// Whether the read went back in time.
+  public static boolean isNewThenOld(ClientRequest read, List<JournalEvent> history) {
+    return read.value().isPresent()
+        && newThenOld(history).stream().anyMatch(it -> it.later().equals(read));
+  }
+
   /// Whether `read` lacks updates that `other` had seen, and a client can tell from the values: the
   /// value has moved in the direction of undoing them. A read without a result is never older.
   public static boolean isOlder(ClientRequest read, ClientRequest other) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,6 +31,8 @@ import java.util.stream.Collectors;
 /// @param behind the names of the nodes that are behind
 public record Lag(
     ClusterSnapshot snapshot, PnCounter merged, UpdateSet available, Set<String> behind) {
+  public static final Lag NONE = of(ClusterSnapshot.EMPTY);
+
   /// Takes one merge for each distinct state, so call it once for a snapshot and not for each node.
   public static Lag of(ClusterSnapshot snapshot) {
     return of(snapshot, snapshot.running());
@@ -50,6 +53,14 @@ public record Lag(
     return isBehind(node.name())
         ? available.beyond(snapshot.knowledge().applied(node))
         : UpdateSet.of(OperationSet.EMPTY);
+  }
+
+  /// Counts the updates that a node lacks, unless the snapshot no longer tells them apart.
+  public OptionalInt count(NodeSnapshot node) {
+    var knowledge = snapshot.knowledge();
+    return isBehind(node.name())
+        ? knowledge.countMissing(knowledge.applied(node), available)
+        : OptionalInt.of(0);
   }
 
   Verdict.Spreading spreading() {
@@ -87,17 +98,19 @@ public record Lag(
 
   private static Lag ofHistories(ClusterSnapshot snapshot, List<NodeSnapshot> running) {
     var knowledge = snapshot.knowledge();
-    var merged = knowledge.applied(running).totals();
+    var applied = knowledge.applied(running);
+    var merged = applied.totals();
     var available = withOutstanding(merged, snapshot);
+    var updates = new UpdateSet(available, applied.numbers());
     var behind =
         running.stream()
             .filter(node -> !PnOperations.isSame(knowledge.applied(node).totals(), available))
             .toList();
     if (snapshot.rule().isCustom() || !PnOperations.isSame(merged, available)) {
-      return new Lag(snapshot, merged, UpdateSet.of(available), names(behind, _ -> true));
+      return new Lag(snapshot, merged, updates, names(behind, _ -> true));
     }
     var hasResult = hasResult(running, available);
-    return new Lag(snapshot, merged, UpdateSet.of(available), names(behind, hasResult.negate()));
+    return new Lag(snapshot, merged, updates, names(behind, hasResult.negate()));
   }
 
   /// Adds the updates that no running node has, but that a message or an external node can bring.

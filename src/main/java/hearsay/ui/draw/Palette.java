@@ -84,6 +84,11 @@ public record Palette(
     return (isDark() ? HOPS_DARK : HOPS_LIGHT)[hop];
   }
 
+  /// The colour of the stripes on a node that is behind.
+  public int behind() {
+    return isDark() ? 0xFF66520F : 0xFFF2CB57;
+  }
+
   public int cutText() {
     return isDark() ? 0xFFFF9A5C : 0xFFAD4A00;
   }

@@ -10,6 +10,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.layout.CornerRadii;
 import javafx.scene.layout.Region;
+import javafx.scene.paint.LinearGradient;
 import javafx.scene.shape.Arc;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polygon;
@@ -19,7 +20,8 @@ import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 
 /// A converter from a styled JavaFX scene to SVG, so that exports need no drawing code of their
-/// own. Plain colours are supported, but effects and transforms are not. JavaFX thread only.
+/// own. Plain colours and repeating gradients are supported, but effects and transforms are not.
+/// JavaFX thread only.
 public final class SvgScene {
   private final SvgSurface svg;
 
@@ -84,7 +86,10 @@ public final class SvgScene {
   private void region(Region region, double x, double y) {
     if (region.getBackground() != null) {
       for (var fill : region.getBackground().getFills()) {
-        if (Argb.of(fill.getFill()) != 0) {
+        if (fill.getFill() instanceof LinearGradient stripes) {
+          var id = svg.gradient(stripes, x, y);
+          outline(region, x, y, fill.getInsets(), 0, fill.getRadii()).fillWith(id).end();
+        } else if (Argb.of(fill.getFill()) != 0) {
           outline(region, x, y, fill.getInsets(), 0, fill.getRadii())
               .paint("fill", Argb.of(fill.getFill()))
               .end();

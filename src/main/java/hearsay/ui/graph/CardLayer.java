@@ -1,7 +1,9 @@
 package hearsay.ui.graph;
 
 import hearsay.base.text.Detail;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.card.CardGestures;
@@ -13,6 +15,7 @@ import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.layout.Camera;
 import hearsay.ui.graph.link.LinkMenu;
+import hearsay.ui.graph.model.Arrivals;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
@@ -37,7 +40,8 @@ final class CardLayer {
   final AnswerPane answers;
   final NameTags tags;
 
-  private boolean isAnimating;
+  private final Arrivals arrivals = new Arrivals();
+  private Lag lag = Lag.NONE;
 
   /// @param refresh calls [#show] with the current arguments
   CardLayer(
@@ -109,9 +113,21 @@ final class CardLayer {
     return card;
   }
 
-  /// Whether a buffer is emptying, so that the cards change with every frame.
-  boolean isAnimating() {
-    return isAnimating;
+  /// Lights up the cards at which updates arrive. Call it for every frame, after [#show].
+  void animate(ShownMoment now) {
+    var lights = arrivals.lights(now, model.appearance().reducedMotionProperty().get());
+    // The colour of a light would tell whose update has arrived.
+    cards.showArrivals(model.question().isStateHidden() ? Map.of() : lights);
+  }
+
+  /// Which nodes are behind is hidden with the status, because it would give the answer away.
+  @SuppressWarnings("ReferenceEquality") // equals is too slow
+  private Lag lag(ClusterSnapshot snapshot) {
+    if (model.question().isStatusHidden()) {
+      return Lag.NONE;
+    }
+    lag = lag.snapshot() == snapshot ? lag : Lag.of(snapshot);
+    return lag;
   }
 
   /// Updates the cards, and returns whether they are shown as converged.
@@ -132,13 +148,8 @@ final class CardLayer {
                         now.timerNanos(),
                         new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
                     .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
-                    .withReleases(
-                        journal,
-                        now.snapshot(),
-                        now.wallNanos(),
-                        model.appearance().reducedMotionProperty().get()),
+                    .withLag(lag(now.snapshot())),
             model.badges().getValue());
-    isAnimating = !uiState.marks().releases().isEmpty();
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());

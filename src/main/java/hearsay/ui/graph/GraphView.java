@@ -196,7 +196,6 @@ public final class GraphView extends Region {
     var before = now.snapshot();
     var wasLive = now.isLive();
     var isLater = now.second() != showing.second();
-    var isAnimating = nodes.isAnimating() && now.wallNanos() != showing.wallNanos();
     var next = showing.snapshot();
     var fresh = showing.fresh();
     now = showing;
@@ -229,7 +228,6 @@ public final class GraphView extends Region {
         isLater && (plan.metrics().size() != CardSize.DOT || !nodes.popover.node().isEmpty());
     if (isStale
         || isCounting
-        || isAnimating
         || before.operations().broadcasts() != next.operations().broadcasts()
         || highlights != Highlights.NONE
         || before.nodes() != next.nodes()
@@ -238,6 +236,7 @@ public final class GraphView extends Region {
     } else if (before.position() != next.position()) {
       showLegend();
     }
+    nodes.animate(showing);
     paintMessages();
   }
 

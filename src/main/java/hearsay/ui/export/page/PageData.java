@@ -186,6 +186,7 @@ final class PageData {
 
   private void addEntry(JournalEntry entry) {
     captions.add(entry);
+    requests.add(entry);
     switch (entry.event()) {
       case JournalEvent.FrameEvent frame -> frames.add(frame, time.ticks(entry.atNanos()));
       case JournalEvent.OperationsApplied applied -> {

@@ -10,6 +10,7 @@ import hearsay.journal.description.Unconfirmed;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Lag;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.CardContents;
@@ -18,6 +19,7 @@ import hearsay.ui.graph.model.StateExcerpt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,7 +44,8 @@ final class PageEntries {
   }
 
   private CardContents cards(ClusterSnapshot snapshot) {
-    return new CardContents(snapshot, replicas, CardMarks.NONE, Unconfirmed.NONE);
+    var lag = replicas.style() == EntryStyle.DOT ? Lag.NONE : Lag.of(snapshot);
+    return new CardContents(snapshot, replicas, CardMarks.NONE.withLag(lag), Unconfirmed.NONE);
   }
 
   int row(NodeSnapshot node) {
@@ -52,6 +55,7 @@ final class PageEntries {
     var content = cards.of(node, List.of());
     var card = JsonNodeFactory.instance.objectNode();
     card.put("correction", content.correction()).put("buffered", content.buffered());
+    card.put("behind", cards.behindText(node));
     card.put("details", String.join("; ", content.sentences()));
     var rows = card.putArray("rows");
     content.rows().forEach(row -> add(rows, drawn(row, content)));
@@ -104,7 +108,8 @@ final class PageEntries {
 
   private ArrayNode of(List<Cell> row) {
     var indexes = JsonNodeFactory.instance.arrayNode();
-    row.forEach(cell -> indexes.add(cells.computeIfAbsent(cell, _ -> cells.size())));
+    // The page outlines a cell whose index has changed, so a mark must not change the index.
+    row.forEach(cell -> indexes.add(cells.computeIfAbsent(cell.with(Set.of()), _ -> cells.size())));
     return indexes;
   }
 

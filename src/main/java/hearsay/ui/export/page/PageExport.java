@@ -148,6 +148,7 @@ public final class PageExport {
     for (var i = 0; i < Palette.NODE_COLORS; i++) {
       colours.put("node-" + i, palette.node(i));
     }
+    colours.put("behind", palette.behind());
     return colours.entrySet().stream()
         .map(it -> "--%s: #%06X;".formatted(it.getKey(), it.getValue() & 0xFFFFFF))
         .collect(Collectors.joining(" ", selector + " { ", " }\n"));

@@ -1,8 +1,11 @@
 package hearsay.ui.export.page;
 
+import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Anomalies;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +18,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 final class PageRequests {
   private final Map<String, ClientRequest> latest = new HashMap<>();
   private final Map<String, ArrayNode> rows = new HashMap<>();
+  private final RecentEvents recent = new RecentEvents();
+
+  void add(JournalEntry entry) {
+    recent.accept(entry);
+  }
 
   void sample(ClusterSnapshot shown, PageClock time) {
     for (var node : shown.nodes().keySet()) {
@@ -33,10 +41,10 @@ final class PageRequests {
     return rows.computeIfAbsent(node, _ -> JsonNodeFactory.instance.arrayNode());
   }
 
-  private static String colour(ClientRequest request) {
+  private String colour(ClientRequest request) {
     return switch (request.status()) {
       case WAITING -> "ink";
-      case CONFIRMED -> "good";
+      case CONFIRMED -> Anomalies.isNewThenOld(request, recent.reads()) ? "cut" : "good";
       case STALE, UNKNOWN, FAILED -> "cut";
     };
   }

@@ -78,8 +78,7 @@ final class BasisRows extends Pane {
 
   private static Pane cell(Cell cell, Detail detail, Box box, double size) {
     var pane = Styles.styled(new Pane(), "entry", "vector-entry");
-    StateCell.colour(pane, cell.colour());
-    Styles.toggle(pane, "zero", cell.isEmpty());
+    StateCell.style(pane, cell);
     pane.pseudoClassStateChanged(CHANGED, cell.is(Mark.CHANGED) || cell.is(Mark.POINTED_AT));
     pane.setManaged(false);
     pane.resizeRelocate(box.x(), box.y(), box.width(), box.height());
@@ -101,7 +100,8 @@ final class BasisRows extends Pane {
   private static List<Cell> cells(Row row, Detail detail) {
     return switch (detail) {
       case ALL, BRIEF_TEXT -> row.cells();
-      case NO_ZEROS, NO_LABELS -> row.cells().stream().filter(it -> it.updates() > 0).toList();
+      case NO_ZEROS, NO_LABELS ->
+          row.cells().stream().filter(it -> it.updates() > 0 || it.is(Mark.MISSING)).toList();
     };
   }
 

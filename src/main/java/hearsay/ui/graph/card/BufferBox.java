@@ -44,7 +44,7 @@ final class BufferBox extends Pane {
         Math.rint(card.height() - card.bufferHeight() - PADDING * em),
         width,
         (lines + 1) * line);
-    Styles.toggle(this, "occupied", !content.rows(Kind.OPERATION, Kind.BUFFERED).isEmpty());
+    Styles.toggle(this, "occupied", !content.rows(Kind.BUFFERED).isEmpty());
     getChildren().setAll(place(new Region(), "buffer-tray", 0, line, width, lines * line + 2));
     var vector = content.rows(Kind.DELIVERED).getFirst();
     var word = vector.label();
@@ -66,15 +66,14 @@ final class BufferBox extends Pane {
 
   /// Lists the operations. A free line has the note, and the last row counts those left out.
   private void fill(CardContent content, int lines, double width) {
-    var operations = content.rows(Kind.OPERATION, Kind.BUFFERED);
-    var total = content.rows(Kind.OPERATION).size() + content.buffered();
+    var operations = content.rows(Kind.BUFFERED);
+    var total = content.buffered();
     var listed = total <= lines ? total : Math.max(1, lines - 1);
     var more = total > listed ? STATE.get("buffer.more", total - listed) : "";
     for (var i = 0; i < listed; i++) {
       var suffix = i == listed - 1 ? more : "";
       var row = row(operations.get(i), suffix, width - 4);
-      row.relocate(2, Math.rint((i + 1 - content.slide()) * line) + 2);
-      row.setOpacity(i == 0 ? 1 - content.slide() : 1);
+      row.relocate(2, (i + 1) * line + 2);
       getChildren().add(row);
     }
     if (listed < lines) {
@@ -90,7 +89,6 @@ final class BufferBox extends Pane {
   private Node row(Row operation, String more, double width) {
     var row = place(new Pane(), "buffered", 0, 0, width, line - 2);
     StateCell.colour(row, operation.cells().getFirst().colour());
-    Styles.toggle(row, "released", operation.kind() == Kind.OPERATION);
     var size = Math.rint(SIGN * em);
     var sign =
         place(
@@ -105,10 +103,17 @@ final class BufferBox extends Pane {
     row.getChildren().addAll(sign, title);
     var rest = more.isEmpty() ? operation.content() : more;
     var room = width - x - title.width() - PADDING * em;
-    if (!more.isEmpty() || MIN_VECTOR_SIZE * em * FittedText.ems(rest, false) <= room) {
+    if (more.isEmpty() && !fits(rest, room)) {
+      rest = rest.replace(" ", "");
+    }
+    if (!more.isEmpty() || fits(rest, room)) {
       row.getChildren().add(rightAligned(rest, false, width, 1.05 * em, room));
     }
     return row;
+  }
+
+  private boolean fits(String vector, double room) {
+    return MIN_VECTOR_SIZE * em * FittedText.ems(vector, false) <= room;
   }
 
   private FittedText rightAligned(

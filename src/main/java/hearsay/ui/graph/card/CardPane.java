@@ -5,6 +5,7 @@ import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.layout.Camera;
+import hearsay.ui.graph.model.Arrivals;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.OperationCommands;
@@ -112,6 +113,11 @@ public final class CardPane extends Pane {
     this.isAgreed = isAgreed;
     cards.keySet().retainAll(plan.boxes().keySet());
     show();
+  }
+
+  /// Lights up the cards at which an update has just arrived, and no others.
+  public void showArrivals(Map<String, Arrivals.Light> lights) {
+    cards.forEach((name, card) -> card.showArrival(lights.get(name)));
   }
 
   public void fade(double opacity) {

@@ -19,7 +19,7 @@ final class ItemTile extends Pane {
   private static final Texts CART = Texts.of(ItemTile.class, "cart");
   private static final PseudoClass IN_CART = PseudoClass.getPseudoClass("in-cart");
   private static final PseudoClass CHANGED = PseudoClass.getPseudoClass("changed");
-
+  private static final PseudoClass MISSING = PseudoClass.getPseudoClass("missing");
   private static final PseudoClass ANOMALY = PseudoClass.getPseudoClass("anomaly");
 
   // Sizes in em.
@@ -66,6 +66,9 @@ final class ItemTile extends Pane {
     pseudoClassStateChanged(IN_CART, slot.isInCart());
     pseudoClassStateChanged(CHANGED, slot.isChanged());
     pseudoClassStateChanged(ANOMALY, slot.anomaly() != Anomaly.NONE);
+    var missing = slot.missing();
+    pseudoClassStateChanged(MISSING, missing != null);
+    StateCell.colour(this, missing == null ? -1 : missing.colour());
     var name = CartNames.item(slot.item());
     add.setAccessibleText(CART.get(slot.isInCart() ? "add.again" : "add", name, node));
     var inset = Math.ceil(INSET * em);

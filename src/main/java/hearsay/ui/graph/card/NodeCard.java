@@ -3,12 +3,12 @@ package hearsay.ui.graph.card;
 import hearsay.base.text.Language;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.Arrivals;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.CardMetrics;
@@ -40,6 +40,13 @@ public final class NodeCard extends Region {
   private static final PseudoClass UNCONFIRMED = PseudoClass.getPseudoClass("unconfirmed");
 
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
+  private static final PseudoClass BEHIND = PseudoClass.getPseudoClass("behind");
+
+  private static final PseudoClass HARMED = PseudoClass.getPseudoClass("harmed");
+
+  /// The pseudo-class of a node that is harmed, or whose request has gone wrong.
+  private static final PseudoClass ALARM = PseudoClass.getPseudoClass("alarm");
+
   private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
 
   private final ObservableValue<ClusterSnapshot> snapshots;
@@ -49,7 +56,10 @@ public final class NodeCard extends Region {
   private final String name;
   private final Runnable open;
   private final Label line = Styles.styled(new Label(), "happening");
-  private final Label badge = Styles.styled(new Label(), "badge");
+  private final CardBadges badges;
+  private final ArrivalLight arrival;
+  private final Region timer = Styles.styled(new Region(), "timer");
+  private final Region timeLeft = Styles.styled(new Region(), "time-left");
   private final Region highlight = Styles.styled(new Region(), "light");
   private final Label highlightBadge = Styles.styled(new Label(), "light-badge");
   private @Nullable CardFace face;
@@ -87,13 +97,15 @@ public final class NodeCard extends Region {
     Styles.keepAsBitmapInWindow(this);
     setManaged(false);
     line.setId("happening-" + name);
-    badge.setId("badge-" + name);
+    timeLeft.setId("time-left-" + name);
+    badges = new CardBadges(name);
+    arrival = new ArrivalLight(name);
     highlightBadge.setId("light-" + name);
-    for (var decoration : List.of(line, badge, highlight, highlightBadge)) {
+    for (var decoration : List.of(line, badges, timer, timeLeft, highlight, highlightBadge)) {
       decoration.setManaged(false);
       decoration.setMouseTransparent(true);
     }
-    getChildren().addAll(highlight, line, badge, highlightBadge);
+    getChildren().addAll(arrival, highlight, timer, timeLeft, line, badges, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
   }
 
@@ -196,6 +208,10 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "dot", size.size() == CardSize.DOT);
     pseudoClassStateChanged(UNCONFIRMED, next.hasUnconfirmed());
     pseudoClassStateChanged(WRONG, !next.content().correction().isEmpty());
+    pseudoClassStateChanged(BEHIND, next.isBehind());
+    pseudoClassStateChanged(HARMED, !next.harmText().isEmpty());
+    pseudoClassStateChanged(
+        ALARM, !next.harmText().isEmpty() || next.lineKind() == CardModel.LineKind.WARNING);
     Styles.toggle(this, "crashed", next.isDown());
     Styles.toggle(this, "failed", next.lifecycle() == NodeSnapshot.Lifecycle.FAILED);
     Styles.toggle(this, "foreign", next.isExternal());
@@ -204,22 +220,10 @@ public final class NodeCard extends Region {
     setFocusTraversable((next.isExternal() || next.isReadOnly()) && size.size() != CardSize.DOT);
     Styles.toggle(this, "selected", next.isSelected());
     Styles.toggle(this, "armed", next.armed() != null);
-    Styles.toggle(this, "lost", next.hasLost());
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
     StateCell.colour(this, Replicas.colour(next.isExternal() ? next.title() : next.name()));
     var isDot = size.size() == CardSize.DOT;
-    if (isDot) {
-      var buffered = next.content().bufferedText();
-      badge.setText(next.armed() == null ? buffered : CartNames.operation(next.armed()));
-    } else if (next.armed() == null && !next.content().correction().isEmpty()) {
-      badge.setText(next.content().correction());
-    } else if (next.armed() != null || next.hasLost()) {
-      badge.setText(next.armed() != null ? next.armedText() : next.lostText());
-    } else {
-      // Small cards stand so close that this badge would hit the request of the card above.
-      badge.setText(size.size() == CardSize.FULL ? next.unconfirmedText() : "");
-    }
-    badge.setVisible(!badge.getText().isEmpty());
+    badges.show(next, size.size());
     showHighlight(next.highlight(), isDot);
     showLine(next, size.size());
   }
@@ -240,6 +244,13 @@ public final class NodeCard extends Region {
     Styles.toggle(line, "request-warning", kind == CardModel.LineKind.WARNING);
     line.setText(hasLine ? next.line() : "");
     line.setVisible(!line.getText().isEmpty() && !highlightBadge.isVisible());
+    timer.setVisible(line.isVisible() && next.timeLeft() > 0);
+    timeLeft.setVisible(timer.isVisible());
+  }
+
+  /// @param light null if no update has just arrived
+  void showArrival(Arrivals.@Nullable Light light) {
+    arrival.show(light, this);
   }
 
   private void showHighlight(CardHighlight lit, boolean isDot) {
@@ -278,16 +289,18 @@ public final class NodeCard extends Region {
     var below = buffer == null ? 0 : Math.rint(metrics.bufferHeight());
     face.node().resizeRelocate(0, 0, getWidth(), getHeight() - below);
     // Children added since the last CSS pass need styles; text changes alone do not.
-    if (needsCss || line.isVisible() || badge.isVisible() || highlightBadge.isVisible()) {
+    if (needsCss || line.isVisible() || badges.isVisible() || highlightBadge.isVisible()) {
       applyCss();
       needsCss = false;
     }
-    if (badge.isVisible()) {
-      center(badge, 0, 0.68);
+    if (badges.isVisible()) {
+      center(badges, 0, 0.68);
     }
     if (line.isVisible()) {
       center(line, getHeight(), 0.2);
+      layOutTimer(shown.timeLeft(), em);
     }
+    arrival.resizeRelocate(0, 0, getWidth(), getHeight());
     var edge = 0.28 * em;
     highlight.resizeRelocate(-edge, -edge, getWidth() + 2 * edge, getHeight() + 2 * edge);
     if (highlightBadge.isVisible()) {
@@ -295,9 +308,19 @@ public final class NodeCard extends Region {
     }
   }
 
+  /// Places the bar of a waiting request just below its line.
+  private void layOutTimer(double fraction, double em) {
+    var x = line.getLayoutX() + Math.rint(0.5 * em);
+    var y = line.getLayoutY() + line.getHeight() + 1;
+    var width = line.getWidth() - Math.rint(em);
+    var height = Math.rint(0.5 * em);
+    timer.resizeRelocate(x, y, width, height);
+    timeLeft.resizeRelocate(x, y, Math.rint(fraction * width), height);
+  }
+
   /// Centres a badge on the card's top or bottom edge. The badge is snapped to whole pixels,
   /// because JavaFX renders fractional edges slightly differently each time.
-  private void center(Label onEdge, double edge, double above) {
+  private void center(Region onEdge, double edge, double above) {
     var maxWidth = onEdge.equals(line) ? 1.25 * getWidth() : Double.MAX_VALUE;
     onEdge.resize(
         Math.ceil(Math.min(maxWidth, onEdge.prefWidth(-1))), Math.ceil(onEdge.prefHeight(-1)));

@@ -23,6 +23,7 @@ record PaintedDisc(
     String value,
     double valueSize,
     List<Slice> slices,
+    boolean isBehind,
     boolean hasUnconfirmed,
     boolean isArmed) {
   /// The radius within which slices are paler, so that text is legible, as a fraction of the
@@ -62,6 +63,7 @@ record PaintedDisc(
         card.shortValue(),
         DiscFace.valueSize(card, metrics),
         card.slices(),
+        card.isBehind(),
         card.hasUnconfirmed(),
         card.armed() != null);
   }
@@ -76,7 +78,8 @@ record PaintedDisc(
       surface.wedge(at.x(), at.y(), radius + RING, i / DASHES, (i + 0.6) / DASHES, palette.cut());
     }
     surface.disc(at.x(), at.y(), radius, palette.muted());
-    var face = isAgreed && valueSize == 0 ? palette.good() : palette.surface();
+    var current = isAgreed && valueSize == 0 ? palette.good() : palette.surface();
+    var face = isBehind ? palette.behind() : current;
     surface.disc(at.x(), at.y(), radius - LINE, face);
     for (var slice : slices) {
       var colour = slice.colour() < 0 ? palette.ink() : palette.node(slice.colour());
@@ -84,7 +87,7 @@ record PaintedDisc(
     }
     if (valueSize > 0) {
       if (!slices.isEmpty()) {
-        var core = Argb.faded(face, hasUnconfirmed ? 1 : CORE_OPACITY);
+        var core = Argb.faded(current, hasUnconfirmed ? 1 : CORE_OPACITY);
         surface.disc(at.x(), at.y(), CORE * radius, core);
       }
       var ink = hasUnconfirmed ? palette.cutText() : palette.ink();

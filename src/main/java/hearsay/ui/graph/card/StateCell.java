@@ -41,10 +41,17 @@ final class StateCell extends Region {
     }
   }
 
+  /// Colours an entry. One that lacks updates has its node's colour even while it is empty.
+  static void style(Node entry, Cell cell) {
+    var missing = cell.is(Mark.MISSING) ? cell.replica() : null;
+    colour(entry, missing == null ? cell.colour() : Replicas.colour(missing.name()));
+    Styles.toggle(entry, "zero", cell.isEmpty() && missing == null);
+    Styles.toggle(entry, "missing", missing != null);
+  }
+
   /// @param textScale the factor by which the texts shrink; 0 hides them
   void show(Cell cell, String shortLabel, double textScale, boolean isSegment) {
-    colour(this, cell.colour());
-    Styles.toggle(this, "zero", cell.isEmpty());
+    style(this, cell);
     Styles.toggle(this, "unconfirmed", cell.is(Mark.UNCONFIRMED));
     Styles.toggle(this, "segment", isSegment);
     pseudoClassStateChanged(CHANGED, cell.is(Mark.CHANGED));

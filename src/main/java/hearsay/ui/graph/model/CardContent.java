@@ -2,7 +2,9 @@ package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.description.Description;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Description.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,14 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param correction the badge that says what a rule file should show; empty if it does show that
 /// @param differsAt the first index at which the printed states of the running nodes differ, or 0
 /// @param buffered the number of buffered operations, of which `rows` may list only the first
-/// @param slide see [BufferRelease#slide]
 public record CardContent(
-    List<Row> rows,
-    @Nullable CartContent cart,
-    String correction,
-    int differsAt,
-    int buffered,
-    double slide) {
+    List<Row> rows, @Nullable CartContent cart, String correction, int differsAt, int buffered) {
   static final CardContent NONE = of(List.of());
 
   private static final Texts CART = Texts.of(CardContent.class, "cart");
@@ -36,7 +32,7 @@ public record CardContent(
   public static final int MAX_NOTES = 3;
 
   static CardContent of(List<Row> rows) {
-    return new CardContent(rows, null, "", 0, 0, 0);
+    return new CardContent(rows, null, "", 0, 0);
   }
 
   public List<Row> rows(Kind... kinds) {
@@ -99,10 +95,23 @@ public record CardContent(
         .toList();
   }
 
+  /// Names the nodes whose updates the marked entries and items lack; empty if none is marked.
+  private String missingText() {
+    var items = cart == null ? Stream.<Cell>empty() : cart.missing();
+    var authors =
+        Stream.concat(rows.stream().flatMap(row -> row.cells().stream()), items)
+            .filter(cell -> cell.is(Mark.MISSING))
+            .map(Cell::label)
+            .distinct()
+            .toList();
+    return authors.isEmpty() ? "" : STATE.get("missing", String.join(", ", authors));
+  }
+
   String spoken() {
     return Stream.of(
             cart == null ? "" : cart.anomalies(),
             correction,
+            missingText(),
             bufferedText(),
             String.join("; ", sentences()),
             cart == null ? "" : cart.clock())
@@ -117,6 +126,6 @@ public record CardContent(
             .filter(row -> row.kind() != Kind.PROGRESS)
             .map(row -> buffered > 0 && row.kind() == Kind.TEXT ? Row.text(bufferedText()) : row);
     var items = cart == null ? null : cart.withoutAnomalies();
-    return new CardContent(plain.toList(), items, "", differsAt, buffered, slide);
+    return new CardContent(plain.toList(), items, "", differsAt, buffered);
   }
 }

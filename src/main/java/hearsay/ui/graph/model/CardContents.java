@@ -6,6 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.CartText;
@@ -17,7 +18,6 @@ import hearsay.journal.description.Description.Row;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.ExpectedValue;
 import hearsay.journal.description.NumberText;
-import hearsay.journal.description.OperationLabel;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.description.Unconfirmed;
 import hearsay.journal.event.CartNames;
@@ -27,10 +27,13 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.model.CartContent.Anomaly;
 import hearsay.ui.graph.model.CartContent.Slot;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the [CardContent] of the nodes of one snapshot, by adding marks to their descriptions.
@@ -59,7 +62,7 @@ public final class CardContents {
     if (marks.isStateHidden()
         || !node.hasKnownValue()
         || (node.isExternal() && !node.shownHash().equals(node.state().hash()))) {
-      return new CardContent(List.of(), cart(node, List.of(), List.of()), "", 0, 0, 0);
+      return new CardContent(List.of(), cart(node, List.of(), List.of()), "", 0, 0);
     }
     // Describing each node of a large cluster would be slow, and its cards have no room for rows.
     if (snapshot.nodes().size() > Replicas.MAX_BAR_NODES || node.isTraced()) {
@@ -69,10 +72,9 @@ public final class CardContents {
     var described = Description.of(node, replicas).rows();
     var earlier = earlier(node);
     var before = earlier.equals(node.state()) ? described : Description.aligned(earlier, replicas);
-    var release = marks.releases().getOrDefault(node.name(), BufferRelease.NONE);
     var rows = new ArrayList<Row>();
     for (var row : described) {
-      rows.addAll(shown(row, node, before, release, slices));
+      rows.addAll(shown(row, node, before, slices));
     }
     var buffered = snapshot.broadcasts().filter(_ -> node.isRunning());
     return new CardContent(
@@ -80,8 +82,16 @@ public final class CardContents {
         cart(node, described, before),
         correction(node),
         printed.differsAt(),
-        buffered.map(all -> all.buffer(node).buffered().size()).orElse(0),
-        release.slide());
+        buffered.map(all -> all.buffer(node).buffered().size()).orElse(0));
+  }
+
+  /// Returns "2 behind", or an empty string unless the node is behind. A disc has no number.
+  public String behindText(NodeSnapshot node) {
+    if (!marks.lag().isBehind(node.name())) {
+      return "";
+    }
+    var count = replicas.style() == EntryStyle.DOT ? OptionalInt.empty() : marks.lag().count(node);
+    return count.isEmpty() ? STATE.get("behind") : STATE.get("behind.count", count.getAsInt());
   }
 
   /// Returns the node's state before the changes that are highlighted.
@@ -90,8 +100,7 @@ public final class CardContents {
   }
 
   /// Returns what the card shows in place of a row.
-  private List<Row> shown(
-      Row row, NodeSnapshot node, List<Row> before, BufferRelease release, List<Slice> slices) {
+  private List<Row> shown(Row row, NodeSnapshot node, List<Row> before, List<Slice> slices) {
     return switch (row.kind()) {
       case BAR ->
           List.of(
@@ -101,29 +110,23 @@ public final class CardContents {
       case ENTRIES, SIBLING, SEEN -> List.of(marked(row, node, before));
       case PRINTED ->
           node.isRunning() ? List.of(printed.row(row, node.state(), earlier(node))) : List.of();
-      case DELIVERED -> node.isRunning() ? withReleased(row, release) : List.of();
-      case TEXT ->
-          List.of(release.operations().isEmpty() ? row : Row.text(STATE.get("buffer.released")));
-      case PROGRESS, VERSION, WARNING, DOTS, BUFFERED, OPERATION -> List.of(row);
+      case DELIVERED -> node.isRunning() ? List.of(row) : List.of();
+      case PROGRESS, VERSION, TEXT, WARNING, DOTS, BUFFERED, OPERATION -> List.of(row);
     };
-  }
-
-  private List<Row> withReleased(Row vector, BufferRelease release) {
-    var all = snapshot.broadcasts().orElseThrow();
-    var released =
-        release.operations().stream()
-            .map(it -> OperationLabel.of(it, all, replicas).row(Kind.OPERATION));
-    return Stream.concat(Stream.of(vector), released).toList();
   }
 
   private Row marked(Row row, NodeSnapshot node, List<Row> before) {
     var old = before.stream().flatMap(it -> it.cells().stream()).collect(Collectors.toSet());
+    var missing = marks.lag().missing(node).totals();
     var cells = new ArrayList<Cell>();
     for (var cell : row.cells()) {
       var replica = requireNonNull(cell.replica());
       var its = EnumSet.noneOf(Mark.class);
       if (!old.contains(cell) && !(cell.isEmpty() && row.isVector())) {
         its.add(Mark.CHANGED);
+      }
+      if (!missing.tally(replica).equals(Tally.ZERO)) {
+        its.add(Mark.MISSING);
       }
       if (!unconfirmed.in(node.state(), replica).equals(Tally.ZERO)) {
         its.add(Mark.UNCONFIRMED);
@@ -163,6 +166,7 @@ public final class CardContents {
           case CartState old -> old.items();
           case CounterState _ -> cart.items();
         };
+    var missing = missingItems(node);
     var slots = new ArrayList<Slot>();
     for (var item : Item.values()) {
       var isInCart = cart.items().contains(item);
@@ -170,9 +174,23 @@ public final class CardContents {
       var isChanged = isInCart != earlierItems.contains(item) || !dots.equals(dots(before, item));
       var anomaly = marks.isStateHidden() || node.isDown() ? Anomaly.NONE : anomaly(expected, item);
       var isRemovable = isInCart && cart.rule().hasRemove();
-      slots.add(new Slot(item, isInCart, isRemovable, dots, isChanged, anomaly));
+      slots.add(new Slot(item, isInCart, isRemovable, dots, isChanged, anomaly, missing.get(item)));
     }
     return List.copyOf(slots);
+  }
+
+  /// Returns the author of the latest update of each item that the node lacks.
+  private Map<Item, Cell> missingItems(NodeSnapshot node) {
+    var authors = new EnumMap<Item, Cell>(Item.class);
+    var missing = marks.lag().missing(node).totals();
+    for (var update : snapshot.cartLedger().between(node.state().history(), missing)) {
+      if (update.operation() instanceof Operation.OnCart operation) {
+        var author = update.replica();
+        var cell = new Cell(replicas.label(author), "", Replicas.colour(author.name()), 1);
+        authors.put(operation.item(), cell.with(Set.of(Mark.MISSING)));
+      }
+    }
+    return authors;
   }
 
   private static Anomaly anomaly(ExpectedCart expected, Item item) {

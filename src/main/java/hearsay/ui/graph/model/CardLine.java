@@ -13,7 +13,10 @@ record CardLine(String text, LineKind kind) {
   /// Describes the progress or outcome of a read or a quorum write.
   static CardLine of(Badge badge) {
     var request = badge.request();
-    var line = of(request);
+    var line =
+        badge.isNewThenOld() && request.status() == ClientRequest.Status.CONFIRMED
+            ? new CardLine(REQUESTS.get("read.older", value(request)), LineKind.WARNING)
+            : of(request);
     if (!badge.isFaded()) {
       return line;
     }
@@ -23,9 +26,13 @@ record CardLine(String text, LineKind kind) {
         LineKind.EARLIER);
   }
 
+  private static String value(ClientRequest request) {
+    return request.value().map(NumberText::of).orElse("");
+  }
+
   private static CardLine of(ClientRequest request) {
     var isRead = request.isRead();
-    var value = request.value().map(NumberText::of).orElse("");
+    var value = value(request);
     var required = request.required();
     var answers = Math.min(request.answers(), required);
     return switch (request.status()) {

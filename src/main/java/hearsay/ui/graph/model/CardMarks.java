@@ -6,6 +6,7 @@ import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Lag;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,13 @@ import java.util.Set;
 /// @param pointedAt the nodes whose entries a lesson points at
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
 /// @param clockMillis the time on a correct clock; empty if cards show no running clock
-/// @param releases the buffers that are emptying, by node
+/// @param lag the nodes to show as behind
 public record CardMarks(
     Map<String, ReplicaState> earlierStates,
     Set<String> pointedAt,
     boolean isStateHidden,
     OptionalLong clockMillis,
-    Map<String, BufferRelease> releases) {
+    Lag lag) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
@@ -36,22 +37,15 @@ public record CardMarks(
 
   public CardMarks(
       Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
-    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty(), Map.of());
+    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty(), Lag.NONE);
   }
 
   public CardMarks withClock(long millis) {
-    return new CardMarks(
-        earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), releases);
+    return new CardMarks(earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), lag);
   }
 
-  /// Adds the operations that are leaving their buffers. They do not slide if `isStill`.
-  public CardMarks withReleases(
-      Journal journal, ClusterSnapshot snapshot, long wallNanos, boolean isStill) {
-    if (snapshot.nodes().size() > Replicas.MAX_BAR_NODES) {
-      return this;
-    }
-    var now = BufferRelease.of(recent(journal, snapshot), wallNanos, isStill);
-    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, now);
+  public CardMarks withLag(Lag shown) {
+    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, shown);
   }
 
   /// Reads the recent changes from the journal, so that history and exports match the live view.

@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// @param value the number, or the items of a cart
 /// @param version for example "v5"; empty for a cart, or if the state is unknown
 /// @param slices the updates that this node has and another running node lacks
+/// @param behindText for example "2 behind"; empty unless the node lacks an available update
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
+/// @param timeLeft the fraction of its timeout that a waiting request has left; otherwise 0
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
@@ -36,9 +38,11 @@ public record CardModel(
     String version,
     CardContent content,
     List<Slice> slices,
+    String behindText,
     Tally unconfirmed,
     String line,
     LineKind lineKind,
+    double timeLeft,
     String recoveryText,
     int group,
     NodeSnapshot.Lifecycle lifecycle,
@@ -62,7 +66,7 @@ public record CardModel(
     REFUSAL,
     WAITING,
     CONFIRMED,
-    /// A request that failed, has an unknown outcome or returned a stale value.
+    /// A request that failed, has an unknown outcome, or returned a stale or an older value.
     WARNING,
     /// A request that ended a while ago.
     EARLIER;
@@ -93,9 +97,11 @@ public record CardModel(
         version,
         hasConclusions ? content : content.withoutConclusions(),
         hasConclusions ? slices : List.of(),
+        behindText,
         unconfirmed,
         newLine.text(),
         newLine.kind(),
+        timeLeft,
         hasConclusions || !isDown() ? recoveryText : "",
         group,
         lifecycle,
@@ -162,6 +168,19 @@ public record CardModel(
         : CART.get("lost", lost.increments());
   }
 
+  /// The badge text for a wrong value, lost updates or wrong items; empty if there are none.
+  public String harmText() {
+    var cart = content.cart();
+    return Stream.of(content.correction(), lostText(), cart == null ? "" : cart.anomalies())
+        .filter(text -> !text.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  public boolean isBehind() {
+    return !behindText.isEmpty();
+  }
+
   public boolean hasUnconfirmed() {
     return !unconfirmed.equals(Tally.ZERO);
   }
@@ -187,6 +206,7 @@ public record CardModel(
                     ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
                     : TEXTS.get("spoken", value, version.substring(1)),
                 content.cart() == null ? "" : CART.get("spoken", value),
+                behindText,
                 content.spoken(),
                 accessibleState(),
                 group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),

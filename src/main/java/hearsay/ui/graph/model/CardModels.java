@@ -114,6 +114,7 @@ public final class CardModels {
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
       var content = contents.of(node, slices);
+      var badge = uiState.badges().get(node.name());
       models.put(
           node.name(),
           new CardModel(
@@ -126,9 +127,13 @@ public final class CardModels {
                   : "",
               content,
               slices,
+              contents.behindText(node),
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
               line.kind(),
+              line.kind() == CardModel.LineKind.WAITING && badge != null
+                  ? badge.timeLeft(snapshot, clusterNanos)
+                  : 0,
               snapshot.isGone(node)
                   ? TEXTS.get("gone.why")
                   : RecoveryText.of(node, snapshot.environment()),

@@ -7,6 +7,8 @@ import hearsay.journal.description.Description.Cell;
 import hearsay.journal.event.CartNames;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The items and the clock on the card of a cart.
 ///
@@ -34,13 +36,15 @@ public record CartContent(List<Slot> slots, String time, String clock) {
   /// The place of one item.
   ///
   /// @param isChanged whether the item or its dots have just changed
+  /// @param missing the entry of a node whose add or remove of the item has not arrived yet
   public record Slot(
       Item item,
       boolean isInCart,
       boolean isRemovable,
       List<Cell> dots,
       boolean isChanged,
-      Anomaly anomaly) {}
+      Anomaly anomaly,
+      @Nullable Cell missing) {}
 
   CartContent withoutAnomalies() {
     var plain =
@@ -48,11 +52,21 @@ public record CartContent(List<Slot> slots, String time, String clock) {
             .map(
                 it ->
                     new Slot(
-                        it.item, it.isInCart, it.isRemovable, it.dots, it.isChanged, Anomaly.NONE));
+                        it.item,
+                        it.isInCart,
+                        it.isRemovable,
+                        it.dots,
+                        it.isChanged,
+                        Anomaly.NONE,
+                        null));
     return new CartContent(plain.toList(), time, clock);
   }
 
-  /// Returns "eggs: lost", for screen readers.
+  Stream<Cell> missing() {
+    return slots.stream().flatMap(slot -> Stream.ofNullable(slot.missing));
+  }
+
+  /// Returns "eggs: lost", or an empty string if the cart is as expected.
   String anomalies() {
     return slots.stream()
         .filter(slot -> slot.anomaly != Anomaly.NONE)

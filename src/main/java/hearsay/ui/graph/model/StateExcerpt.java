@@ -3,7 +3,9 @@ package hearsay.ui.graph.model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The part of a printed state that fits on a card. An ellipsis stands for what is left out.
 ///
@@ -12,13 +14,42 @@ public record StateExcerpt(List<String> lines, boolean isWhole) {
   private static final char ELLIPSIS = '…';
   private static final Pattern AFTER_BRACKET = Pattern.compile("[)\\]}], ");
 
+  /// A field whose value is a number or a word, such as `node="n1"`.
+  private static final Pattern FIELD = Pattern.compile("\\w{1,40}=([\"']?[\\w.-]{1,40}[\"']?)");
+
+  /// A record of such fields within a larger state, as Java or Python prints it.
+  private static final Pattern RECORD =
+      Pattern.compile("(?<=[^\\w])\\w{1,40}[\\[(]" + FIELD + "(?:, " + FIELD + "){1,9}[\\])]");
+
   /// The room for a text.
   ///
   /// @param ruler the width of a code point, in the unit of `width`
   public record Room(double width, int lines, IntToDoubleFunction ruler) {}
 
-  /// Wraps a text from its start or, if that would hide the index `focus`, from just before it.
+  /// Wraps a text. If it is too long, its innermost records lose their names and field names first.
+  /// Then it is shown from its start or, if that would hide the index `focus`, from just before it.
   public static StateExcerpt of(String text, int focus, Room room) {
+    var excerpt = around(text, focus, room);
+    if (excerpt.isWhole()) {
+      return excerpt;
+    }
+    var brief = new StringBuilder();
+    var briefFocus = focus;
+    var records = RECORD.matcher(text);
+    while (records.find()) {
+      var values =
+          FIELD.matcher(records.group()).results().map(it -> it.group(1).replaceAll("[\"']", ""));
+      var tuple = values.collect(Collectors.joining(", ", "(", ")"));
+      records.appendReplacement(brief, Matcher.quoteReplacement(tuple));
+      if (records.start() < focus) {
+        briefFocus = brief.length() + Math.max(-1, focus - records.end());
+      }
+    }
+    return new StateExcerpt(
+        around(records.appendTail(brief).toString(), briefFocus, room).lines(), false);
+  }
+
+  private static StateExcerpt around(String text, int focus, Room room) {
     var lines = new ArrayList<String>();
     var end = wrap(text, room, lines);
     if (end == text.length() || focus < end) {

@@ -1,8 +1,40 @@
 package hearsay.ui.model.narration;
 
+import hearsay.cluster.clock.Pace;
+import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.ClientRequest;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Anomalies;
+import java.util.Optional;
 
 /// The request that is shown at a node.
 ///
 /// @param isFaded whether the request ended so long ago that it is shown as an earlier result
-public record Badge(ClientRequest request, boolean isFaded) {}
+/// @param isNewThenOld whether a read returned an older value than an earlier read
+/// @param timerStartNanos the cluster time from which a waiting request's timeout counts; empty if
+///   the request cannot time out
+public record Badge(
+    ClientRequest request, boolean isFaded, boolean isNewThenOld, Optional<Long> timerStartNanos) {
+  public Badge(ClientRequest request, boolean isFaded) {
+    this(request, isFaded, false, Optional.empty());
+  }
+
+  static Badge of(
+      ClientRequest request, boolean isFaded, ClusterSnapshot now, RecentEvents recent) {
+    return new Badge(
+        request,
+        isFaded,
+        Anomalies.isNewThenOld(request, recent.reads()),
+        recent.timerStartNanos(request.node()).filter(_ -> request.isWaiting() && !now.isManual()));
+  }
+
+  /// Returns the fraction of its timeout that the request has left, or 0 if it cannot time out.
+  public double timeLeft(ClusterSnapshot now, long clusterNanos) {
+    var level = request.isRead() ? now.consistency().read() : now.consistency().write();
+    double timeout =
+        new Pace(Math.clamp(now.hopNanos(), 0, Pace.MAX_HOP_NANOS)).requestTimeoutNanos(level);
+    return timerStartNanos
+        .map(it -> Math.clamp(1 - (clusterNanos - it) / timeout, 0, 1))
+        .orElse(0.0);
+  }
+}

@@ -104,7 +104,8 @@ final class StatusRules {
       var isRecent = end.filter(it -> situation.wallMillis() - it.wallMillis() < FADE_MILLIS);
       if (now.node(request.node()).filter(NodeSnapshot::isRunning).isPresent()
           && (request.isWaiting() || !isBeforeQuestion)) {
-        badges.put(request.node(), new Badge(request, !request.isWaiting() && isRecent.isEmpty()));
+        var isFaded = !request.isWaiting() && isRecent.isEmpty();
+        badges.put(request.node(), Badge.of(request, isFaded, now, situation.recent()));
       }
     }
     return Map.copyOf(badges);

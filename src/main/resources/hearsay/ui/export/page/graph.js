@@ -1,5 +1,8 @@
 // Draws the graph and its status text for a given playback time.
 const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
+const stripes = svg('pattern', graph, { id: 'stripes', width: 24, height: 24, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' });
+svg('rect', stripes, { width: 24, height: 24, fill: 'var(--card)' });
+svg('rect', stripes, { width: 12, height: 24, fill: 'var(--behind)' });
 const em = data.em, STATES = 8, FRAME = 9, DISC = 0, SQUARE = 1, DIAMOND = 2, REQUEST = 4, REPLY = 5;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // The point where a link leaves a card, or where a message of the given size is clear of the card.
@@ -61,10 +64,13 @@ function showNode(node, time) {
   node.shown = JSON.stringify(state);
   node.card.classList.toggle('down', isDown(state));
   const content = contentOf(state.row), hasBuffer = rowsOf(state.row, 'DELIVERED').length > 0;
-  node.loss.textContent = content.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
+  const harm = content.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
+  node.loss.textContent = harm || (data.card === 'full' && content.behind) || '';
+  node.card.classList.toggle('behind', Boolean(content.behind));
+  node.card.classList.toggle('harmed', Boolean(harm));
   node.request.textContent = isDown(state) ? '' : status;
   node.request.style.fill = `var(--${tone})`;
-  node.whole.textContent = [state.title, content.details].filter(Boolean).join(': ');
+  node.whole.textContent = [state.title, content.behind, content.details].filter(Boolean).join(': ');
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
   node.value.textContent = !content.slots ? state.value : node.isDot ? content.initials : '';
   node.value.setAttribute('font-size', node.size);

@@ -29,7 +29,7 @@ class BufferPageTest {
       page.awaits(N3 + ".buffered.map(it => it.label).join()", "m2 −1");
       assertThat(page.says(N3 + ".buffered[0].isDelivered")).isEqualTo(isDelivered);
       page.says("jump(" + N3 + ".buffered[0].since)");
-      assertThat(page.says(N3 + ".entries.textContent")).contains("(0, 0, 0)", "m2 −1 (1, 1, 0)");
+      assertThat(page.says(N3 + ".entries.textContent")).contains("(0, 0, 0)", "m2 −1 V=(1, 1, 0)");
       page.says("jump(data.end)");
       assertThat(page.says(N3 + ".entries.textContent")).doesNotContain("m2");
     }
@@ -41,6 +41,6 @@ class BufferPageTest {
 
     var page = new PageData(session, 0, Long.MAX_VALUE).read(null, _ -> {});
 
-    assertThat(page.get("cells").toString()).contains("[\"(1, 0, 0)\",\"+10\"");
+    assertThat(page.get("cells").toString()).contains("[\"V=(1, 0, 0)\",\"+10\"");
   }
 }

@@ -26,15 +26,15 @@ class OperationBadgeTest {
 
   @Test
   void broadcastShowsItsAmountAndItsVector() {
-    assertThat(lines(new Message.Broadcast(operations.get(1)))).containsExactly("−1 (1, 1, 0)");
+    assertThat(lines(new Message.Broadcast(operations.get(1)))).containsExactly("−1 V=(1, 1, 0)");
   }
 
   @Test
   void resendNamesItsFirstOperationsAndCountsTheRest() {
     assertThat(lines(new Message.Resend(operations)))
         .containsExactly(
-            "m1 +1 (1, 0, 0)",
-            "m2 −1 (1, 1, 0)",
+            "m1 +1 V=(1, 0, 0)",
+            "m2 −1 V=(1, 1, 0)",
             Texts.of(MessageContent.class, "badges").get("more", 2));
   }
 

@@ -12,8 +12,6 @@ import hearsay.journal.description.Description.Row;
 import hearsay.journal.event.JournalEvent;
 import hearsay.story.Stories;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,17 +21,16 @@ class BufferContentTest {
   private static final Texts ROWS = Texts.of(Description.class, "rows");
 
   private static final String TWO_AUTHORS = "n1+1>m1 m1>n2 n2-1>m2 m2>n3";
-  private static final long LATER_MILLIS = 60_000;
 
   @Test
   void causalOrderShowsTheBufferedOperationAndWhatItNeeds() throws Exception {
-    var card = n3(play(Rule.OPERATIONS_CAUSAL, TWO_AUTHORS), LATER_MILLIS);
+    var card = n3(play(Rule.OPERATIONS_CAUSAL, TWO_AUTHORS));
 
     var buffer = card.content();
-    assertThat(buffer.rows(Kind.DELIVERED).getFirst().content()).isEqualTo("(0, 0, 0)");
+    assertThat(buffer.rows(Kind.DELIVERED).getFirst().content()).isEqualTo("D=(0, 0, 0)");
     assertThat(buffer.rows(Kind.BUFFERED))
         .extracting(Row::sentence)
-        .containsExactly("m2 −1 (1, 1, 0)");
+        .containsExactly("m2 −1 V=(1, 1, 0)");
     assertThat(card.accessibleText()).contains("m2 −1", ROWS.get("buffer.until", "m1"));
     assertThat(card.withoutConclusions().accessibleText()).contains("m2").doesNotContain("m1");
   }
@@ -41,23 +38,21 @@ class BufferContentTest {
   @ParameterizedTest
   @CsvSource({"OPERATIONS_FIFO, buffer.empty", "OPERATIONS_ARRIVAL, buffer.none"})
   void weakerOrdersCountTheOperationInTheVector(Rule rule, String note) throws Exception {
-    assertThat(n3(play(rule, TWO_AUTHORS), 0).content().sentences())
-        .endsWith(ROWS.get("vector") + " (0, 1, 0)", ROWS.get(note));
+    assertThat(n3(play(rule, TWO_AUTHORS)).content().sentences())
+        .endsWith(ROWS.get("delivered") + " D=(0, 1, 0)", ROWS.get(note));
   }
 
   @Test
-  void bufferEmptiesInTheOrderOfDeliveryAndKeepsWhatIsStillEarly() throws Exception {
+  void operationsLeaveTheBufferWhenTheValueChanges() throws Exception {
     var journal =
         play(
             Rule.OPERATIONS_FIFO,
             "n1+1>m1 n1+2>m2 n1+3>m3 n1+4>m4 n1+5>m5 m5>n3 m3>n3 m2>n3 m1>n3");
 
-    assertThat(
-            LongStream.range(0, 40)
-                .mapToObj(tenths -> n3(journal, 100 * tenths).content())
-                .map(it -> it.rows(Kind.OPERATION).size() + " of " + names(it))
-                .distinct())
-        .containsExactly("2 of [m2, m3, m5]", "1 of [m3, m5]", "0 of [m5]");
+    var card = n3(journal);
+
+    assertThat(card.value()).isEqualTo("6");
+    assertThat(names(card.content())).containsExactly("m5");
   }
 
   @Test
@@ -67,7 +62,7 @@ class BufferContentTest {
       story.append(" n1+1>m%d m%d>n3".formatted(i, i));
     }
 
-    var buffer = n3(play(Rule.OPERATIONS_FIFO, story.toString()), 0).content();
+    var buffer = n3(play(Rule.OPERATIONS_FIFO, story.toString())).content();
 
     assertThat(names(buffer)).hasSize(20).startsWith("m2", "m3", "m4", "m5");
     assertThat(buffer.bufferedText()).isEqualTo(STATE.get("buffer.count", 22));
@@ -79,12 +74,12 @@ class BufferContentTest {
     for (var entry : play(Rule.OPERATIONS_CAUSAL, TWO_AUTHORS).read(0, Integer.MAX_VALUE)) {
       journal.append(entry.event());
     }
-    assertThat(n3(journal, 0).content().has(Kind.DELIVERED)).isTrue();
+    assertThat(n3(journal).content().has(Kind.DELIVERED)).isTrue();
 
     journal.append(new JournalEvent.NodeCrashed("n3"));
 
-    assertThat(n3(journal, 0).content().has(Kind.DELIVERED)).isFalse();
-    assertThat(n3(play(Rule.PN, TWO_AUTHORS), 0).content().has(Kind.DELIVERED)).isFalse();
+    assertThat(n3(journal).content().has(Kind.DELIVERED)).isFalse();
+    assertThat(n3(play(Rule.PN, TWO_AUTHORS)).content().has(Kind.DELIVERED)).isFalse();
   }
 
   private static Journal play(Rule rule, String story) throws Exception {
@@ -92,21 +87,14 @@ class BufferContentTest {
   }
 
   private static List<String> names(CardContent buffer) {
-    return buffer.rows(Kind.OPERATION, Kind.BUFFERED).stream()
+    return buffer.rows(Kind.BUFFERED).stream()
         .map(row -> row.label().replaceFirst(" .*", ""))
         .toList();
   }
 
-  /// Returns n3's card at a time after the last arrival.
-  private static CardModel n3(Journal journal, long afterMillis) {
+  private static CardModel n3(Journal journal) {
     var snapshot = journal.latest();
-    var arrivals =
-        journal.read(0, Integer.MAX_VALUE).stream()
-            .filter(it -> it.event() instanceof JournalEvent.FrameDelivered)
-            .toList();
-    var wallNanos = (arrivals.getLast().wallMillis() + afterMillis) * 1_000_000;
-    var marks = CardMarks.NONE.withReleases(journal, snapshot, wallNanos, false);
-    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks, Map.of());
+    var ui = CardModels.UiState.none(false, false);
     return requireNonNull(
         CardModels.of(snapshot, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, 0).get("n3"));
   }

@@ -148,7 +148,9 @@ final class ClaimChecker {
       case ClusterClaim.Unsatisfied(var request) -> {
         assertThat(request).isEqualTo(request(requests.get(request.id())));
         if (!request.isWaiting()) {
-          assertThat(status.badges().get(request.node())).isEqualTo(new Badge(request, false));
+          assertThat(status.badges().get(request.node()))
+              .returns(request, Badge::request)
+              .returns(false, Badge::isFaded);
         }
         assertThat(request.status()).isNotEqualTo(ClientRequest.Status.CONFIRMED);
       }
