@@ -50,7 +50,7 @@ class DescriptionTest {
   @Test
   void bufferFollowsTheVector() throws Exception {
     assertThat(lines(Rule.OPERATIONS_CAUSAL, "n2+1>m1 n2-2>m2 m2>n1"))
-        .containsExactly("(0, 0)", ROWS.get("buffered", "m2 −2 (0, 2)"));
+        .containsExactly("D=(0, 0)", ROWS.get("buffered", "m2 −2 V=(0, 2)"));
   }
 
   @Test
