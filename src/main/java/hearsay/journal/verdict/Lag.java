@@ -1,7 +1,10 @@
 package hearsay.journal.verdict;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.WholeState;
+import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
@@ -14,8 +17,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -31,9 +36,12 @@ import java.util.stream.Collectors;
 /// @param behind the names of the nodes that are behind
 public record Lag(
     ClusterSnapshot snapshot, PnCounter merged, UpdateSet available, Set<String> behind) {
+  /// The number of running nodes from which merging all their states is worth avoiding.
+  static final int MANY_NODES = 8;
+
   public static final Lag NONE = of(ClusterSnapshot.EMPTY);
 
-  /// Takes one merge for each distinct state, so call it once for a snapshot and not for each node.
+  /// Visits every node, so call it once for a snapshot and not for each node.
   public static Lag of(ClusterSnapshot snapshot) {
     return of(snapshot, snapshot.running());
   }
@@ -98,7 +106,7 @@ public record Lag(
 
   private static Lag ofHistories(ClusterSnapshot snapshot, List<NodeSnapshot> running) {
     var knowledge = snapshot.knowledge();
-    var applied = knowledge.applied(running);
+    var applied = fromLedger(snapshot, running).orElseGet(() -> knowledge.applied(running));
     var merged = applied.totals();
     var available = withOutstanding(merged, snapshot);
     var updates = new UpdateSet(available, applied.numbers());
@@ -111,6 +119,29 @@ public record Lag(
     }
     var hasResult = hasResult(running, available);
     return new Lag(snapshot, merged, updates, names(behind, hasResult.negate()));
+  }
+
+  /// Merges the states of a large cluster without comparing all entries of all nodes. That is
+  /// possible if each replica that has made updates is running and has them all, because then no
+  /// other node has more.
+  private static Optional<UpdateSet> fromLedger(
+      ClusterSnapshot snapshot, List<NodeSnapshot> running) {
+    if (running.size() < MANY_NODES
+        || snapshot.broadcasts().isPresent()
+        || snapshot.environment().bug() != InjectedBug.NONE
+        || snapshot.hasSeenExternal()) {
+      return Optional.empty();
+    }
+    var entries = new TreeMap<ActorId, Tally>();
+    for (var node : running) {
+      var own = node.state().history().tally(node.actor());
+      if (!own.equals(Tally.ZERO)) {
+        entries.put(node.actor(), own);
+      }
+    }
+    return entries.equals(snapshot.operations().acknowledged())
+        ? Optional.of(UpdateSet.of(PnCounter.of(entries)))
+        : Optional.empty();
   }
 
   /// Adds the updates that no running node has, but that a message or an external node can bring.

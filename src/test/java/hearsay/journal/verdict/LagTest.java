@@ -8,6 +8,7 @@ import hearsay.journal.RandomStory;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.story.Stories;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,6 +69,21 @@ class LagTest {
   void agreesWithTheVerdictUnderRandomFaults(Rule rule) {
     for (long seed = 1; seed <= 10; seed++) {
       check(RandomStory.of(rule, seed, 300).entries(), "seed " + seed);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PN, n1+1>m1 m1>n2 n2-3>m2 m2>n3 n4+2; crash n1; restart n1; n1+1",
+    "OR_SET, n1+milk n1>m1 m1>n2 n2-milk n3+eggs; crash n1; n4+bread"
+  })
+  void shortcutForLargeClustersGivesTheMergeOfAllStates(Rule rule, String story) throws Exception {
+    var journal = Stories.record(rule, "nodes " + (Lag.MANY_NODES + 1) + "; " + story).journal();
+    var snapshot = ClusterSnapshot.EMPTY;
+    for (var entry : journal.read(0, Integer.MAX_VALUE)) {
+      snapshot = snapshot.with(entry);
+
+      assertThat(Lag.of(snapshot).merged()).isEqualTo(PnOperations.join(snapshot.running()));
     }
   }
 

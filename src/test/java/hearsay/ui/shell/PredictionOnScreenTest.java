@@ -71,6 +71,19 @@ class PredictionOnScreenTest {
   }
 
   @Test
+  void nodeLooksBehindOnlyOnceTheAnswerIsGiven(@TempDir Path directory) throws IOException {
+    play(directory, NUMBER.replace(", \"crash n1\"", ""));
+    lab.until(() -> lab.isShown("#value-n1") && lab.text("#value-n1").equals("7"));
+    assertThat(lab.isShown(".card:behind")).isFalse();
+
+    lab.run(() -> ((TextField) lab.node(".answer-number")).setText("7"));
+    lab.run(() -> lab.viewModel().lessons().commit());
+
+    lab.until(() -> lab.isShown("#node-n2:behind") && lab.isShown("#behind-n2"));
+    assertThat(lab.isShown("#node-n1:behind")).isFalse();
+  }
+
+  @Test
   void conclusionsAreHiddenUntilTheAnswerIsGiven(@TempDir Path directory) throws IOException {
     play(directory, NUMBER);
     lab.run(

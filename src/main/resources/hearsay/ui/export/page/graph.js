@@ -39,9 +39,10 @@ const nodes = data.nodes.map(node => {
   const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name chip', pad + 0.4 * em, header, em);
   const version = text('version', isFull || !isDot && !data.hasValues ? width - pad : -1e4, header, em);
   const life = text('life loss', width / 2, bottom + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
+  const behind = text('tag loss', width / 2, 0.35 * em, em);
   const request = text('life loss', width / 2, bottom + 1.1 * em, em);
   const room = isDot ? 0.85 * width : isInline ? 0.4 * width : width - (isFull ? 5 : 1.4) * em, entries = card.insertBefore(svg('g'), life);
-  return { ...node, buffered: waitsOf(node.states), card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, request, isDot, room, size, whole: svg('title', card) };
+  return { ...node, buffered: waitsOf(node.states), card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, behind, request, isDot, room, size, whole: svg('title', card) };
 });
 
 const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
@@ -65,7 +66,8 @@ function showNode(node, time) {
   node.card.classList.toggle('down', isDown(state));
   const content = contentOf(state.row), hasBuffer = rowsOf(state.row, 'DELIVERED').length > 0;
   const harm = content.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
-  node.loss.textContent = harm || (data.card === 'full' && content.behind) || '';
+  node.loss.textContent = harm;
+  node.behind.textContent = (!harm && data.card === 'full' && content.behind) || '';
   node.card.classList.toggle('behind', Boolean(content.behind));
   node.card.classList.toggle('harmed', Boolean(harm));
   node.request.textContent = isDown(state) ? '' : status;
