@@ -114,7 +114,6 @@ public final class CardModels {
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
       var content = contents.of(node, slices);
-      var badge = uiState.badges().get(node.name());
       models.put(
           node.name(),
           new CardModel(
@@ -131,12 +130,8 @@ public final class CardModels {
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
               line.kind(),
-              line.kind() == CardModel.LineKind.WAITING && badge != null
-                  ? badge.timeLeft(snapshot, clusterNanos)
-                  : 0,
-              snapshot.isGone(node)
-                  ? TEXTS.get("gone.why")
-                  : RecoveryText.of(node, snapshot.environment()),
+              timeLeft(uiState.badges().get(node.name()), line, snapshot, clusterNanos),
+              recoveryText(snapshot, node),
               groupOf.getOrDefault(node.name(), -1),
               node.lifecycle(),
               snapshot.isPaused(),
@@ -147,6 +142,18 @@ public final class CardModels {
               highlights.of(node.name())));
     }
     return models;
+  }
+
+  private static double timeLeft(
+      @Nullable Badge badge, CardLine line, ClusterSnapshot snapshot, long clusterNanos) {
+    var isWaiting = line.kind() == CardModel.LineKind.WAITING;
+    return badge != null && isWaiting ? badge.timeLeft(snapshot, clusterNanos) : 0;
+  }
+
+  private static String recoveryText(ClusterSnapshot snapshot, NodeSnapshot node) {
+    return snapshot.isGone(node)
+        ? TEXTS.get("gone.why")
+        : RecoveryText.of(node, snapshot.environment());
   }
 
   /// A story's name for a process keeps the node's own beside it, which the message bar uses.
