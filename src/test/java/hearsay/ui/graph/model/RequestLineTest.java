@@ -58,8 +58,8 @@ class RequestLineTest {
   void timeRunsOutOnlyOutsideManualMode() {
     long quarter = new Pace(journal.latest().hopNanos()).requestTimeoutNanos() / 4;
     start(1, "n1");
-    nowNanos += 9 * quarter;
     assertThat(timeLeft()).isZero();
+    nowNanos += 9 * quarter;
 
     journal.append(new JournalEvent.DeliveryChanged(false));
     assertThat(timeLeft()).isEqualTo(1);
