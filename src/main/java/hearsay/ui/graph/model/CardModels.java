@@ -126,12 +126,12 @@ public final class CardModels {
                   : "",
               content,
               slices,
+              contents.behindText(node),
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               line.text(),
               line.kind(),
-              snapshot.isGone(node)
-                  ? TEXTS.get("gone.why")
-                  : RecoveryText.of(node, snapshot.environment()),
+              timeLeft(uiState.badges().get(node.name()), line, snapshot, clusterNanos),
+              recoveryText(snapshot, node),
               groupOf.getOrDefault(node.name(), -1),
               node.lifecycle(),
               snapshot.isPaused(),
@@ -142,6 +142,18 @@ public final class CardModels {
               highlights.of(node.name())));
     }
     return models;
+  }
+
+  private static double timeLeft(
+      @Nullable Badge badge, CardLine line, ClusterSnapshot snapshot, long clusterNanos) {
+    var isWaiting = line.kind() == CardModel.LineKind.WAITING;
+    return badge != null && isWaiting ? badge.timeLeft(snapshot, clusterNanos) : 0;
+  }
+
+  private static String recoveryText(ClusterSnapshot snapshot, NodeSnapshot node) {
+    return snapshot.isGone(node)
+        ? TEXTS.get("gone.why")
+        : RecoveryText.of(node, snapshot.environment());
   }
 
   /// A story's name for a process keeps the node's own beside it, which the message bar uses.

@@ -1,5 +1,8 @@
 // Draws the graph and its status text for a given playback time.
 const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
+const stripes = svg('pattern', graph, { id: 'stripes', width: 24, height: 24, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' });
+svg('rect', stripes, { width: 24, height: 24, fill: 'var(--card)' });
+svg('rect', stripes, { width: 12, height: 24, fill: 'var(--behind)' });
 const em = data.em, STATES = 8, FRAME = 9, DISC = 0, SQUARE = 1, DIAMOND = 2, REQUEST = 4, REPLY = 5;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // The point where a link leaves a card, or where a message of the given size is clear of the card.
@@ -36,9 +39,10 @@ const nodes = data.nodes.map(node => {
   const label = isDot ? text('name middle', isNamed ? width / 2 : -1e4, 0.4 * height, 0.27 * width) : text('name chip', pad + 0.4 * em, header, em);
   const version = text('version', isFull || !isDot && !data.hasValues ? width - pad : -1e4, header, em);
   const life = text('life loss', width / 2, bottom + 0.6 * em, em), loss = text('life loss', width / 2, 0.35 * em, em);
+  const behind = text('tag loss', width / 2, 0.35 * em, em);
   const request = text('life loss', width / 2, bottom + 1.1 * em, em);
   const room = isDot ? 0.85 * width : isInline ? 0.4 * width : width - (isFull ? 5 : 1.4) * em, entries = card.insertBefore(svg('g'), life);
-  return { ...node, buffered: waitsOf(node.states), card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, request, isDot, room, size, whole: svg('title', card) };
+  return { ...node, buffered: waitsOf(node.states), card, value, valueRoom, chip, label, version, entries, rowBox, life, loss, behind, request, isDot, room, size, whole: svg('title', card) };
 });
 
 const isDown = state => ['crashed', 'failed', 'left'].includes(state.life);
@@ -61,10 +65,14 @@ function showNode(node, time) {
   node.shown = JSON.stringify(state);
   node.card.classList.toggle('down', isDown(state));
   const content = contentOf(state.row), hasBuffer = rowsOf(state.row, 'DELIVERED').length > 0;
-  node.loss.textContent = content.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
+  const harm = content.correction || (state.lost ? `${state.lost} ${say.lost}` : '');
+  node.loss.textContent = harm;
+  node.behind.textContent = (!harm && data.card === 'full' && content.behind) || '';
+  node.card.classList.toggle('behind', Boolean(content.behind));
+  node.card.classList.toggle('harmed', Boolean(harm));
   node.request.textContent = isDown(state) ? '' : status;
   node.request.style.fill = `var(--${tone})`;
-  node.whole.textContent = [state.title, content.details].filter(Boolean).join(': ');
+  node.whole.textContent = [state.title, content.behind, content.details].filter(Boolean).join(': ');
   fitted(state.title, text => { node.label.textContent = text; return node.label.getComputedTextLength() <= node.room; });
   node.value.textContent = !content.slots ? state.value : node.isDot ? content.initials : '';
   node.value.setAttribute('font-size', node.size);
