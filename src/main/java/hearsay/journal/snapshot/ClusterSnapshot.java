@@ -457,9 +457,14 @@ public record ClusterSnapshot(
   }
 
   /// Returns the sides of the current partition. After a partition is healed, its former sides are
-  /// returned until the nodes agree.
+  /// returned while the nodes repair their differences, and as long as every node is on one side.
+  /// Nothing repairs them in manual mode.
   public PVector<Group> sides() {
-    return partitionMerge != null && groups().size() == 1 && !isAgreed()
+    return partitionMerge != null
+            && groups().size() == 1
+            && !isManual()
+            && !isAgreed()
+            && running().stream().allMatch(partitionMerge::includes)
         ? partitionMerge.sides()
         : groups();
   }

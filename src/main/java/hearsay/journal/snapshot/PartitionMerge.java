@@ -53,6 +53,12 @@ public record PartitionMerge(
     return new PartitionMerge(sides, contributions);
   }
 
+  /// Whether the node was on one of the sides. External nodes need none.
+  boolean includes(NodeSnapshot node) {
+    return node.isExternal()
+        || sides.stream().anyMatch(side -> side.members().contains(node.name()));
+  }
+
   /// Credits an operation to its node's partition side, or returns null if the node is on no side.
   @Nullable PartitionMerge after(JournalEvent.OperationsApplied operation) {
     var counted = new Tally(operation.increments(), operation.decrements());
