@@ -3,37 +3,31 @@ package hearsay.ui.draw;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 
-/// The range of font sizes on cards, in pixels. Desk, lecture and projector use have separate
-/// ranges.
-public record TextSize(double smallest, double preferred, double largest) {
-  private static final TextSize DESK = new TextSize(12, 13, 17);
-  private static final TextSize LECTURE = new TextSize(16, 16, 34);
-  private static final TextSize PROJECTOR = new TextSize(24, 24, 44);
+/// The font sizes on the stage, in pixels. Desk, lecture and projector use have separate sizes.
+///
+/// @param cards the same with and without a projector, because cards always fill the stage
+public record TextSize(double smallest, double preferred, Cards cards) {
+  private static final TextSize DESK = new TextSize(12, 13, new Cards(12, 13));
+  private static final TextSize LECTURE = new TextSize(16, 16, new Cards(16, 24));
+  private static final double PROJECTOR = 24;
 
-  /// The smallest font size, in pixels, at which a node name is legible on a desktop monitor.
-  private static final double SMALLEST_READABLE = 10;
+  /// The font sizes of cards, which may also be larger.
+  ///
+  /// @param smallest the size below which cards become discs
+  /// @param preferred the size for which cards give up their padding
+  public record Cards(double smallest, double preferred) {
+    /// The smallest font size at which a node name is legible on a desktop monitor.
+    private static final double SMALLEST_READABLE = 10;
 
-  /// The minimum font size of node names in a lecture, as a fraction of the minimum for other text.
-  private static final double NAME_FRACTION = 0.8;
+    /// The minimum font size of names in a lecture, as a fraction of the minimum for other text.
+    private static final double NAME_FRACTION = 0.8;
 
-  private static final double RESTRAINED_GROWTH = 1.4;
-
-  /// The minimum font size, in pixels, for the name of a node that is drawn as a disc.
-  public double smallestName() {
-    return smallest < LECTURE.smallest
-        ? Math.min(smallest, SMALLEST_READABLE)
-        : NAME_FRACTION * smallest;
-  }
-
-  /// Whether the text is as large as a projector's, which zooming can also achieve.
-  public boolean isForProjector() {
-    return smallest >= PROJECTOR.smallest;
-  }
-
-  /// This range without its largest sizes, so that a few cards leave long links between them.
-  public TextSize restrained() {
-    var most = isForProjector() ? preferred : Math.min(largest, RESTRAINED_GROWTH * preferred);
-    return new TextSize(smallest, preferred, most);
+    /// The minimum font size for the name of a node that is drawn as a disc.
+    public double smallestName() {
+      return smallest < LECTURE.smallest
+          ? Math.min(smallest, SMALLEST_READABLE)
+          : NAME_FRACTION * smallest;
+    }
   }
 
   public static TextSize of(Appearance appearance) {
@@ -45,7 +39,10 @@ public record TextSize(double smallest, double preferred, double largest) {
 
   /// The font sizes for a detail level, multiplied by the user's zoom (1 is normal).
   public static TextSize of(DetailLevel level, boolean isProjector, double zoom) {
-    var size = isProjector ? PROJECTOR : level == DetailLevel.LECTURE ? LECTURE : DESK;
-    return new TextSize(size.smallest * zoom, size.preferred * zoom, size.largest * zoom);
+    var size = level == DetailLevel.LECTURE ? LECTURE : DESK;
+    return new TextSize(
+        zoom * (isProjector ? PROJECTOR : size.smallest),
+        zoom * (isProjector ? PROJECTOR : size.preferred),
+        new Cards(zoom * size.cards.smallest, zoom * size.cards.preferred));
   }
 }

@@ -42,34 +42,24 @@ final class GraphNotes extends HBox {
     getChildren().addAll(highlightLegend, linkCount, legend);
   }
 
-  /// Returns the area left for cards. The strip is reserved even while it is empty, so that the
-  /// cards do not move when the first symbol appears. A projector has no legend, so there the strip
-  /// takes room only for a note.
+  /// Returns the area left for cards. It does not depend on what the strip shows, so that the cards
+  /// never move for it. A projector has no legend, and its rare notes use the margin of the cards.
   Box reserveSpace(Box area, TextSize text, boolean isProjector) {
     this.isProjector = isProjector;
     chooseContent();
-    setVisible(hasContent());
-    if (!isVisible()) {
-      return area;
-    }
-    var height = Math.max(1, area.height() - Math.ceil(HEIGHT_EMS * text.smallest()));
+    var height = Math.max(1, area.height() - (isProjector ? 0 : height(text)));
     return new Box(area.x(), area.y(), area.width(), height);
   }
 
-  /// Whether the strip has gained or lost its content since its space was reserved.
-  boolean isSpaceStale() {
-    return isVisible() != hasContent();
+  private static double height(TextSize text) {
+    return Math.ceil(HEIGHT_EMS * text.smallest());
   }
 
-  private boolean hasContent() {
-    return !isProjector || isTreeShown || highlightLegend.isVisible();
-  }
-
-  /// Fills the part of `free` that lies below `cards` and to the left of the navigation `tools`.
-  void place(Box free, Box cards, Box tools) {
+  /// Fills the bottom of `free`, to the left of the navigation `tools`.
+  void place(Box free, TextSize text, Box tools) {
     var right = tools.width() > 0 ? tools.x() : free.right();
-    resizeRelocate(
-        free.x(), cards.bottom(), Math.max(0, right - free.x()), free.bottom() - cards.bottom());
+    var height = Math.max(height(text), tools.height());
+    resizeRelocate(free.x(), free.bottom() - height, Math.max(0, right - free.x()), height);
   }
 
   void showLegend(Journal journal, ClusterSnapshot now, boolean isSetupHidden, boolean hasServer) {

@@ -33,7 +33,6 @@ import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +49,9 @@ import javafx.scene.layout.Region;
 /// in flight, node cards and gesture feedback.
 ///
 /// The drawing is derived from the current [ShownMoment], so the same point in history always looks
-/// the same, except that a waiting message keeps the place that it was given. Selection,
-/// highlights, hover, focus, the open popover and dragged positions are independent of the time
-/// being shown. Rejections appear only in the live view, and queued updates wherever the user can
-/// act.
+/// the same. Selection, highlights, hover, focus, the open popover and dragged positions are
+/// independent of the time being shown. Rejections appear only in the live view, and queued updates
+/// wherever the user can act.
 ///
 /// Layout, links and groups are expensive to compute, so they are recomputed only when they may
 /// have changed. JavaFX thread only.
@@ -208,9 +206,7 @@ public final class GraphView extends Region {
         (showing.isJump() && (server.isVisible() || LayoutChanges.differ(before, next)))
             || wasLive != showing.isLive()
             || before.isPaused() != next.isPaused()
-            || before.isManual() != next.isManual()
             || places.areMoving()
-            || notes.isSpaceStale()
             || LayoutChanges.differImplicitly(before, next)
             || fresh.stream().anyMatch(entry -> LayoutChanges.affectsLayout(entry.event()))
             || outputScale() != paintedScale;
@@ -283,10 +279,10 @@ public final class GraphView extends Region {
     var count = snapshot.nodes().size();
     var aboveNotes =
         notes.reserveSpace(free, textSize(), model.appearance().projectorProperty().get());
-    var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().smallest());
+    var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
-    plan = places.at(now, snapshot.isManual() ? textSize().restrained() : textSize());
+    plan = places.at(now, textSize());
     viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
     nodes.cards.setClip(camera.clip(area));
@@ -295,15 +291,13 @@ public final class GraphView extends Region {
     pixels.setClip(server.isVisible() ? null : camera.clip(area));
     server.connect(plan);
     gestures.avoid(plan.boxes().values());
-    notes.place(free, area, viewportPane.taken());
+    notes.place(free, textSize(), viewportPane.taken());
     messages.plan(plan, palette(), textSize(), isMotionReduced);
     messages.updateFlights(snapshot);
     links.plan(snapshot, plan);
     planLinks();
     sides.plan(now, plan, links.frame(), area, textSize().smallest(), viewportPane.taken());
-    var labels = new ArrayList<>(sides.labelBounds());
-    labels.add(viewportPane.taken());
-    waiting.plan(plan, labels, area, textSize().smallest(), model.question().isStateHidden());
+    waiting.plan(plan, area, model.question().isStateHidden());
   }
 
   private void planLinks() {
@@ -353,6 +347,7 @@ public final class GraphView extends Region {
         now.isLive() || (model.timeline().playingProperty().get() && !treeDisplay.isSlowMotion());
     waiting.show(
         now,
+        model.timeline().journal(),
         model.gate().canAct(),
         isTimePassing && !model.appearance().reducedMotionProperty().get());
     var taken =

@@ -21,11 +21,13 @@ public final class Clearance {
     return true;
   }
 
-  /// The length of the shortest line between consecutive boxes; infinite if there is only one box.
+  /// The length of the shortest line between two boxes; infinite if there is only one box.
   public static double shortestLink(List<Box> boxes) {
     var shortest = Double.POSITIVE_INFINITY;
     for (var i = 1; i < boxes.size(); i++) {
-      shortest = Math.min(shortest, Segment.between(boxes.get(i - 1), boxes.get(i)).length());
+      for (var other : boxes.subList(0, i)) {
+        shortest = Math.min(shortest, Segment.between(other, boxes.get(i)).length());
+      }
     }
     return shortest;
   }

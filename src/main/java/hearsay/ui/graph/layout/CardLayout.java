@@ -13,66 +13,39 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
-/// The layout that picks card positions and the largest card size that fits without overlap. Full
-/// cards are used if they cover at most [#MAX_FULL_COVERAGE] of the graph area. Otherwise, nodes
-/// are drawn as small cards or, if those do not fit either, as discs.
+/// The layout that picks card positions and the largest of the [CardSizes] that fits without
+/// overlap. A few cards also leave room for messages on their links.
 public final class CardLayout {
-  /// The fraction of the graph area that full cards may cover without hiding the links.
-  static final double MAX_FULL_COVERAGE = 0.30;
-
-  /// The fraction of the graph area that `TIGHT` or `DENSE` cards may cover in a cluster of up to
-  /// `FEW` nodes. The limit is high because these cards are easier to read than small cards.
-  static final double MAX_FEW_COVERAGE = 0.40;
-
-  static final int FEW = 6;
-
-  /// The fraction of the graph area that cards may cover if their font exceeds the preferred size,
-  /// except on a projector.
-  private static final double MAX_GROWN_COVERAGE = 0.27;
-
-  private static final double MAX_SMALL_COVERAGE = 0.40;
-
-  /// Clusters of up to this size accept a smaller font to keep their + buttons or, on discs, their
-  /// names, which the narration uses.
-  private static final int MAX_ALWAYS_NAMED = 12;
-
-  private static final double SMALLEST_NAME = 12;
-  private static final double MIN_LECTURE_EM = 16;
-
-  /// The smallest fonts of cards with a buffer, in pixels. They are low because a disc has none.
-  private static final double MIN_BUFFER_EM = 14;
-
-  private static final double MIN_SMALL_BUFFER_EM = 11;
-
-  private static final double SMALLEST_DISC = 5;
   private static final double MARGIN = 14;
 
   /// The minimum gap, in pixels, between a link and a card it passes. A cut symbol fits in the gap.
   private static final double LINK_CLEARANCE = 6;
 
-  /// The length, in pixels, of a link that has room for a message with one entry.
+  /// The length of a link that has room for a message with one entry: in pixels, and in em if the
+  /// font is large.
   private static final double MESSAGE_ROOM = 80;
 
-  /// The same for a message with a cart, in em. Among more than three carts, badges move aside.
-  private static final double CART_MESSAGE_EMS = 7;
+  private static final double MESSAGE_EMS = 3.3;
 
-  /// The same on a projector, where the cards matter more.
-  private static final double PROJECTOR_CART_MESSAGE_EMS = 5;
+  /// The same for a message with a cart, in em. Among more than three carts, badges move aside.
+  private static final double CART_MESSAGE_EMS = 9;
+
+  /// Two carts have a single link, on which a message waits in each direction.
+  private static final double TWO_CART_MESSAGES_EMS = 11;
 
   /// Below this fraction of the smallest font, a cart's legibility outweighs room for messages.
-  private static final double BARELY_LEGIBLE = 0.8;
+  private static final double BARELY_LEGIBLE = 0.9;
 
-  /// The length, in em, that links between barely legible carts keep.
-  private static final double MIN_CART_LINK_EMS = 2;
+  /// What a small card is worth beside a full one. That of a counter still shows its entries.
+  private static final double SMALL_WEIGHT = 0.25;
+
+  private static final double SMALL_COUNTER_WEIGHT = 0.45;
 
   private CardLayout() {}
 
@@ -101,147 +74,117 @@ public final class CardLayout {
     var names = NodeNames.sorted(nodes);
     var area = new Box(0, 0, Math.max(1, width), Math.max(1, height));
     var shape = topology.toLowerCase(Locale.ROOT);
-    var sizes = sizes(names.size(), area.width() * area.height(), text, form).toList();
-    var isSmallMesh = names.size() <= FEW && (shape.equals("mesh") || shape.equals("random"));
-    return sizes.stream()
-        .skip(isSmallMesh ? sizesHidingLinks(sizes, area, names, text, form) : 0)
-        .map(metrics -> place(area, names, shape, positions, metrics))
-        .flatMap(Optional::stream)
-        .findFirst()
-        .orElseGet(() -> fallbackGrid(area, names));
+    var sizes =
+        CardSizes.of(names.size(), area.width() * area.height(), text.cards(), form).toList();
+    var isFew = names.size() <= CardSizes.FEW;
+    var first = isFew ? sizesHidingLinks(sizes, area, names, shape, text, form) : 0;
+    var plan =
+        sizes.stream()
+            .skip(first)
+            .flatMap(metrics -> place(area, names, shape, metrics).stream())
+            .findFirst();
+    if (plan.isPresent() && names.stream().anyMatch(positions::containsKey)) {
+      // Where a dragged card leaves too little room, all cards shrink instead of changing places.
+      var undragged = plan.get();
+      plan =
+          sizes.stream()
+              .skip(sizes.indexOf(undragged.metrics()))
+              .flatMap(metrics -> dragged(area, undragged, positions, metrics).stream())
+              .findFirst();
+    }
+    return plan.orElseGet(() -> fallbackGrid(area, names));
   }
 
-  /// The number of candidate card sizes to skip so that no link passes behind a full card and, if
-  /// possible, each link has room for a message. The check ignores where the user has dragged
-  /// cards, so dragging never resizes them.
+  /// The number of candidate card sizes to skip so that no link of a mesh passes behind a card and,
+  /// if possible, each link has room for a message.
   private static int sizesHidingLinks(
-      List<CardMetrics> sizes, Box area, List<String> names, TextSize text, CardForm form) {
-    return sizes.stream()
-        .filter(metrics -> metrics.size() == CardSize.FULL)
-        .flatMap(metrics -> place(area, names, "mesh", Map.of(), metrics).stream())
-        .filter(
-            plan -> Clearance.haveLineOfSight(List.copyOf(plan.boxes().values()), LINK_CLEARANCE))
-        .max(Comparator.comparingDouble(plan -> messageRoom(plan, text, form)))
-        .map(plan -> sizes.indexOf(plan.metrics()))
-        .orElse(0);
+      List<CardMetrics> sizes,
+      Box area,
+      List<String> names,
+      String topology,
+      TextSize text,
+      CardForm form) {
+    var isMesh = topology.equals("mesh") || topology.equals("random");
+    var leastEm = CardSizes.leastFull(text.cards(), names.size(), form);
+    var best = 0;
+    var bestScore = 0.0;
+    for (var i = 0; i < sizes.size() && bestScore < 1 && sizes.get(i).size() != CardSize.DOT; i++) {
+      var plan = place(area, names, topology, sizes.get(i)).orElse(null);
+      if (plan != null) {
+        var isSmall = plan.metrics().size() == CardSize.SMALL;
+        var isHidden = isMesh && !Clearance.haveLineOfSight(boxes(plan), LINK_CLEARANCE);
+        var score =
+            messageRoom(plan, text, form)
+                * (isHidden ? RingLayout.HIDDEN_LINK_WEIGHT : 1)
+                * (!isSmall ? 1 : form == CardForm.COUNTER ? SMALL_COUNTER_WEIGHT : SMALL_WEIGHT);
+        best = score > bestScore ? i : best;
+        bestScore = Math.max(score, bestScore);
+        if (isSmall && plan.metrics().em() <= leastEm) {
+          break; // links are not worth a font below that of full cards
+        }
+      }
+    }
+    return best;
   }
 
   /// How much of a message fits on the shortest link, from 0 to 1.
   private static double messageRoom(CardPlan plan, TextSize text, CardForm form) {
     var em = plan.metrics().em();
-    var usualEms = text.isForProjector() ? PROJECTOR_CART_MESSAGE_EMS : CART_MESSAGE_EMS;
-    var cartEms = em < BARELY_LEGIBLE * text.smallest() ? MIN_CART_LINK_EMS : usualEms;
-    var needed = form != CardForm.CART || plan.boxes().size() > 3 ? MESSAGE_ROOM : cartEms * em;
-    return Math.min(1, Clearance.shortestLink(List.copyOf(plan.boxes().values())) / needed);
+    var hasCarts =
+        form == CardForm.CART
+            && plan.boxes().size() <= 3
+            && em >= BARELY_LEGIBLE * text.cards().smallest();
+    var cartEms = plan.boxes().size() == 2 ? TWO_CART_MESSAGES_EMS : CART_MESSAGE_EMS;
+    var needed = Math.max(MESSAGE_ROOM, (hasCarts ? cartEms : MESSAGE_EMS) * em);
+    return Math.min(1, Clearance.shortestLink(boxes(plan)) / needed);
   }
 
-  /// The sizes to try for `count` cards in an area of `pixels` square pixels, best first.
-  static Stream<CardMetrics> sizes(int count, double pixels, TextSize text, CardForm form) {
-    var cards =
-        switch (form) {
-          case COUNTER -> counterCards(text, count);
-          case BUFFER -> bufferCards(text);
-          case CART -> CartSizes.of(text, count);
-        };
-    return Stream.concat(cards, discs(text, count))
-        .filter(metrics -> count * metrics.area() <= maxCoverage(metrics, text, count) * pixels);
-  }
-
-  private static Stream<CardMetrics> discs(TextSize text, int count) {
-    var name =
-        count <= MAX_ALWAYS_NAMED
-            ? Math.min(SMALLEST_NAME, text.smallestName())
-            : text.smallestName();
-    return steps(3.7 * text.preferred(), SMALLEST_DISC, 0.95)
-        .mapToObj(diameter -> CardMetrics.dot(diameter, name));
-  }
-
-  private static Stream<CardMetrics> counterCards(TextSize text, int count) {
-    // Finer steps leave less of a projector unused.
-    var step = text.isForProjector() && count <= FEW ? 0.99 : 0.96;
-    var full = steps(text.largest(), text.smallest(), step).mapToObj(CardMetrics::full);
-    var tight = Stream.of(CardMetrics.tight(text.smallest()));
-    // A full card shows its entries, which is worth a smaller font.
-    var smallestDense =
-        count <= FEW ? Math.min(text.smallest(), smallestOfFew(text)) : text.smallest();
-    var dense =
-        steps(text.smallest(), smallestDense, 0.96)
-            .mapToObj(CardMetrics::dense)
-            .filter(metrics -> CardMetrics.canBeDense(metrics.em()));
-    var small = steps(text.preferred(), text.smallest(), 0.96).mapToObj(CardMetrics::small);
-    var least =
-        Stream.of(CardMetrics.small(smallestOfFew(text)))
-            .filter(metrics -> count <= MAX_ALWAYS_NAMED && metrics.em() < text.smallest());
-    return Stream.of(full, tight, dense, small, least).flatMap(sizes -> sizes);
-  }
-
-  private static Stream<CardMetrics> bufferCards(TextSize text) {
-    var least = text.smallest();
-    var roomy = Math.min(text.largest(), 1.25 * least);
-    return Stream.of(
-            steps(text.largest(), roomy, 0.96).mapToObj(CardMetrics::full),
-            steps(roomy, Math.min(least, MIN_BUFFER_EM), 0.96).mapToObj(CardMetrics::dense),
-            steps(least, Math.min(least, MIN_SMALL_BUFFER_EM), 0.96).mapToObj(CardMetrics::small))
-        .flatMap(sizes -> sizes.map(CardMetrics::withBuffer));
-  }
-
-  /// The minimum font size in a small cluster. It is low so that cards with a + button still fit.
-  private static double smallestOfFew(TextSize text) {
-    return Math.max(MIN_LECTURE_EM, 0.75 * text.smallest());
-  }
-
-  static DoubleStream steps(double from, double to, double factor) {
-    return DoubleStream.concat(
-        DoubleStream.iterate(from, size -> size > to, size -> size * factor), DoubleStream.of(to));
+  private static List<Box> boxes(CardPlan plan) {
+    return List.copyOf(plan.boxes().values());
   }
 
   private static Optional<CardPlan> place(
-      Box area,
-      List<String> names,
-      String topology,
-      Map<String, double[]> positions,
-      CardMetrics metrics) {
+      Box area, List<String> names, String topology, CardMetrics metrics) {
     var gap = gap(metrics);
-    var margin = Math.min(MARGIN, area.height() / 20);
-    var innerWidth = area.width() - 2 * margin;
-    var innerHeight = area.height() - 2 * margin;
+    var inner = area.grown(-margin(area));
     var cell = new Box(0, 0, metrics.width() + gap, metrics.height() + gap);
-    var centers = centers(innerWidth, innerHeight, names.size(), topology, cell);
+    var boxes =
+        centers(inner.width(), inner.height(), names.size(), topology, cell).stream()
+            .map(at -> box(area, new Point(inner.x() + at.x(), inner.y() + at.y()), metrics))
+            .toList();
+    return isClear(boxes, area, gap / 2)
+        ? Optional.of(planOf(metrics, names, boxes))
+        : Optional.empty();
+  }
+
+  /// Moves the dragged cards to their positions, and pushes the others out of their way.
+  private static Optional<CardPlan> dragged(
+      Box area, CardPlan plan, Map<String, double[]> positions, CardMetrics metrics) {
+    var names = List.copyOf(plan.boxes().keySet());
     var boxes = new ArrayList<Box>();
-    var isPinned = new ArrayList<Boolean>();
-    for (var i = 0; i < names.size(); i++) {
-      var dragged = positions.get(names.get(i));
+    for (var name : names) {
+      var at = positions.get(name);
       var center =
-          dragged == null
-              ? new Point(centers.get(i).x() + margin, centers.get(i).y() + margin)
-              : new Point(dragged[0] * area.width(), dragged[1] * area.height());
-      isPinned.add(dragged != null);
-      boxes.add(
-          Box.around(center, metrics.width(), metrics.height())
-              .clampedTo(area.width(), area.height(), margin / 2));
+          at == null
+              ? plan.box(name).center()
+              : new Point(at[0] * area.width(), at[1] * area.height());
+      boxes.add(box(area, center, metrics));
     }
-    var isMoved = isPinned.contains(true);
-    var placed =
-        isMoved
-            ? Separation.separate(boxes, isPinned, area.width(), area.height(), Math.min(gap, 8))
-            : boxes;
-    return isClear(placed, area, isMoved ? 2 : gap / 2)
+    var isPinned = names.stream().map(positions::containsKey).toList();
+    var gap = Math.min(gap(metrics), 8);
+    var placed = Separation.separate(boxes, isPinned, area.width(), area.height(), gap);
+    return isClear(placed, area, 2)
         ? Optional.of(planOf(metrics, names, placed))
         : Optional.empty();
   }
 
-  private static double maxCoverage(CardMetrics metrics, TextSize text, int count) {
-    return switch (metrics.size()) {
-      case FULL -> {
-        if (metrics.fit() != CardFit.ROOMY && count <= FEW) {
-          yield MAX_FEW_COVERAGE;
-        }
-        var isGrown = metrics.em() > text.preferred() && !text.isForProjector();
-        yield isGrown ? MAX_GROWN_COVERAGE : MAX_FULL_COVERAGE;
-      }
-      case SMALL -> MAX_SMALL_COVERAGE;
-      case DOT -> 1;
-    };
+  private static Box box(Box area, Point center, CardMetrics metrics) {
+    return Box.around(center, metrics.width(), metrics.height())
+        .clampedTo(area.width(), area.height(), margin(area) / 2);
+  }
+
+  private static double margin(Box area) {
+    return Math.min(MARGIN, area.height() / 50);
   }
 
   /// The gap between cards, in pixels. Between full cards, it is wide enough for clicking a link.

@@ -130,7 +130,7 @@ public final class ClusterLayout {
   }
 
   private CardPlan withCollapsedCard(CardPlan own, CollapsedNodes collapsed) {
-    var metrics = CardMetrics.singleLine(text.smallest());
+    var metrics = CardMetrics.singleLine(text.cards().smallest());
     var boxes = new LinkedHashMap<>(own.boxes());
     free(own.boxes().values(), metrics)
         .ifPresent(box -> boxes.put(CollapsedNodes.NAME, box.snapped()));

@@ -5,27 +5,25 @@ import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/// A layout of cards on an ellipse, clockwise from the top.
+/// A layout of cards around a ring, clockwise from the top.
 ///
-/// In a small cluster, cards are spaced at equal angles. In a larger cluster, they are spaced at
-/// equal distances so that neighbours do not overlap. If the cards would be tiny, they zigzag in a
-/// band between an outer and an inner ellipse.
+/// A small cluster lies on a superellipse, whose exponents are chosen for long links that pass
+/// behind no card. A larger cluster lies on an ellipse, at equal distances so that neighbours do
+/// not overlap. If the cards would be tiny, they zigzag in a band between an outer and an inner
+/// ellipse.
 final class RingLayout {
-  /// The ellipse's maximum aspect ratio in a small cluster. The limit avoids a large empty centre.
-  private static final double MAX_ASPECT = 2.8;
+  /// The exponents that are tried on each axis, most regular first. Those below 1 push the cards
+  /// into the corners.
+  private static final List<Double> EXPONENTS = List.of(1.0, 0.85, 1.2, 0.7, 1.45, 0.55, 1.8, 0.4);
 
-  /// The minimum horizontal radius, in card widths. It keeps links long enough for a message dot.
-  private static final double LEAST_RADIUS = 1.8;
+  /// How much a link counts if another one passes behind a card.
+  static final double HIDDEN_LINK_WEIGHT = 0.3;
 
-  /// How far the side cards of a five-card ring should lie below the top card, in card heights. At
-  /// this distance, a message between them passes clear of the top card.
-  private static final double SIDE_DROP = 0.62;
-
-  private static final int FEW = 9;
+  private static final int MAX_ON_SUPERELLIPSE = 12;
   private static final int SAMPLES = 2_880;
 
   /// Cards narrower than this many pixels, including their gap, zigzag between two ellipses.
@@ -45,89 +43,76 @@ final class RingLayout {
     var radiusX = Math.max(0, (width - cell.width()) / 2);
     var radiusY = Math.max(0, (height - cell.height()) / 2);
     var full = new Ellipse(center, radiusX, radiusY);
-    if (count > FEW) {
+    if (count == 2) {
+      // Side by side, unless the link would be much longer upright.
+      var first = 1.5 * radiusX > radiusY ? -0.25 : 0;
+      return List.of(full.at(first), full.at(first + 0.5));
+    }
+    if (count > MAX_ON_SUPERELLIPSE) {
       return cell.width() < TINY_CELL ? band(full, count, cell) : equalSteps(full, count, cell);
     }
-    var round =
-        new Ellipse(
-            center,
-            Math.min(radiusX, Math.max(LEAST_RADIUS * cell.width(), MAX_ASPECT * radiusY)),
-            Math.min(radiusY, Math.max(cell.height(), MAX_ASPECT * radiusX)));
-    return Stream.of(round, full)
-        .map(ellipse -> equalAngles(ellipse, count))
-        .map(even -> count == 5 ? withLongLinks(even, cell) : even)
-        .filter(even -> isClear(even, cell))
-        .findFirst()
-        .orElseGet(
-            () ->
-                count == 6 && 2 * radiusY / 3 > 0.9 * cell.height()
-                    ? fourRows(full)
-                    : equalSteps(round, count, cell));
-  }
-
-  /// Six cards in four evenly spaced rows, for an area too narrow for three cards side by side.
-  private static List<Point> fourRows(Ellipse ellipse) {
-    var side = Math.acos(1.0 / 3) / (2 * Math.PI);
-    return Stream.of(0.0, side, 0.5 - side, 0.5, 0.5 + side, 1 - side).map(ellipse::at).toList();
-  }
-
-  private static List<Point> equalAngles(Ellipse ellipse, int count) {
-    // Two cards go side by side, since the area is usually wide.
-    var first = count == 2 ? -0.25 : 0;
-    var centers = new ArrayList<Point>();
-    for (var i = 0; i < count; i++) {
-      centers.add(ellipse.at(first + (double) i / count));
-    }
-    return count == 2 ? centers : stretched(centers, ellipse);
-  }
-
-  /// Adjusts a five-card ring so that its shortest link is as long as possible. The side cards move
-  /// up or down, and the bottom cards move apart.
-  private static List<Point> withLongLinks(List<Point> five, Box cell) {
-    var top = five.getFirst();
-    var side = five.get(1);
-    var bottom = five.get(2);
-    var lowest = Math.max(top.y() + cell.height() / 2, bottom.y() - cell.height() - 1);
-    var highest = Math.min(lowest, top.y() + SIDE_DROP * cell.height());
-    var candidates = new ArrayList<List<Point>>();
-    for (var spread : List.of(0.0, 0.2, 0.4, 0.6)) {
-      for (var drop : List.of(0.38, 0.34, 0.42, 0.3, 0.46, 0.26, 0.5)) {
-        var y = Math.clamp(top.toward(bottom, drop).y(), highest, lowest);
-        var x = bottom.toward(side, spread).x();
-        candidates.add(
-            List.of(
-                top,
-                new Point(side.x(), y),
-                new Point(x, bottom.y()),
-                new Point(2 * top.x() - x, bottom.y()),
-                new Point(five.getLast().x(), y)));
+    var rings = new ArrayList<List<Point>>();
+    // Four cards take the corners. Six may have one or two at the top.
+    for (var first : count == 4 ? List.of(-0.5) : count == 6 ? List.of(0.0, -0.5) : List.of(0.0)) {
+      for (var across : EXPONENTS) {
+        for (var down : EXPONENTS) {
+          rings.add(stretched(superellipse(count, first, across, down), full));
+        }
       }
     }
-    // Once all links are long enough, the first and most regular candidate wins.
-    return Collections.max(
-        candidates,
-        Comparator.comparingDouble(ring -> Math.min(cell.width() / 2, shortestLink(ring, cell))));
+    if (count > CardSizes.FEW) {
+      rings.add(stretched(equalSteps(full, count, cell), full));
+    }
+    // Once all links are long enough, the first and most regular ring wins.
+    var scores = rings.stream().map(ring -> score(ring, cell)).toList();
+    return rings.get(scores.indexOf(Collections.max(scores)));
   }
 
-  private static double shortestLink(List<Point> ring, Box cell) {
-    var boxes = ring.stream().map(at -> Box.around(at, cell.width(), cell.height())).toList();
-    return isClear(ring, cell) ? Clearance.shortestLink(boxes) : 0;
-  }
-
-  /// Stretches the ring to the ellipse's bounds, which the cards would not always reach.
-  private static List<Point> stretched(List<Point> centers, Ellipse ellipse) {
-    var top = ellipse.center().y() - ellipse.radiusY();
-    var lowest = centers.stream().mapToDouble(Point::y).max().orElse(top);
-    var stretch = lowest > top ? 2 * ellipse.radiusY() / (lowest - top) : 1;
-    var middle = ellipse.center().x();
-    var rightmost = centers.stream().mapToDouble(Point::x).max().orElse(middle);
-    var widen = rightmost > middle ? ellipse.radiusX() / (rightmost - middle) : 1;
-    return centers.stream()
-        .map(
-            center ->
-                new Point(
-                    middle + (center.x() - middle) * widen, top + (center.y() - top) * stretch))
+  /// @param first the position of the first card, in steps from the top
+  private static List<Point> superellipse(int count, double first, double across, double down) {
+    return IntStream.range(0, count)
+        .mapToDouble(i -> 2 * Math.PI * (first + i) / count)
+        .mapToObj(angle -> new Point(power(Math.sin(angle), across), -power(Math.cos(angle), down)))
         .toList();
+  }
+
+  private static double power(double base, double exponent) {
+    return Math.copySign(Math.pow(Math.abs(base), exponent), base);
+  }
+
+  /// The length of the shortest link, up to half a card; negative if the cards are too close.
+  private static double score(List<Point> ring, Box cell) {
+    var nearest = Double.MAX_VALUE;
+    for (var i = 0; i < ring.size(); i++) {
+      for (var j = 0; j < i; j++) {
+        nearest = Math.min(nearest, cells(ring.get(i), ring.get(j), cell));
+      }
+    }
+    if (nearest < 1) {
+      return nearest - 1;
+    }
+    var boxes = ring.stream().map(at -> Box.around(at, cell.width(), cell.height())).toList();
+    var length = Math.min(cell.width() / 2, Clearance.shortestLink(boxes));
+    var isHidden = ring.size() <= CardSizes.FEW && !Clearance.haveLineOfSight(boxes, 0);
+    return isHidden ? HIDDEN_LINK_WEIGHT * length : length;
+  }
+
+  /// Scales the points to the ellipse's bounds, which the cards would not always reach.
+  private static List<Point> stretched(List<Point> points, Ellipse bounds) {
+    var xs = points.stream().mapToDouble(Point::x).summaryStatistics();
+    var ys = points.stream().mapToDouble(Point::y).summaryStatistics();
+    return points.stream()
+        .map(
+            at ->
+                new Point(
+                    bounds.center().x() + bounds.radiusX() * signedFraction(at.x(), xs),
+                    bounds.center().y() + bounds.radiusY() * signedFraction(at.y(), ys)))
+        .toList();
+  }
+
+  /// The position of a value in its range, from −1 to 1.
+  private static double signedFraction(double value, DoubleSummaryStatistics range) {
+    return 2 * (value - range.getMin()) / Math.max(1e-9, range.getMax() - range.getMin()) - 1;
   }
 
   private static List<Point> band(Ellipse outer, int count, Box cell) {
@@ -183,15 +168,6 @@ final class RingLayout {
   private static double cells(Point from, Point to, Box cell) {
     return Math.max(
         Math.abs(to.x() - from.x()) / cell.width(), Math.abs(to.y() - from.y()) / cell.height());
-  }
-
-  private static boolean isClear(List<Point> centers, Box cell) {
-    for (var i = 0; i < centers.size(); i++) {
-      if (cells(centers.get(i), centers.get((i + 1) % centers.size()), cell) < 1) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private record Ellipse(Point center, double radiusX, double radiusY) {

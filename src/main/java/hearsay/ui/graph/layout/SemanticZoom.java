@@ -20,7 +20,8 @@ public final class SemanticZoom {
   static CardMetrics metrics(
       CardPlan whole, double zoom, Box graphBounds, TextSize text, CardForm form) {
     var centers = whole.boxes().values().stream().map(Box::center).toList();
-    return CardLayout.sizes(centers.size(), graphBounds.width() * graphBounds.height(), text, form)
+    var pixels = graphBounds.width() * graphBounds.height();
+    return CardSizes.of(centers.size(), pixels, text.cards(), form)
         .filter(size -> CardMetrics.LARGEST.compare(size, whole.metrics()) < 0)
         .filter(size -> Clearance.areApart(boxes(centers, zoom, size), CardLayout.gap(size) / 2))
         .findFirst()

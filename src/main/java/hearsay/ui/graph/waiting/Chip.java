@@ -5,21 +5,26 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A waiting message as it stands in the graph.
 ///
 /// @param shown the part of `content` for which there is room
 /// @param link the visible part of the link, from sender to receiver
 /// @param em the font size, in pixels
+/// @param behind the later messages that share this one's place, because the link is full
 record Chip(
     InFlightMessage message,
     MessageContent content,
     MessageContent shown,
     Segment link,
     double em,
-    Box box) {
+    Point center,
+    List<Chip> behind) {
   private static final Texts TEXTS = Texts.of(Chip.class);
 
   /// Identifies a message even after its run has been played again on another cluster.
@@ -28,8 +33,8 @@ record Chip(
       return new Id(String.valueOf(message.name()), message.link(), message.frame().copy());
     }
 
-    String title() {
-      return name + " → " + link.to();
+    boolean involves(String node) {
+      return link.from().equals(node) || link.to().equals(node);
     }
   }
 
@@ -37,7 +42,27 @@ record Chip(
     return Id.of(message);
   }
 
-  String contentText() {
+  Chip showing(MessageContent part, double fontSize) {
+    return new Chip(message, content, part, link, fontSize, center, behind);
+  }
+
+  /// Returns this chip with another one behind it.
+  Chip before(Chip later) {
+    var all = Stream.concat(behind.stream(), Stream.of(later)).toList();
+    return new Chip(message, content, shown, link, em, center, all);
+  }
+
+  Box box() {
+    var size = ChipPainter.size(id().name(), shown, em);
+    return Box.around(center, size.width(), size.height());
+  }
+
+  /// The bounds with the arrowhead and a margin.
+  Box footprint() {
+    return ChipPainter.footprint(box(), center, link, em);
+  }
+
+  private String contentText() {
     return content.cells().stream()
         .map(
             cell ->
@@ -46,11 +71,6 @@ record Chip(
                     : cell.label() + " " + cell.figure())
         .map(String::strip)
         .collect(Collectors.joining(", "));
-  }
-
-  /// Whether the chip leaves out some of what the message carries.
-  boolean isAbridged() {
-    return !shown.equals(content) || shown.isBar();
   }
 
   String description() {

@@ -1,32 +1,28 @@
 package hearsay.ui.graph.waiting;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.ui.control.Visibility;
+import hearsay.ui.control.MenuItems;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.style.Styles;
+import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.MessageCommands;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import javafx.animation.PauseTransition;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The controls of waiting messages: a transparent button on each, a bar of actions beside the one
-/// under the mouse or in focus, and a hint. JavaFX thread only.
+/// The controls of waiting messages: a transparent button on each, another on the count of those
+/// behind it, and the [ActionBar] of the one under the mouse or in focus. JavaFX thread only.
 final class ChipControls extends Pane {
   private static final Texts TEXTS = Texts.of(ChipControls.class);
 
@@ -34,13 +30,20 @@ final class ChipControls extends Pane {
   /// would otherwise cut the link under it.
   private static final long GUARD_NANOS = 600_000_000;
 
+  /// How long the bar stays after the mouse has left it or its message, and after the mouse has
+  /// reached another message. The way to the bar may lead across both.
+  private static final Duration LINGER = Duration.millis(900);
+
+  private static final Duration SWITCH = Duration.millis(250);
+
   private final MessageCommands commands;
   private final MessageMenu menu;
   private final Map<Chip.Id, ChipButton> buttons = new LinkedHashMap<>();
   private final Map<Region, Long> guards = new LinkedHashMap<>();
-  private final Label hint = Styles.styled(new Label(), "waiting-hint");
-  private final HBox bar = Styles.styled(new HBox(), "waiting-actions");
-  private Box area = new Box(0, 0, 0, 0);
+  private final ActionBar bar;
+  private final PauseTransition delay = new PauseTransition();
+  private List<Chip> chips = List.of();
+  private ChipPlan.Room room = new ChipPlan.Room(CardPlan.EMPTY, new Box(0, 0, 0, 0), false);
   private boolean canAct;
   private @Nullable ChipButton active;
   private @Nullable ContextMenu opened;
@@ -50,41 +53,16 @@ final class ChipControls extends Pane {
     this.menu = menu;
     setManaged(false);
     setPickOnBounds(false);
-    hint.setId("waiting-hint");
-    hint.setMouseTransparent(true);
-    bar.setViewOrder(-1);
-    for (var part : List.of(hint, bar)) {
-      part.setVisible(false);
-      part.setManaged(false);
-      getChildren().add(part);
-    }
+    bar = new ActionBar(commands);
+    bar.setOnMouseEntered(_ -> delay.stop());
+    bar.setOnMouseExited(_ -> activateAfter(LINGER, null));
+    getChildren().add(bar);
     addEventHandler(MouseEvent.ANY, MouseEvent::consume);
-    setOnMouseExited(_ -> activate(null));
-  }
-
-  /// Puts the hint in the corner with the most room, and returns its bounds.
-  Box placeHint(ChipPlan.Room room, boolean isWanted) {
-    hint.setText(TEXTS.get("hint"));
-    hint.applyCss();
-    hint.autosize();
-    var in = room.area().grown(-room.em() / 2);
-    var width = hint.getWidth();
-    var height = hint.getHeight();
-    var taken = new ArrayList<>(room.cards().boxes().values());
-    taken.addAll(room.labels());
-    var box =
-        Stream.of(in.y(), in.bottom() - height)
-            .flatMap(
-                y -> Stream.of(in.x(), in.right() - width).map(x -> new Box(x, y, width, height)))
-            .min(Comparator.comparingDouble(it -> it.overlapArea(taken)))
-            .orElseThrow();
-    hint.relocate(box.x(), box.y());
-    hint.setVisible(isWanted && !commands.isLocked() && box.overlapArea(taken) == 0);
-    return box;
   }
 
   void show(List<Chip> chips, ChipPlan.Room room, long nanos) {
-    area = room.area();
+    this.chips = chips;
+    this.room = room;
     var gone = new LinkedHashMap<>(buttons);
     buttons.clear();
     for (var chip : chips) {
@@ -97,31 +75,35 @@ final class ChipControls extends Pane {
       buttons.put(chip.id(), button);
     }
     for (var button : gone.values()) {
-      if (button.isFocused()) {
+      if (button.isFocused() || button.count.isFocused()) {
         var isByKey = !button.isHover() && !bar.isHover() && !buttons.isEmpty();
         (isByKey ? buttons.values().iterator().next() : getParent()).requestFocus();
       }
-      if (button.equals(active)) {
-        activate(null);
-      }
-      getChildren().remove(button);
+      getChildren().removeAll(button, button.count);
       guard(button.chip.box(), nanos);
     }
+    // The bar stays under the mouse, and otherwise makes way for new messages.
+    if (active != null && (gone.containsValue(active) || !bar.isHover())) {
+      showBar(gone.containsValue(active) ? null : active);
+    }
+  }
+
+  private static void place(Region control, Box box) {
+    control.resizeRelocate(box.x(), box.y(), box.width(), box.height());
   }
 
   private void guard(Box box, long nanos) {
     var guard = new Region();
     guard.setManaged(false);
-    guard.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+    place(guard, box);
     getChildren().addFirst(guard);
     guards.put(guard, nanos);
   }
 
   void onFrame(boolean canAct, boolean isLive, long nanos) {
-    this.canAct = canAct;
-    if (!canAct) {
-      hint.setVisible(false);
-      activate(null);
+    if (this.canAct != canAct) {
+      this.canAct = canAct;
+      showBar(active);
     }
     // Time stands still in the past, so a guard would never expire there.
     guards
@@ -132,48 +114,39 @@ final class ChipControls extends Pane {
                     && getChildren().remove(it.getKey()));
   }
 
-  /// Shows the bar beside a message, where it hides the least of the others; null hides it.
-  private void activate(@Nullable ChipButton button) {
-    active = button;
-    bar.setVisible(button != null && canAct && !commands.isLocked());
-    if (button == null || !bar.isVisible()) {
-      return;
-    }
-    var content = new Label(button.chip.contentText());
-    Visibility.set(content, button.chip.isAbridged());
-    bar.getChildren()
-        .setAll(
-            content,
-            action("deliver", button, commands::deliver),
-            action("drop", button, commands::drop),
-            action("duplicate", button, commands::duplicate));
-    bar.applyCss();
-    bar.autosize();
-    var at = button.chip.box();
-    var width = bar.getWidth();
-    var height = bar.getHeight();
-    var others = buttons.values().stream().map(it -> it.chip.box()).toList();
-    var box =
-        Stream.of(at.y() - height + 1, at.bottom() - 1)
-            .flatMap(
-                y ->
-                    Stream.of(at.center().x() - width / 2, at.x(), at.right() - width)
-                        .map(x -> new Box(x, y, width, height)))
-            .map(it -> it.clampedTo(area.right(), area.bottom(), 0))
-            .min(Comparator.comparingLong(it -> Math.round(it.overlapArea(others))))
-            .orElseThrow();
-    bar.relocate(box.x(), box.y());
+  private void activateAfter(Duration duration, @Nullable ChipButton button) {
+    delay.setDuration(duration);
+    delay.setOnFinished(_ -> showBar(button));
+    delay.playFromStart();
   }
 
-  private static Button action(String key, ChipButton on, Consumer<InFlightMessage> command) {
-    var button = new Button(TEXTS.get(key));
-    button.setId("waiting-" + key);
-    button.setFocusTraversable(false); // the keyboard has the message's menu
-    button.setOnAction(_ -> command.accept(on.chip.message()));
-    return button;
+  private void activate(@Nullable ChipButton button) {
+    delay.stop();
+    showBar(button);
+  }
+
+  /// Shows the bar of a message; null hides it.
+  private void showBar(@Nullable ChipButton button) {
+    active = button != null && buttons.containsValue(button) ? button : null;
+    if (active == null) {
+      bar.setVisible(false);
+    } else {
+      bar.show(active.chip, chips, room, canAct);
+    }
+  }
+
+  private void open(List<? extends MenuItem> items, Button below) {
+    if (opened != null) {
+      opened.hide();
+    }
+    activate(null);
+    var at = below.localToScreen(0, below.getHeight());
+    opened = new ContextMenu(items.toArray(MenuItem[]::new));
+    opened.show(below, at.getX(), at.getY());
   }
 
   private final class ChipButton extends Button {
+    private final Button count = new Button();
     private Chip chip;
 
     ChipButton(Chip chip) {
@@ -181,10 +154,30 @@ final class ChipControls extends Pane {
       var id = chip.id();
       setId(
           "waiting-" + id.name() + "-" + id.link().to() + (id.copy() == 0 ? "" : "-" + id.copy()));
-      getStyleClass().setAll("waiting-message");
-      setManaged(false);
+      count.setId(getId() + "-more");
+      for (var button : List.of(this, count)) {
+        button.getStyleClass().setAll("waiting-message");
+        button.setManaged(false);
+      }
+      count.setOnAction(_ -> openBehind());
+      count.addEventFilter(
+          KeyEvent.KEY_PRESSED,
+          event -> {
+            if (event.getCode() == KeyCode.ENTER) {
+              openBehind();
+              event.consume();
+            }
+          });
       setOnAction(_ -> commands.deliver(this.chip.message()));
-      setOnMouseEntered(_ -> activate(this));
+      setOnMouseEntered(
+          _ -> {
+            if (active == null) {
+              activate(this);
+            } else {
+              activateAfter(SWITCH, this);
+            }
+          });
+      setOnMouseExited(_ -> activateAfter(LINGER, null));
       focusedProperty()
           .subscribe(
               (_, isShown) -> {
@@ -203,9 +196,27 @@ final class ChipControls extends Pane {
 
     void show(Chip next) {
       chip = next;
-      resizeRelocate(next.box().x(), next.box().y(), next.box().width(), next.box().height());
+      place(this, next.box());
       setAccessibleText(next.description());
       setAccessibleHelp(TEXTS.get("keys"));
+      if (next.behind().isEmpty()) {
+        if (count.isFocused()) {
+          requestFocus();
+        }
+        ChipControls.this.getChildren().remove(count);
+      } else if (count.getParent() == null) {
+        ChipControls.this.getChildren().add(count);
+      }
+      place(count, ChipPainter.countBounds(next));
+      count.setAccessibleText(TEXTS.get("behind", next.behind().size()));
+    }
+
+    private void openBehind() {
+      open(
+          chip.behind().stream()
+              .map(later -> MenuItems.menu(later.description(), menu.items(later.message())))
+              .toList(),
+          count);
     }
 
     private void keyPressed(KeyEvent event) {
@@ -227,13 +238,7 @@ final class ChipControls extends Pane {
     }
 
     private void openMenu() {
-      if (opened != null) {
-        opened.hide();
-      }
-      activate(null);
-      var at = localToScreen(0, getHeight());
-      opened = new ContextMenu(menu.items(chip.message()).toArray(MenuItem[]::new));
-      opened.show(this, at.getX(), at.getY());
+      open(menu.items(chip.message()), this);
     }
   }
 }

@@ -4,79 +4,155 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Finds a free place for a waiting message: the middle of its link, or else further along the
-/// link, or else beside it.
+/// The places of waiting messages. A message takes a place that is free when it begins to wait, and
+/// keeps it. Replaying the [WaitHistory] therefore always gives the same places, whatever happens
+/// later and whatever the messages carry.
 final class ChipLayout {
-  private static final int MAX_STEPS = 45;
+  /// The distance between the places that are tried, in em.
+  private static final double STEP_EMS = 0.25;
 
-  /// The cost of a step away from the link, relative to a step along it.
-  private static final double SIDEWAYS_COST = 3;
+  /// How far a message may stand beside a link that has no room, in em.
+  private static final int MAX_ASIDE_EMS = 16;
 
-  /// The cost of a step toward the sender. Opposite messages then point away from each other.
-  private static final double BACKWARD_COST = 1.5;
+  /// With more cards, links cross too often to keep the crossings free.
+  private static final int MAX_CARDS_WITH_FREE_CROSSINGS = 6;
 
-  /// Steps along the link (x) and to its right (y), best first.
-  private static final List<Point> OFFSETS =
-      IntStream.rangeClosed(-MAX_STEPS, MAX_STEPS)
-          .boxed()
-          .flatMap(
-              x -> IntStream.rangeClosed(-MAX_STEPS, MAX_STEPS).mapToObj(y -> new Point(x, -y)))
-          .sorted(Comparator.comparingDouble(ChipLayout::cost))
-          .toList();
+  /// @param footprint the bounds of the compact message and its arrowhead
+  private record Place(Point center, Box footprint) {}
 
-  /// How a message may be placed, in pixels.
+  private final ChipPlan.Room room;
+  private final double em;
+  private final List<Box> cards;
+  private final Box usual;
+  private final Map<Chip.Id, Place> places = new LinkedHashMap<>();
+
+  private ChipLayout(ChipPlan.Room room, Box usual) {
+    this.room = room;
+    this.usual = usual;
+    em = room.em();
+    cards = List.copyOf(room.cards().boxes().values());
+  }
+
+  /// Returns the centres of the messages that still wait. Those beyond the capacity of their link
+  /// share the centre of an earlier one.
   ///
-  /// @param gap the least distance from anything else
-  /// @param step the distance between the places that are tried
-  /// @param reach the greatest distance between the centre of the message and its link
-  record Spacing(double gap, double step, double reach) {}
-
-  private ChipLayout() {}
-
-  /// Returns the best place within `area` that is clear of `taken`, if there is one. A message that
-  /// must leave its link avoids `otherLinks`, to which it would seem to belong.
-  static Optional<Box> place(
-      Segment link,
-      double width,
-      double height,
-      Spacing spacing,
-      Box area,
-      List<Box> taken,
-      List<Segment> otherLinks) {
-    var middle = link.at(0.5);
-    var isPoint = link.length() < 1;
-    var dx = spacing.step() * (isPoint ? 1 : (link.end().x() - link.start().x()) / link.length());
-    var dy = spacing.step() * (isPoint ? 0 : (link.end().y() - link.start().y()) / link.length());
-    var obstacles = new ArrayList<Box>();
-    taken.forEach(box -> obstacles.add(box.grown(spacing.gap())));
-    for (var offset : OFFSETS) {
-      var center =
-          new Point(
-              middle.x() + offset.x() * dx - offset.y() * dy,
-              middle.y() + offset.x() * dy + offset.y() * dx);
-      var box = Box.around(center, width, height);
-      if (area.contains(box)
-          && link.distance(center) <= spacing.reach()
-          && isFree(box, obstacles)
-          && (link.distance(center) < height / 2
-              || otherLinks.stream().noneMatch(it -> it.crosses(box)))) {
-        return Optional.of(box);
+  /// @param usual the size of a typical message that shows its content
+  static Map<Chip.Id, Point> centers(
+      List<WaitHistory.Change> history, ChipPlan.Room room, Box usual) {
+    var layout = new ChipLayout(room, usual);
+    for (var change : history) {
+      var id = change.id();
+      if (change.isStart()) {
+        room.segment(id.link()).ifPresent(link -> layout.places.put(id, layout.place(id, link)));
+      } else {
+        layout.places.remove(id);
       }
     }
-    return Optional.empty();
+    var centers = new LinkedHashMap<Chip.Id, Point>();
+    layout.places.forEach((id, place) -> centers.put(id, place.center()));
+    return centers;
   }
 
-  private static double cost(Point offset) {
-    return Math.hypot(
-        (offset.x() < 0 ? BACKWARD_COST : 1) * offset.x(), SIDEWAYS_COST * offset.y());
+  private Place place(Chip.Id id, Segment link) {
+    var compact = ChipPainter.compactSize(id.name(), em);
+    var taken = places.values().stream().map(Place::footprint).toList();
+    var clear = clearOfCards(link, compact);
+    return Stream.concat(slots(link, compact, clear).stream(), clear.stream())
+        .map(center -> at(center, compact, link))
+        .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), cards))
+        .findFirst()
+        .or(() -> newestOnSameLink(id))
+        .or(() -> beside(link, compact, taken))
+        .orElseGet(() -> at(link.at(0.5), compact, link));
   }
 
-  private static boolean isFree(Box box, List<Box> obstacles) {
+  private Place at(Point center, Box size, Segment link) {
+    return new Place(center, ChipPainter.footprint(size, center, link, em));
+  }
+
+  /// The centres on the link at which a message covers no card, starting at the receiver.
+  private List<Point> clearOfCards(Segment link, Box size) {
+    var steps = (int) (link.length() / (STEP_EMS * em));
+    return IntStream.range(1, steps)
+        .mapToObj(step -> link.at(1 - (double) step / steps))
+        .filter(center -> isFree(at(center, size, link).footprint(), cards))
+        .toList();
+  }
+
+  /// Evenly spaced centres, best first: older messages are nearer to the receiver, and crossings
+  /// come last. They leave room for content, unless that keeps a second message off the link.
+  private List<Point> slots(Segment link, Box compact, List<Point> clear) {
+    var narrow = spread(clear, compact, link);
+    var wide = spread(clearOfCards(link, usual), usual, link);
+    var slots = wide.size() < 2 && (wide.isEmpty() || narrow.size() == 2) ? narrow : wide;
+    return slots.stream()
+        .sorted(Comparator.comparing(center -> isOnCrossing(center, compact)))
+        .toList();
+  }
+
+  private List<Point> spread(List<Point> clear, Box size, Segment link) {
+    if (clear.size() < 2) {
+      return clear;
+    }
+    var span = new Segment(clear.getFirst(), clear.getLast());
+    var footprint = at(span.start(), size, link).footprint();
+    // The distance between neighbours that touch, as a fraction of the span.
+    var pitch =
+        Math.min(
+            footprint.width() / Math.abs(span.end().x() - span.start().x()),
+            footprint.height() / Math.abs(span.end().y() - span.start().y()));
+    var count = 1 + (int) (1 / pitch);
+    return IntStream.range(0, count)
+        .mapToObj(i -> span.at((1 + pitch) * (i + 0.5) / count - pitch / 2))
+        .toList();
+  }
+
+  /// Whether a second line between cards passes through a message, to which it could belong.
+  private boolean isOnCrossing(Point center, Box size) {
+    var box = Box.around(center, size.width(), size.height());
+    var lines = 0;
+    for (var i = 0; i < cards.size() && cards.size() <= MAX_CARDS_WITH_FREE_CROSSINGS; i++) {
+      for (var other : cards.subList(0, i)) {
+        lines += Segment.between(other, cards.get(i)).crosses(box) ? 1 : 0;
+      }
+    }
+    return lines > 1;
+  }
+
+  private Optional<Place> newestOnSameLink(Chip.Id id) {
+    return places.entrySet().stream()
+        .filter(other -> other.getKey().link().equals(id.link()))
+        .map(Map.Entry::getValue)
+        .reduce((_, newer) -> newer);
+  }
+
+  /// The nearest free place to the right or left of the middle of a link.
+  private Optional<Place> beside(Segment link, Box size, List<Box> taken) {
+    var candidates = new ArrayList<Place>();
+    for (var ems = 0.5; ems <= MAX_ASIDE_EMS && link.length() > 0; ems += 0.5) {
+      for (var along : List.of(0.0, 1.0, -1.0, 2.0, -2.0)) {
+        for (var side : List.of(1, -1)) {
+          var center = link.offset(side * ems * em).at(0.5 + along * em / link.length());
+          candidates.add(at(center, size, link));
+        }
+      }
+    }
+    return candidates.stream()
+        .filter(place -> room.area().contains(place.footprint()))
+        .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), cards))
+        .findFirst();
+  }
+
+  static boolean isFree(Box box, Collection<Box> obstacles) {
     for (var obstacle : obstacles) {
       if (box.overlaps(obstacle)) {
         return false;

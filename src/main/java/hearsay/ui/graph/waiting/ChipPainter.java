@@ -9,27 +9,82 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 
-/// Draws a waiting message in its sender's colour: its name and receiver above the badge of a
-/// moving message. Constants are in ems.
+/// Draws a waiting message in its sender's colour: its name, an arrowhead toward the receiver and,
+/// unless it is compact, the badge of a moving message. Constants are in ems.
 final class ChipPainter {
   private static final double TITLE_HEIGHT = 1.35;
-  private static final double CHARACTER_WIDTH = 0.6;
+  private static final double CHARACTER_WIDTH = 0.62;
+  private static final double NAME_PADDING = 0.5;
   private static final double PADDING = 0.15;
-  private static final double CORNER = 0.45;
-  private static final double ARROW = 0.7;
+  private static final double CORNER = 0.65;
+  private static final double ARROW = 0.6;
+  private static final double MARGIN = 0.12;
+  private static final double COUNT_SIZE = 0.75;
 
   private ChipPainter() {}
 
-  static Box bounds(String title, MessageContent content, double em, Point center) {
-    var width = em * (CHARACTER_WIDTH * title.length() + 2 * PADDING);
+  static Box compactSize(String name, double em) {
+    return new Box(
+        0, 0, em * (CHARACTER_WIDTH * name.length() + 2 * NAME_PADDING), TITLE_HEIGHT * em);
+  }
+
+  static Box size(String name, MessageContent content, double em) {
+    var title = compactSize(name, em);
     if (content.cells().isEmpty()) {
-      return Box.around(center, width, TITLE_HEIGHT * em);
+      return title;
     }
-    var badge = badges(Palette.of(false), content, em).bounds(content, true, center);
-    return Box.around(
-        center,
-        Math.max(width, badge.width() + 2 * PADDING * em),
-        badge.height() + (TITLE_HEIGHT + PADDING) * em);
+    var badge = badges(Palette.of(false), content, em).bounds(content, true, new Point(0, 0));
+    var width = Math.max(title.width(), badge.width() + 2 * PADDING * em);
+    return new Box(0, 0, width, title.height() + badge.height() + PADDING * em);
+  }
+
+  /// The bounds of a message of the given size with its arrowhead and a margin.
+  static Box footprint(Box size, Point center, Segment link, double em) {
+    var box = Box.around(center, size.width(), size.height());
+    var tip = arrow(box, link, em).end();
+    var x = Math.min(box.x(), tip.x());
+    var y = Math.min(box.y(), tip.y());
+    return new Box(x, y, Math.max(box.right(), tip.x()) - x, Math.max(box.bottom(), tip.y()) - y)
+        .grown(MARGIN * em);
+  }
+
+  /// The axis of the arrowhead. It starts inside the box, so that the two form one shape.
+  private static Segment arrow(Box box, Segment link, double em) {
+    var center = box.center();
+    var length = Math.max(1e-9, link.length());
+    var dx = (link.end().x() - link.start().x()) / length;
+    var dy = (link.end().y() - link.start().y()) / length;
+    var far = box.width() + box.height();
+    var edge = box.exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
+    var tip = new Point(edge.x() + ARROW * em * dx, edge.y() + ARROW * em * dy);
+    return new Segment(edge.toward(tip, -0.6), tip);
+  }
+
+  /// The bounds of the count of the messages behind a chip. It keeps off the link.
+  static Box countBounds(Chip chip) {
+    var em = COUNT_SIZE * chip.em();
+    var size = compactSize(count(chip), em);
+    var box = chip.box();
+    var link = chip.link();
+    var isSteep =
+        Math.abs(link.end().y() - link.start().y()) > Math.abs(link.end().x() - link.start().x());
+    var center =
+        isSteep
+            ? new Point(box.right() + 0.35 * size.width(), box.center().y())
+            : new Point(box.center().x(), box.y() - 0.35 * size.height());
+    return Box.around(center, size.width(), size.height());
+  }
+
+  private static String count(Chip chip) {
+    return "+" + chip.behind().size();
+  }
+
+  static void paintCount(Surface surface, Palette palette, Chip chip) {
+    var em = Math.rint(COUNT_SIZE * chip.em());
+    var box = countBounds(chip).snapped();
+    BadgePainter.box(surface, box, CORNER * em, 0, palette.surface());
+    BadgePainter.box(surface, box, CORNER * em, 2, colour(palette, chip));
+    title(surface, count(chip), box, em, palette.ink());
   }
 
   /// A badge with several cells reduces its font, which the back row could not read.
@@ -39,7 +94,7 @@ final class ChipPainter {
 
   /// Ties a message that stands beside its link to that link.
   static void paintTether(Surface surface, Palette palette, Chip chip) {
-    var center = chip.box().center();
+    var center = chip.center();
     var foot = chip.link().at(Math.clamp(chip.link().nearestFraction(center), 0.15, 0.85));
     if (!chip.link().crosses(chip.box()) && !chip.box().contains(foot)) {
       new Segment(center, foot).dashes(surface, 0.1 * chip.em(), 4, 3, colour(palette, chip));
@@ -51,18 +106,17 @@ final class ChipPainter {
     var em = chip.em();
     var box = Box.around(center, chip.box().width(), chip.box().height()).snapped();
     var colour = colour(palette, chip);
-    BadgePainter.box(surface, box.grown(2), CORNER * em + 2, 0, palette.background());
-    arrowhead(surface, box, chip.link(), ARROW * em, colour);
-    BadgePainter.box(surface, box, CORNER * em, 0, colour);
-    var x = box.center().x();
-    surface.text(
-        chip.id().title(),
-        x,
-        box.y() + 1.03 * em,
-        Surface.Anchor.MIDDLE,
-        em,
-        true,
-        palette.onNode());
+    var corner = chip.shown().cells().isEmpty() ? CORNER * em : 0.45 * em;
+    BadgePainter.box(surface, box.grown(2), corner + 2, 0, palette.background());
+    var arrow = arrow(box, chip.link(), em);
+    if (arrow.length() >= 1) {
+      var from = arrow.start();
+      var tip = arrow.end();
+      surface.arrowhead(
+          from.x(), from.y(), tip.x() - from.x(), tip.y() - from.y(), 0.5 * em, colour);
+    }
+    BadgePainter.box(surface, box, corner, 0, colour);
+    title(surface, chip.id().name(), box, em, palette.onNode());
     if (!chip.shown().cells().isEmpty()) {
       var top = box.y() + TITLE_HEIGHT * em;
       var inset = PADDING * em;
@@ -71,21 +125,13 @@ final class ChipPainter {
       badges(palette, chip.shown(), em).paint(surface, chip.shown(), true, badge);
     }
     if (isSelected) {
-      BadgePainter.box(surface, box.grown(5), CORNER * em + 5, 3, palette.accent());
+      BadgePainter.box(surface, box.grown(5), corner + 5, 3, palette.accent());
     }
   }
 
-  private static void arrowhead(Surface surface, Box box, Segment link, double length, int argb) {
-    if (link.length() >= 1) {
-      var dx = (link.end().x() - link.start().x()) / link.length();
-      var dy = (link.end().y() - link.start().y()) / link.length();
-      var far = box.width() + box.height();
-      var center = box.center();
-      var at =
-          box.grown(0.3 * length)
-              .exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
-      surface.arrowhead(at.x(), at.y(), length * dx, length * dy, 0.6 * length, argb);
-    }
+  private static void title(Surface surface, String text, Box box, double em, int argb) {
+    surface.text(
+        text, box.center().x(), box.y() + 1.03 * em, Surface.Anchor.MIDDLE, em, true, argb);
   }
 
   private static int colour(Palette palette, Chip chip) {

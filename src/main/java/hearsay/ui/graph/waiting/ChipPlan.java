@@ -1,169 +1,103 @@
 package hearsay.ui.graph.waiting;
 
 import hearsay.journal.description.Replicas;
+import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// The places of all waiting messages. They share the largest size at which all fit near their
-/// links. A message keeps its place until that size or the room changes.
-///
-/// @param peak the most messages that have waited at this size
-record ChipPlan(List<Chip> chips, Size size, int peak) {
-  static final ChipPlan EMPTY = new ChipPlan(List.of(), Size.LARGE, 0);
+/// Decides how much the waiting messages show at the places that [ChipLayout] gives them. A few
+/// messages show their content where it covers nothing. Otherwise they show only their names.
+final class ChipPlan {
+  /// If more messages wait, all are compact.
+  static final int MAX_WITH_CONTENT = 8;
 
-  private static final double LARGEST_EM = 24;
-  private static final double SMALLEST_EM = 12;
+  private static final double SMALLEST_EM = 13;
   private static final int MAX_BRIEF_CELLS = 3;
-  private static final int MAX_NODES_WITH_GAPS = 5;
 
-  enum Size {
-    LARGE,
-    NORMAL,
-    BRIEF,
-    /// Only the name and the receiver. Messages overlap only if even these do not fit.
-    TITLE
-  }
+  /// The font size of a message relative to that of the cards, and of a crowded one to the others.
+  private static final double SCALE = 0.8;
+
+  /// The size of a typical message with content, in em.
+  private static final Box COUNTER_EMS = new Box(0, 0, 3.4, 3.2);
+
+  private static final Box CART_EMS = new Box(0, 0, 5.4, 3.6);
 
   /// The space for messages.
-  ///
-  /// @param labels what must stay uncovered, besides the cards
-  /// @param em the smallest font size of ordinary text
-  record Room(CardPlan cards, List<Box> labels, Box area, double em, boolean isContentHidden) {
-    /// The links between the cards; empty if they are too many to avoid.
-    List<Segment> links() {
-      var boxes = List.copyOf(cards.boxes().values());
-      var links = new ArrayList<Segment>();
-      for (var i = 0; i < boxes.size() && boxes.size() <= MAX_NODES_WITH_GAPS; i++) {
-        for (var other : boxes.subList(0, i)) {
-          links.add(Segment.between(boxes.get(i), other));
-        }
-      }
-      return links;
+  record Room(CardPlan cards, Box area, boolean isContentHidden) {
+    /// The font size of messages, in pixels.
+    double em() {
+      return Math.rint(Math.max(SMALLEST_EM, SCALE * GraphPainter.linkEm(cards.metrics())));
     }
 
-    double em(Size size) {
-      return Math.rint(
-          switch (size) {
-            case LARGE -> Math.max(em, Math.min(LARGEST_EM, cards.metrics().em()));
-            case NORMAL -> em;
-            case BRIEF, TITLE -> Math.max(SMALLEST_EM, 0.8 * em);
-          });
+    /// The visible part of a link; empty if one of its nodes has no card.
+    Optional<Segment> segment(Link link) {
+      var from = cards.find(link.from());
+      var to = cards.find(link.to());
+      return from == null || to == null ? Optional.empty() : Optional.of(Segment.between(from, to));
     }
   }
 
-  /// Returns the plan for the messages that wait next.
-  ChipPlan next(List<InFlightMessage> waiting, Replicas replicas, Room room) {
-    var old = new HashMap<Chip.Id, Chip>();
-    chips.forEach(chip -> old.put(chip.id(), chip));
-    // Growing moves the messages, so it waits until much room has become free.
-    var mayGrow = 2 * waiting.size() <= peak;
-    for (var next : Size.values()) {
-      if (mayGrow || next.compareTo(size) >= 0) {
-        var placed = place(waiting, replicas, room, next, next == size ? old : Map.of());
-        if (placed.isPresent()) {
-          var most = Math.max(waiting.size(), next == size && !mayGrow ? peak : 0);
-          return new ChipPlan(placed.get(), next, most);
-        }
-      }
+  private ChipPlan() {}
+
+  /// Returns one chip for each place, oldest first.
+  static List<Chip> of(ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room) {
+    var ems = snapshot.rule().type().isCounter() ? COUNTER_EMS : CART_EMS;
+    var usual = new Box(0, 0, ems.width() * room.em(), ems.height() * room.em());
+    var waiting = new LinkedHashMap<Chip.Id, InFlightMessage>();
+    snapshot.waiting().forEach(message -> waiting.put(Chip.Id.of(message), message));
+    var replicas = Replicas.of(snapshot);
+    var stacks = new LinkedHashMap<Point, Chip>();
+    ChipLayout.centers(history, room, usual)
+        .forEach(
+            (id, center) -> {
+              var message = waiting.get(id);
+              if (message != null) {
+                stacks.merge(center, compact(message, center, replicas, room), Chip::before);
+              }
+            });
+    var chips = new ArrayList<>(stacks.values());
+    for (var i = 0; i < chips.size() && waiting.size() <= MAX_WITH_CONTENT; i++) {
+      var chip = chips.remove(i);
+      chips.add(i, largest(chip, chips, replicas, room));
     }
-    throw new IllegalStateException("titles always have a place");
+    return List.copyOf(chips);
   }
 
-  private static Optional<List<Chip>> place(
-      List<InFlightMessage> waiting,
-      Replicas replicas,
-      Room room,
-      Size size,
-      Map<Chip.Id, Chip> old) {
-    var em = room.em(size);
-    var taken = new ArrayList<>(room.cards().boxes().values());
-    taken.addAll(room.labels());
-    var kept = new HashMap<Chip.Id, Box>();
-    var wanted = new ArrayList<Chip>();
-    for (var message : waiting) {
-      var from = room.cards().find(message.link().from());
-      var to = room.cards().find(message.link().to());
-      if (from != null && to != null) {
-        var chip = centred(message, Segment.between(from, to), replicas, room, size);
-        var before = old.get(chip.id());
-        if (before != null && canStay(before, chip, room.area(), taken)) {
-          kept.put(chip.id(), before.box());
-          taken.add(before.box());
-        }
-        wanted.add(chip);
-      }
-    }
-    var placed = new ArrayList<Chip>();
-    for (var chip : wanted) {
-      var box = kept.get(chip.id());
-      if (box == null) {
-        var width = chip.box().width();
-        var height = chip.box().height();
-        var spacing = spacing(size, em, height);
-        var found =
-            ChipLayout.place(chip.link(), width, height, spacing, room.area(), taken, room.links())
-                .or(
-                    () ->
-                        room.links().isEmpty()
-                            ? Optional.empty()
-                            : ChipLayout.place(
-                                chip.link(),
-                                width,
-                                height,
-                                spacing,
-                                room.area(),
-                                taken,
-                                List.of()));
-        if (found.isEmpty() && size != Size.TITLE) {
-          return Optional.empty();
-        }
-        box = found.orElse(chip.box());
-        taken.add(box);
-      }
-      placed.add(new Chip(chip.message(), chip.content(), chip.shown(), chip.link(), em, box));
-    }
-    return Optional.of(placed);
-  }
-
-  private static ChipLayout.Spacing spacing(Size size, double em, double height) {
-    return switch (size) {
-      case LARGE -> new ChipLayout.Spacing(0.9 * em, em / 2, height + 2.5 * em);
-      case NORMAL -> new ChipLayout.Spacing(0.9 * em, em / 2, height + 6 * em);
-      case BRIEF -> new ChipLayout.Spacing(0.7 * em, 0.7 * em, height + 14 * em);
-      case TITLE -> new ChipLayout.Spacing(0.3 * em, em, Double.MAX_VALUE);
-    };
-  }
-
-  private static boolean canStay(Chip before, Chip now, Box area, List<Box> taken) {
-    return before.link().equals(now.link())
-        && before.em() == now.em()
-        && before.shown().equals(now.shown())
-        && area.contains(before.box())
-        && taken.stream().noneMatch(before.box()::overlaps);
-  }
-
-  private static Chip centred(
-      InFlightMessage message, Segment link, Replicas replicas, Room room, Size size) {
+  private static Chip compact(InFlightMessage message, Point center, Replicas replicas, Room room) {
     var content =
         room.isContentHidden()
             ? MessageContent.NONE
             : MessageContent.of(message.message(), replicas, Replicas.MAX_ROW_ENTRIES);
-    var shown =
-        switch (room.isContentHidden() ? Size.TITLE : size) {
-          case LARGE, NORMAL -> content;
-          case BRIEF -> MessageContent.of(message.message(), replicas, MAX_BRIEF_CELLS);
-          case TITLE -> MessageContent.NONE;
-        };
-    var em = room.em(size);
-    var box = ChipPainter.bounds(Chip.Id.of(message).title(), shown, em, link.at(0.5));
-    return new Chip(message, content, shown, link, em, box);
+    var link = room.segment(message.link()).orElseThrow();
+    return new Chip(message, content, MessageContent.NONE, link, room.em(), center, List.of());
+  }
+
+  private static Chip largest(Chip compact, List<Chip> others, Replicas replicas, Room room) {
+    if (room.isContentHidden() || !compact.behind().isEmpty()) {
+      return compact;
+    }
+    var taken = new ArrayList<>(room.cards().boxes().values());
+    others.forEach(other -> taken.add(other.footprint()));
+    var brief = MessageContent.of(compact.message().message(), replicas, MAX_BRIEF_CELLS);
+    var smaller = Math.rint(Math.max(SMALLEST_EM, SCALE * room.em()));
+    return Stream.of(
+            compact.showing(compact.content(), room.em()),
+            compact.showing(compact.content(), smaller),
+            compact.showing(brief, smaller))
+        .filter(chip -> room.area().contains(chip.box()))
+        .filter(chip -> ChipLayout.isFree(chip.footprint(), taken))
+        .findFirst()
+        .orElse(compact);
   }
 }

@@ -1,6 +1,6 @@
 package hearsay.ui.graph.waiting;
 
-import hearsay.journal.description.Replicas;
+import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -40,9 +40,10 @@ public final class WaitingLayer {
   private final ChipControls controls;
   private final Map<Chip.Id, Travel> arriving = new HashMap<>();
   private final List<Travel> leaving = new ArrayList<>();
-  private ChipPlan plan = ChipPlan.EMPTY;
-  private ChipPlan.Room room =
-      new ChipPlan.Room(CardPlan.EMPTY, List.of(), new Box(0, 0, 0, 0), 16, false);
+  private List<InFlightMessage> waiting = List.of();
+  private List<WaitHistory.Change> history = List.of();
+  private List<Chip> chips = List.of();
+  private ChipPlan.Room room = new ChipPlan.Room(CardPlan.EMPTY, new Box(0, 0, 0, 0), false);
   private boolean isRoomNew;
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
@@ -55,65 +56,57 @@ public final class WaitingLayer {
     return controls;
   }
 
-  /// Sets the space for messages, which avoid the cards and `labels`.
-  public void plan(CardPlan cards, List<Box> labels, Box area, double em, boolean isContentHidden) {
-    room = new ChipPlan.Room(cards, labels, area, em, isContentHidden);
+  /// Sets the space for messages.
+  public void plan(CardPlan cards, Box area, boolean isContentHidden) {
+    room = new ChipPlan.Room(cards, area, isContentHidden);
     isRoomNew = true;
   }
 
   /// Follows the journal. If `isAnimated` is false, messages are at their places at once.
   @SuppressWarnings("ReferenceEquality") // snapshots share unchanged parts; equals is too slow
-  public void show(ShownMoment now, boolean canAct, boolean isAnimated) {
+  public void show(ShownMoment now, Journal journal, boolean canAct, boolean isAnimated) {
     var nanos = now.wallNanos();
     var isStill = !isAnimated || now.isJump();
     var snapshot = now.snapshot();
-    if (isRoomNew || shown.flights() != snapshot.flights()) {
-      var waiting = snapshot.waiting();
-      if (!waiting.isEmpty() || !plan.chips().isEmpty()) {
-        var before = plan;
-        plan = replan(waiting, snapshot, canAct);
-        animate(before, now);
-        controls.show(plan.chips(), room, nanos);
-      }
-      isRoomNew = false;
+    var next = shown.flights() == snapshot.flights() ? waiting : snapshot.waiting();
+    var hasChanged = !next.equals(waiting);
+    if (hasChanged) {
+      waiting = next;
+      history = next.isEmpty() ? List.of() : WaitHistory.of(journal, snapshot);
     }
+    if (hasChanged || (isRoomNew && !waiting.isEmpty())) {
+      var before = chips;
+      chips = ChipPlan.of(snapshot, history, room);
+      animate(before, now);
+      controls.show(chips, room, nanos);
+    }
+    isRoomNew = false;
     shown = snapshot;
     arriving.values().removeIf(it -> isStill || it.isOver(nanos));
     leaving.removeIf(it -> isStill || it.isOver(nanos));
     controls.onFrame(canAct, now.isLive(), nanos);
   }
 
-  private ChipPlan replan(List<InFlightMessage> waiting, ClusterSnapshot snapshot, boolean canAct) {
-    var labels = new ArrayList<>(room.labels());
-    labels.add(controls.placeHint(room, canAct && !waiting.isEmpty()));
-    var free =
-        new ChipPlan.Room(room.cards(), labels, room.area(), room.em(), room.isContentHidden());
-    // A new room may allow a larger size.
-    var from =
-        isRoomNew && plan.size() != ChipPlan.Size.LARGE && hasMoved() ? ChipPlan.EMPTY : plan;
-    return from.next(waiting, Replicas.of(snapshot), free);
+  private static Map<Chip.Id, Chip> byId(List<Chip> chips) {
+    var all = new HashMap<Chip.Id, Chip>();
+    for (var chip : chips) {
+      all.put(chip.id(), chip);
+      chip.behind().forEach(later -> all.put(later.id(), later));
+    }
+    return all;
   }
 
-  private boolean hasMoved() {
-    return plan.chips().stream()
-        .anyMatch(
-            chip -> {
-              var from = room.cards().find(chip.message().link().from());
-              return from == null || !from.grown(1).contains(chip.link().start());
-            });
-  }
-
-  private void animate(ChipPlan before, ShownMoment now) {
+  private void animate(List<Chip> before, ShownMoment now) {
     var nanos = now.wallNanos();
-    var old = new HashMap<Chip.Id, Chip>();
-    before.chips().forEach(chip -> old.put(chip.id(), chip));
-    for (var chip : plan.chips()) {
+    var old = byId(before);
+    var current = byId(chips);
+    for (var chip : current.values()) {
       if (!old.containsKey(chip.id())) {
         var from = origin(chip, old, now.clusterNanos());
-        arriving.put(chip.id(), new Travel(chip, from, chip.box().center(), nanos));
+        arriving.put(chip.id(), new Travel(chip, from, chip.center(), nanos));
       }
     }
-    plan.chips().forEach(chip -> old.remove(chip.id()));
+    old.keySet().removeAll(current.keySet());
     var delivered = delivered(now);
     for (var chip : old.values()) {
       var receiver = room.cards().find(chip.message().link().to());
@@ -127,7 +120,7 @@ public final class WaitingLayer {
   private Point origin(Chip chip, Map<Chip.Id, Chip> old, long clusterNanos) {
     var original = old.get(new Chip.Id(chip.id().name(), chip.id().link(), 0));
     if (original != null) {
-      return original.box().center();
+      return original.center();
     }
     var moving = shown.flights().get(chip.message().frame());
     if (moving == null || shown.isManual()) {
@@ -150,25 +143,34 @@ public final class WaitingLayer {
 
   private Point center(Chip chip, long nanos) {
     var travel = arriving.get(chip.id());
-    return travel == null ? chip.box().center() : travel.at(nanos);
+    return travel == null ? chip.center() : travel.at(nanos);
   }
 
   /// The places that labels should leave uncovered.
   public List<Box> boxes() {
-    return plan.chips().stream().map(Chip::box).toList();
+    return chips.stream().map(Chip::box).toList();
   }
 
   public void paint(Surface surface, Palette palette, @Nullable FrameKey selected, long nanos) {
-    for (var chip : plan.chips()) {
-      if (!arriving.containsKey(chip.id()) && plan.size() != ChipPlan.Size.TITLE) {
+    for (var chip : chips) {
+      if (!arriving.containsKey(chip.id())) {
         ChipPainter.paintTether(surface, palette, chip);
       }
     }
-    for (var chip : plan.chips()) {
+    for (var chip : chips) {
+      chip.behind().stream()
+          .filter(later -> arriving.containsKey(later.id()))
+          .forEach(
+              later -> ChipPainter.paint(surface, palette, later, center(later, nanos), false));
       var isSelected = chip.message().frame().equals(selected);
       surface.named(
           chip::description,
           () -> ChipPainter.paint(surface, palette, chip, center(chip, nanos), isSelected));
+    }
+    for (var chip : chips) {
+      if (!chip.behind().isEmpty()) {
+        ChipPainter.paintCount(surface, palette, chip);
+      }
     }
     leaving.forEach(it -> ChipPainter.paint(surface, palette, it.chip(), it.at(nanos), false));
   }

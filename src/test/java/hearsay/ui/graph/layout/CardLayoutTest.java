@@ -162,9 +162,7 @@ class CardLayoutTest {
         assertThat(count * plan.metrics().area() / (area.width() * area.height()))
             .as("%d nodes, %s", count, area)
             .isLessThanOrEqualTo(
-                count > CardLayout.FEW
-                    ? CardLayout.MAX_FULL_COVERAGE
-                    : CardLayout.MAX_FEW_COVERAGE);
+                count > CardSizes.FEW ? CardSizes.MAX_FULL_COVERAGE : CardSizes.MAX_FEW_COVERAGE);
       }
     }
   }

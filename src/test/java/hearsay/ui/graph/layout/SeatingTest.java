@@ -90,7 +90,7 @@ class SeatingTest {
 
     var after = plan(world, Map.of("n9", new double[] {0.02, 0.02}));
 
-    assertThat(after.box("n9").center().distance(new Point(26, 11))).isLessThan(40);
+    assertThat(after.box("n9").contains(new Point(26, 14))).isTrue();
     var moved =
         world.names.stream()
             .filter(node -> after.box(node).center().distance(before.box(node).center()) > 60);

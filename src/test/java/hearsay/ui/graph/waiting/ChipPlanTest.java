@@ -5,103 +5,203 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.description.Replicas;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.Stages;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.model.CardMetrics;
-import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.layout.ClusterLayout;
+import hearsay.ui.model.settings.DetailLevel;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ChipPlanTest {
-  private static final Box AREA = new Box(0, 0, 1280, 620);
+  private static final TextSize PROJECTOR = TextSize.of(DetailLevel.LECTURE, true, 1);
+
+  static Stream<Rule> rules() {
+    return Stream.of(Rule.PN, Rule.VERSIONED, Rule.LWW, Rule.OR_SET);
+  }
 
   @ParameterizedTest
-  @CsvSource({
-    "3, 9, VERSIONED, true",
-    "5, 5, OR_SET, true",
-    "12, 2, LWW, true",
-    "12, 8, PN, false"
-  })
-  void messagesCoverNeitherCardsNorEachOther(int nodes, int sends, Rule rule, boolean showsContent)
+  @MethodSource("rules")
+  void twelveMessagesOnFiveNodesAreCompactAndOnTheirLinks(Rule rule) throws IOException {
+    var journal = afterSends(5, rule, "n1", "n1", "n3");
+    for (var stage : Stages.WHOLE) {
+      var room = room(journal.latest(), stage);
+
+      var chips = chips(journal, journal.latest(), room);
+
+      // Carts are so wide that two messages may have to share a place.
+      assertThat(chips).as("%s", stage).hasSizeBetween(rule.type().isCounter() ? 12 : 10, 12);
+      assertThat(centers(chips)).hasSize(12);
+      assertThat(chips).allMatch(it -> it.shown().cells().isEmpty());
+      assertThat(chips).as("%s", stage).allMatch(it -> it.link().distance(it.center()) < 1);
+      assertNothingCovered(chips, room);
+    }
+  }
+
+  @Test
+  void theActionBarOfEachOfTwelveMessagesCoversNothing() throws IOException {
+    var journal = afterSends(5, Rule.PN, "n1", "n1", "n3");
+    for (var stage : Stages.WHOLE) {
+      var room = room(journal.latest(), stage);
+      var chips = chips(journal, journal.latest(), room);
+      var taken = new ArrayList<>(room.cards().boxes().values());
+      chips.forEach(chip -> taken.add(chip.box()));
+
+      for (var chip : chips) {
+        var bar = ActionBar.place(14 * room.em(), 3.2 * room.em(), chip, chips, room);
+
+        assertThat(stage.contains(bar)).isTrue();
+        assertThat(bar.overlapArea(taken)).as("%s in %s", chip.description(), stage).isZero();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, PN", "3, PN", "3, VERSIONED", "2, LWW", "3, LWW", "2, OR_SET", "3, OR_SET"})
+  void theMessagesOfOneSendAmongFewNodesShowTheirContent(int nodes, Rule rule) throws IOException {
+    var journal = afterSends(nodes, rule, "n1");
+    for (var stage : Stages.WHOLE) {
+      var room = room(journal.latest(), stage);
+
+      var chips = chips(journal, journal.latest(), room);
+
+      assertThat(chips).hasSize(nodes - 1);
+      assertThat(chips).as("%s", stage).allMatch(chip -> chip.shown().equals(chip.content()));
+      assertThat(FlightTable.inSlowMotion(journal.latest(), room.cards(), List.of()).size())
+          .isZero();
+    }
+  }
+
+  /// Every moment is planned from the journal alone, as after a step back or in a recording.
+  @ParameterizedTest
+  @CsvSource({"2, OR_SET, 1", "3, VERSIONED, 2", "3, LWW, 3", "5, PN, 4", "8, PN, 5", "12, LWW, 6"})
+  void noMessageMovesOrIsCoveredWhileOthersComeAndGo(int nodes, Rule rule, long seed)
       throws IOException {
-    var snapshot = afterSends(nodes, sends, rule);
-    var room = room(nodes);
+    var journal = afterRandomSteps(nodes, rule, seed);
+    var moments = moments(journal);
+    for (var stage : Stages.ALL) {
+      var room = room(journal.latest(), stage);
+      Map<Chip.Id, Point> before = Map.of();
+      for (var moment : moments) {
+        var chips = chips(journal, moment, room);
 
-    var chips = ChipPlan.EMPTY.next(snapshot.waiting(), Replicas.of(snapshot), room).chips();
+        var after = centers(chips);
+        assertThat(after).as("seed %d, %s", seed, stage).hasSameSizeAs(moment.waiting());
+        var stayed = new HashMap<>(before);
+        stayed.keySet().retainAll(after.keySet());
+        assertThat(after.entrySet()).as("seed %d, %s", seed, stage).containsAll(stayed.entrySet());
+        if (Stages.WHOLE.contains(stage)) {
+          assertNothingCovered(chips, room);
+        }
+        before = after;
+      }
+    }
+  }
 
-    assertThat(chips).hasSize(sends * (nodes - 1));
+  @Test
+  void bothSidesOfAComparisonHaveTheSamePlaces() throws IOException {
+    var left = afterRandomSteps(3, Rule.LWW, 7);
+    var right = afterRandomSteps(3, Rule.OR_SET, 7);
+    var room = room(left.latest(), Stages.HALVES.getFirst());
+
+    assertThat(centers(chips(left, left.latest(), room)))
+        .isNotEmpty()
+        .isEqualTo(centers(chips(right, right.latest(), room)));
+  }
+
+  @Test
+  void messagesBeyondTheCapacityOfALinkWaitBehindItsNewest() throws IOException {
+    var journal = afterSends(2, Rule.PN, "n1 ".repeat(12).split(" "));
+
+    var chips = chips(journal, journal.latest(), room(journal.latest(), Stages.WHOLE.getFirst()));
+
+    assertThat(chips).hasSizeBetween(2, 11);
+    assertThat(chips.getLast().behind()).hasSize(12 - chips.size());
+    assertThat(chips.getLast().behind().getLast().id().name()).isEqualTo("m12");
+  }
+
+  private static void assertNothingCovered(List<Chip> chips, ChipPlan.Room room) {
     var taken = new ArrayList<>(room.cards().boxes().values());
     for (var chip : chips) {
-      assertThat(AREA.contains(chip.box())).isTrue();
-      assertThat(chip.box().overlapArea(taken)).as(chip.description()).isZero();
-      assertThat(chip.shown().cells().isEmpty()).isEqualTo(!showsContent);
+      assertThat(room.area().contains(chip.box())).isTrue();
+      assertThat(chip.box().overlapArea(taken))
+          .as("%s in %s", chip.description(), room.area())
+          .isZero();
       taken.add(chip.box());
     }
   }
 
-  @Test
-  void aSingleMessageStandsInTheMiddleOfItsLink() throws IOException {
-    var snapshot = afterSends(3, 1, Rule.VERSIONED);
-
-    var plan = ChipPlan.EMPTY.next(snapshot.waiting(), Replicas.of(snapshot), room(3));
-
-    assertThat(plan.chips())
-        .hasSize(2)
-        .allMatch(chip -> chip.box().center().distance(chip.link().at(0.5)) < 1);
-    assertThat(FlightTable.inSlowMotion(snapshot, room(3).cards(), List.of()).size()).isZero();
+  private static Map<Chip.Id, Point> centers(List<Chip> chips) {
+    var centers = new HashMap<Chip.Id, Point>();
+    for (var chip : chips) {
+      centers.put(chip.id(), chip.center());
+      chip.behind().forEach(later -> centers.put(later.id(), later.center()));
+    }
+    return centers;
   }
 
-  @Test
-  void theOthersStayWhenAMessageComesOrGoes() throws IOException {
-    var snapshot = afterSends(3, 3, Rule.VERSIONED);
-    var all = snapshot.waiting();
-    var replicas = Replicas.of(snapshot);
-    var before = ChipPlan.EMPTY.next(all.subList(0, 5), replicas, room(3));
-
-    List<InFlightMessage> rest = all.subList(1, 6);
-    var after = before.next(rest, replicas, room(3));
-
-    assertThat(after.chips().subList(0, 4)).isEqualTo(before.chips().subList(1, 5));
+  private static List<ClusterSnapshot> moments(Journal journal) {
+    return journal.read(0, Integer.MAX_VALUE).stream()
+        .filter(entry -> entry.event() instanceof JournalEvent.Moved)
+        .map(entry -> journal.snapshotAt(entry.position()))
+        .toList();
   }
 
-  @Test
-  void messagesGrowAgainOnceMostHaveGone() throws IOException {
-    var snapshot = afterSends(12, 8, Rule.VERSIONED);
-    var replicas = Replicas.of(snapshot);
-    var crowded = ChipPlan.EMPTY.next(snapshot.waiting(), replicas, room(12));
-
-    var few = crowded.next(snapshot.waiting().subList(3, 6), replicas, room(12));
-
-    assertThat(crowded.size()).isGreaterThan(ChipPlan.Size.NORMAL);
-    assertThat(few.size()).isEqualTo(ChipPlan.Size.LARGE);
+  private static List<Chip> chips(Journal journal, ClusterSnapshot moment, ChipPlan.Room room) {
+    return ChipPlan.of(moment, WaitHistory.of(journal, moment), room);
   }
 
-  private static ClusterSnapshot afterSends(int nodes, int sends, Rule rule) throws IOException {
-    try (var cluster = Cluster.start(ClusterSettings.of(nodes).withRule(rule).withManual(true))) {
-      for (var i = 0; i < sends; i++) {
-        cluster.manual().send("n" + (1 + i % nodes));
+  private static ChipPlan.Room room(ClusterSnapshot snapshot, Box stage) {
+    var cards = ClusterLayout.plan(stage.width(), stage.height(), snapshot, Map.of(), PROJECTOR);
+    return new ChipPlan.Room(cards.snapped(), stage, false);
+  }
+
+  private static Cluster start(int nodes, Rule rule) throws IOException {
+    return Cluster.start(ClusterSettings.of(nodes).withRule(rule).withManual(true));
+  }
+
+  private static Journal afterSends(int nodes, Rule rule, String... senders) throws IOException {
+    try (var cluster = start(nodes, rule)) {
+      Stream.of(senders).forEach(cluster.manual()::send);
+      return cluster.journal().recordedUntil(cluster.journal().end());
+    }
+  }
+
+  private static Journal afterRandomSteps(int nodes, Rule rule, long seed) throws IOException {
+    var random = new Random(seed);
+    try (var cluster = start(nodes, rule)) {
+      for (var step = 0; step < 24; step++) {
+        var waiting =
+            cluster.journal().latest().waiting().stream()
+                .sorted(Comparator.comparing(it -> Chip.Id.of(it).toString()))
+                .toList();
+        if (waiting.size() < 3 || (step % 3 == 0 && waiting.size() < 20)) {
+          cluster.manual().send("n" + (1 + random.nextInt(nodes)));
+          continue;
+        }
+        var frame = waiting.get(random.nextInt(waiting.size())).frame();
+        switch (random.nextInt(4)) {
+          case 0 -> cluster.manual().drop(frame);
+          case 1 -> cluster.manual().duplicate(frame);
+          default -> cluster.manual().deliver(frame);
+        }
       }
-      return cluster.journal().latest();
+      return cluster.journal().recordedUntil(cluster.journal().end());
     }
-  }
-
-  private static ChipPlan.Room room(int nodes) {
-    var metrics = nodes > 5 ? CardMetrics.small(16) : CardMetrics.full(18);
-    var boxes = new LinkedHashMap<String, Box>();
-    for (var i = 0; i < nodes; i++) {
-      var angle = 2 * Math.PI * i / nodes;
-      var center = new Point(640 + 500 * Math.sin(angle), 310 - 230 * Math.cos(angle));
-      boxes.put("n" + (i + 1), Box.around(center, metrics.width(), metrics.height()));
-    }
-    return new ChipPlan.Room(new CardPlan(metrics, boxes), List.of(), AREA, 16, false);
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
@@ -38,7 +39,7 @@ class WaitingOnScreenTest {
   void mouseAndKeyboardDeliverDropDuplicateAndSend() {
     lab.viewModel().cluster().manual().setOn(true);
     lab.increment();
-    lab.until(() -> lab.isShown("#waiting-m1-n5") && lab.isShown("#waiting-hint"));
+    lab.until(() -> lab.isShown("#waiting-m1-n5"));
     assertThat(lab.onFx(() -> lab.node("#waiting-m1-n2").getAccessibleText()))
         .isEqualTo(TEXTS.get("described", "m1", "n1", "n2") + ": n1 1");
 
@@ -83,7 +84,7 @@ class WaitingOnScreenTest {
     lab.click("#waiting-m1-n2");
     lab.until(() -> lab.values().equals(List.of(1L, 1L, 0L, 0L, 0L)));
     lab.run(model.steps()::back);
-    lab.until(() -> lab.isShown("#waiting-m1-n2") && lab.isShown("#waiting-hint"));
+    lab.until(() -> lab.isShown("#waiting-m1-n2"));
 
     lab.click("#waiting-m1-n3");
 
@@ -94,8 +95,40 @@ class WaitingOnScreenTest {
     lab.until(() -> !lab.isShown("#waiting-m1-n3"));
     var controls =
         lab.onFx(
-            () -> List.copyOf(lab.node("#waiting-hint").getParent().getChildrenUnmodifiable()));
+            () -> List.copyOf(lab.node(".waiting-actions").getParent().getChildrenUnmodifiable()));
     assertThat(controls).noneMatch(it -> it.isVisible() && !it.isMouseTransparent());
+  }
+
+  @Test
+  void theKeyboardReachesTheMessagesBehindAnother() {
+    var manual = lab.viewModel().cluster().manual();
+    manual.setOn(true);
+    for (var i = 0; i < 9; i++) {
+      manual.send("n1", List.of("n2"));
+    }
+    var last = TEXTS.get("described", "m9", "n1", "n2");
+    lab.until(() -> lab.now().waiting().size() == 9 && more().isPresent());
+
+    lab.run(() -> more().orElseThrow().requestFocus());
+    lab.robot().type(KeyCode.ENTER);
+    lab.until(() -> item(last).isPresent());
+    lab.run(
+        () -> {
+          var message = (Menu) item(last).orElseThrow();
+          message.getItems().getFirst().fire();
+          message.getParentPopup().hide();
+        });
+
+    lab.until(() -> lab.now().waiting().size() == 8);
+    assertThat(lab.onFx(() -> lab.now().waiting()))
+        .extracting(InFlightMessage::name)
+        .doesNotContain("m9");
+  }
+
+  private Optional<Node> more() {
+    return lab.node("#graph").lookupAll(".waiting-message").stream()
+        .filter(button -> button.getId().endsWith("-more"))
+        .findFirst();
   }
 
   @Test

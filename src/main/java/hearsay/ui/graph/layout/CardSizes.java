@@ -1,0 +1,131 @@
+package hearsay.ui.graph.layout;
+
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.model.CardFit;
+import hearsay.ui.graph.model.CardForm;
+import hearsay.ui.graph.model.CardMetrics;
+import java.util.function.DoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/// The card sizes that a layout tries, best first: full cards, small cards and discs. Font sizes
+/// are in pixels.
+final class CardSizes {
+  /// The fraction of the graph area that full cards may cover without hiding the links.
+  static final double MAX_FULL_COVERAGE = 0.30;
+
+  /// The same for cards whose font would otherwise be hard to read.
+  static final double MAX_FEW_COVERAGE = 0.40;
+
+  static final int FEW = 6;
+
+  /// Clusters of up to this size have cards as large as the stage allows. They also accept a
+  /// smaller font to keep their + buttons or, on discs, their names, which the narration uses.
+  private static final int MAX_PRESENTED = 12;
+
+  private static final double LARGEST_EM = 64;
+  private static final double MIN_LECTURE_EM = 16;
+  private static final double SMALLEST_NAME = 12;
+  private static final double SMALLEST_DISC = 5;
+
+  /// The smallest fonts of carts and buffers. They are low because a disc shows neither.
+  private static final double MIN_FULL_EM_OF_FEW = 14;
+
+  private static final double MIN_SMALL_EM = 11;
+
+  private CardSizes() {}
+
+  /// The sizes to try for `count` cards in an area of `pixels` square pixels.
+  static Stream<CardMetrics> of(int count, double pixels, TextSize.Cards text, CardForm form) {
+    var cards =
+        switch (form) {
+          case COUNTER -> counters(text, count);
+          case BUFFER -> buffers(text, count);
+          case CART -> carts(text, count);
+        };
+    return Stream.concat(cards, discs(text, count))
+        .filter(metrics -> count * metrics.area() <= maxCoverage(metrics, text, count) * pixels);
+  }
+
+  private static Stream<CardMetrics> counters(TextSize.Cards text, int count) {
+    var least = leastFull(text);
+    var leastSmall =
+        count > MAX_PRESENTED
+            ? text.smallest()
+            : Math.clamp(0.75 * text.smallest(), Math.min(least, MIN_LECTURE_EM), least);
+    return Stream.of(
+            steps(largest(text, count), text.preferred(), CardMetrics::full),
+            Stream.of(CardMetrics.tight(text.preferred())),
+            steps(
+                text.preferred(),
+                least,
+                em -> CardMetrics.canBeDense(em) ? CardMetrics.dense(em) : CardMetrics.tight(em)),
+            steps(text.preferred(), least, CardMetrics::small),
+            steps(least, leastSmall, CardMetrics::small))
+        .flatMap(sizes -> sizes);
+  }
+
+  private static Stream<CardMetrics> buffers(TextSize.Cards text, int count) {
+    var roomy = Math.max(text.preferred(), 1.25 * text.smallest());
+    var least = leastDetailed(text, count);
+    return Stream.of(
+            steps(largest(text, count), roomy, CardMetrics::full),
+            steps(1.25 * roomy, least, CardMetrics::dense),
+            steps(text.preferred(), Math.min(least, MIN_SMALL_EM), CardMetrics::small))
+        .flatMap(sizes -> sizes.map(CardMetrics::withBuffer));
+  }
+
+  private static Stream<CardMetrics> carts(TextSize.Cards text, int count) {
+    var least = leastDetailed(text, count);
+    return Stream.concat(
+        steps(
+            largest(text, count),
+            least,
+            em -> CardMetrics.cart(em, em > text.preferred() ? CardFit.ROOMY : CardFit.TIGHT)),
+        steps(text.preferred(), Math.min(least, MIN_SMALL_EM), CardMetrics::smallCart));
+  }
+
+  private static Stream<CardMetrics> discs(TextSize.Cards text, int count) {
+    var name =
+        count <= MAX_PRESENTED ? Math.min(SMALLEST_NAME, text.smallestName()) : text.smallestName();
+    return DoubleStream.iterate(3.7 * text.preferred(), it -> it >= SMALLEST_DISC, it -> 0.95 * it)
+        .mapToObj(diameter -> CardMetrics.dot(diameter, name));
+  }
+
+  /// The largest font. That of a large cluster is reached only by zooming in.
+  private static double largest(TextSize.Cards text, int count) {
+    return Math.max(count <= MAX_PRESENTED ? LARGEST_EM : 0, 1.4 * text.preferred());
+  }
+
+  /// The font at which full cards give way to small cards.
+  static double leastFull(TextSize.Cards text, int count, CardForm form) {
+    return form == CardForm.COUNTER ? leastFull(text) : leastDetailed(text, count);
+  }
+
+  private static double leastFull(TextSize.Cards text) {
+    return Math.max(text.smallest(), 0.75 * text.preferred());
+  }
+
+  /// Only a full card has room for the details of a cart or buffer, which is worth a smaller font.
+  private static double leastDetailed(TextSize.Cards text, int count) {
+    return count <= FEW ? Math.min(text.smallest(), MIN_FULL_EM_OF_FEW) : leastFull(text);
+  }
+
+  private static Stream<CardMetrics> steps(
+      double fromEm, double toEm, DoubleFunction<CardMetrics> card) {
+    return DoubleStream.concat(
+            DoubleStream.iterate(fromEm, em -> em > toEm, em -> 0.98 * em), DoubleStream.of(toEm))
+        .mapToObj(card);
+  }
+
+  private static double maxCoverage(CardMetrics metrics, TextSize.Cards text, int count) {
+    return switch (metrics.size()) {
+      case FULL ->
+          count <= FEW && metrics.fit() != CardFit.ROOMY && metrics.em() <= text.preferred()
+              ? MAX_FEW_COVERAGE
+              : MAX_FULL_COVERAGE;
+      case SMALL -> metrics.em() > leastFull(text) ? MAX_FULL_COVERAGE : MAX_FEW_COVERAGE;
+      case DOT -> 1;
+    };
+  }
+}

@@ -1,0 +1,83 @@
+package hearsay.ui.graph.waiting;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The order in which messages began and ceased to wait, since the last moment when none waited.
+final class WaitHistory {
+  private static final int ENTRIES_PER_READ = 4_096;
+
+  record Change(Chip.Id id, boolean isStart) {}
+
+  private final Map<FrameKey, Chip.Id> waiting = new LinkedHashMap<>();
+  private final List<Change> changes = new ArrayList<>();
+
+  private WaitHistory() {}
+
+  /// Reads the history that led to `now`, a snapshot of the journal.
+  static List<Change> of(Journal journal, ClusterSnapshot now) {
+    var history = new WaitHistory();
+    var base = journal.base();
+    base.waiting().forEach(message -> history.start(message.frame(), Chip.Id.of(message)));
+    for (var from = base.position(); from < now.position(); from += ENTRIES_PER_READ) {
+      var count = (int) Math.min(ENTRIES_PER_READ, now.position() - from);
+      journal.read(from, count).forEach(entry -> history.apply(entry.event()));
+    }
+    // Entries may have been evicted meanwhile, and every message needs a place.
+    now.waiting().forEach(message -> history.start(message.frame(), Chip.Id.of(message)));
+    return List.copyOf(history.changes);
+  }
+
+  private void apply(JournalEvent event) {
+    switch (event) {
+      case JournalEvent.FrameHeld(var frame, var link, _, _, String name) when name != null ->
+          start(frame, new Chip.Id(name, link, frame.copy()));
+      case JournalEvent.FrameHeld released -> end(released.frame());
+      case JournalEvent.FrameDelivered delivered -> end(delivered.frame());
+      case JournalEvent.FrameLost lost -> end(lost.frame());
+      case JournalEvent.NodeRemoved(var node) ->
+          waiting.entrySet().stream()
+              .filter(it -> it.getValue().involves(node))
+              .map(Map.Entry::getKey)
+              .toList()
+              .forEach(this::end);
+      case JournalEvent _ -> {}
+    }
+  }
+
+  private void start(FrameKey frame, Chip.Id id) {
+    if (waiting.putIfAbsent(frame, id) == null) {
+      // The messages of one send are journalled in any order, so they are sorted.
+      var at = changes.size();
+      while (at > 0 && isLaterInSameSend(changes.get(at - 1), id)) {
+        at--;
+      }
+      changes.add(at, new Change(id, true));
+    }
+  }
+
+  private static boolean isLaterInSameSend(Change change, Chip.Id id) {
+    var other = change.id();
+    return change.isStart()
+        && other.name().equals(id.name())
+        && other.copy() == 0
+        && id.copy() == 0
+        && NodeNames.LINK_ORDER.compare(other.link(), id.link()) > 0;
+  }
+
+  private void end(FrameKey frame) {
+    var id = waiting.remove(frame);
+    if (waiting.isEmpty()) {
+      changes.clear();
+    } else if (id != null) {
+      changes.add(new Change(id, false));
+    }
+  }
+}
