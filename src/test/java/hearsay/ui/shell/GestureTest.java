@@ -88,17 +88,17 @@ class GestureTest {
 
   @Test
   void theMenuOfACardCrashesItsNodeAndRestartsIt() {
-    lab.run(() -> lab.node("#plus-n3").requestFocus());
+    lab.run(() -> lab.node("#plus-n1").requestFocus());
     lab.robot().type(KeyCode.CONTEXT_MENU);
-    lab.robot().clickOn(GRAPH.text("menu.crash", "n3"));
-    lab.until(() -> lifecycle("n3") == Lifecycle.CRASHED);
+    lab.robot().clickOn(GRAPH.text("menu.crash", "n1"));
+    lab.until(() -> lifecycle("n1") == Lifecycle.CRASHED);
 
-    openMenu("n3");
+    openMenu("n1");
     // The caption has a button with the same text.
-    var restart = GRAPH.text("menu.restart", "n3");
+    var restart = GRAPH.text("menu.restart", "n1");
     lab.until(() -> LabOnScreen.item(restart).isPresent());
     lab.robot().clickOn(lab.onFx(() -> LabOnScreen.item(restart).orElseThrow()));
-    lab.until(() -> lifecycle("n3") == Lifecycle.RUNNING);
+    lab.until(() -> lifecycle("n1") == Lifecycle.RUNNING);
   }
 
   @Test

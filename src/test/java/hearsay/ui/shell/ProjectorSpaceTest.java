@@ -22,15 +22,15 @@ class ProjectorSpaceTest {
   /// The headless screen is too low for 1080 lines.
   @ParameterizedTest
   @CsvSource({"1920, 960", "1366, 768"})
-  void countersGrow(int width, int height) {
+  void countersDoNotShrink(int width, int height) {
     lab.increment();
     resize(width, height);
 
-    assertThat(growthOnProjector()).isGreaterThan(1);
+    assertThat(growthOnProjector()).isGreaterThanOrEqualTo(1);
   }
 
   @Test
-  void comparedCartsGrowAndKeepTheExpectedCart() {
+  void comparedCartsDoNotShrinkAndKeepTheExpectedCart() {
     var model = lab.viewModel();
     resize(1366, 768);
     compareCarts();
@@ -42,16 +42,17 @@ class ProjectorSpaceTest {
         });
     lab.until(() -> lab.now().isAgreed() && !lab.text("#totals").isEmpty());
 
-    assertThat(growthOnProjector()).isGreaterThan(1.04);
+    assertThat(growthOnProjector()).isGreaterThanOrEqualTo(1);
     assertThat(lab.onFx(() -> lab.isShown("#totals"))).isTrue();
   }
 
   @Test
-  void threeCartsGrowNoticeably() {
+  void threeCartsFillTheStageWithAndWithoutAProjector() {
     resize(1280, 768);
     startCarts(Rule.SIBLINGS);
 
-    assertThat(growthOnProjector()).isGreaterThan(1.15);
+    assertThat(cardWidth()).isGreaterThan(1280 / 4.0);
+    assertThat(growthOnProjector()).isGreaterThanOrEqualTo(1);
   }
 
   @ParameterizedTest

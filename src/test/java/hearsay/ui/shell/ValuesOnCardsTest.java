@@ -31,7 +31,8 @@ class ValuesOnCardsTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "card, LECTURE, false, 1000, 900, 1",
-    "tight, LECTURE, false, 800, 700, 1",
+    "card, EXPLORE, false, 1000, 900, 1",
+    "dense, LECTURE, false, 800, 700, 1",
     "tight, EXPLORE, false, 800, 600, 1",
     "tight, LECTURE, true, 1000, 845, 1",
     "dense, LECTURE, true, 1000, 700, 1",

@@ -70,7 +70,8 @@ final class CardSizes {
     var least = leastDetailed(text, count);
     return Stream.of(
             steps(largest(text, count), roomy, CardMetrics::full),
-            steps(1.25 * roomy, least, CardMetrics::dense),
+            Stream.of(CardMetrics.tight(roomy)),
+            steps(roomy, least, CardMetrics::dense),
             steps(text.preferred(), Math.min(least, MIN_SMALL_EM), CardMetrics::small))
         .flatMap(sizes -> sizes.map(CardMetrics::withBuffer));
   }
@@ -111,10 +112,12 @@ final class CardSizes {
     return count <= FEW ? Math.min(text.smallest(), MIN_FULL_EM_OF_FEW) : leastFull(text);
   }
 
+  /// Cards with descending fonts, in steps of half a pixel.
   private static Stream<CardMetrics> steps(
       double fromEm, double toEm, DoubleFunction<CardMetrics> card) {
     return DoubleStream.concat(
-            DoubleStream.iterate(fromEm, em -> em > toEm, em -> 0.98 * em), DoubleStream.of(toEm))
+            DoubleStream.iterate(fromEm, em -> em > toEm, em -> (Math.ceil(2 * em) - 1) / 2),
+            DoubleStream.of(toEm))
         .mapToObj(card);
   }
 

@@ -62,7 +62,7 @@ final class ActionBar extends VBox {
   /// The free place nearest to `chip`, or else the place near it that covers least.
   static Box place(double width, double height, Chip chip, List<Chip> chips, ChipPlan.Room room) {
     var taken = new ArrayList<>(room.cards().boxes().values());
-    chips.forEach(other -> taken.add(other.footprint()));
+    chips.forEach(other -> taken.addAll(other.covered()));
     var area = room.area();
     var candidates = new ArrayList<Box>();
     for (var y = area.y(); y == area.y() || y + height <= area.bottom(); y += STEP) {

@@ -62,6 +62,13 @@ record Chip(
     return ChipPainter.footprint(box(), center, link, em);
   }
 
+  /// The footprint, and the count of the messages behind if there are any.
+  List<Box> covered() {
+    return behind.isEmpty()
+        ? List.of(footprint())
+        : List.of(footprint(), ChipPainter.countBounds(this));
+  }
+
   private String contentText() {
     return content.cells().stream()
         .map(

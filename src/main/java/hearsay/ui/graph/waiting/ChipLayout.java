@@ -94,9 +94,7 @@ final class ChipLayout {
     var narrow = spread(clear, compact, link);
     var wide = spread(clearOfCards(link, usual), usual, link);
     var slots = wide.size() < 2 && (wide.isEmpty() || narrow.size() == 2) ? narrow : wide;
-    return slots.stream()
-        .sorted(Comparator.comparing(center -> isOnCrossing(center, compact)))
-        .toList();
+    return slots.stream().sorted(Comparator.comparing(this::isOnCrossing)).toList();
   }
 
   private List<Point> spread(List<Point> clear, Box size, Segment link) {
@@ -117,8 +115,8 @@ final class ChipLayout {
   }
 
   /// Whether a second line between cards passes through a message, to which it could belong.
-  private boolean isOnCrossing(Point center, Box size) {
-    var box = Box.around(center, size.width(), size.height());
+  private boolean isOnCrossing(Point center) {
+    var box = Box.around(center, usual.width(), usual.height());
     var lines = 0;
     for (var i = 0; i < cards.size() && cards.size() <= MAX_CARDS_WITH_FREE_CROSSINGS; i++) {
       for (var other : cards.subList(0, i)) {
