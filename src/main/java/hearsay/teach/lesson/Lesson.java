@@ -116,7 +116,10 @@ public record Lesson(
     /// The cluster graph together with a table of each node's PN-counter entries.
     ENTRIES,
     /// The space–time diagram instead of the graph.
-    SPACE_TIME
+    SPACE_TIME,
+    /// The graph with the messages that change nothing, which are otherwise hidden once a side is
+    /// up to date.
+    ALL_MESSAGES
   }
 
   /// The optional revision material shown on a lesson's summary page.

@@ -20,6 +20,9 @@ public final class PixelSurface implements Surface {
   private final TextSprites sprites;
   private final DirtyRuns dirtyRuns;
 
+  /// The opacity of what is drawn, from 0 to 256.
+  private int alpha = 256;
+
   /// Creates a surface sized in logical pixels, with `scale` physical pixels per logical pixel.
   public PixelSurface(double width, double height, double scale) {
     this(width, height, scale, new TextSprites());
@@ -302,6 +305,14 @@ public final class PixelSurface implements Surface {
     image(painted.pixels, painted.width, x - stamp.radius(), y - stamp.radius());
   }
 
+  @Override
+  public void faded(double opacity, Runnable shapes) {
+    var outer = alpha;
+    alpha = (int) Math.round(outer * opacity);
+    shapes.run();
+    alpha = outer;
+  }
+
   /// Draws a premultiplied image, clipped to this surface. The position of its top left corner is
   /// rounded to the nearest physical pixel.
   private void image(int[] image, int imageWidth, double x, double y) {
@@ -316,10 +327,15 @@ public final class PixelSurface implements Surface {
         var above = image[row * imageWidth + column];
         if (above != 0) {
           dirtyRuns.markPainted(start + column);
-          pixels[start + column] = over(above, pixels[start + column]);
+          pixels[start + column] = over(faded(above), pixels[start + column]);
         }
       }
     }
+  }
+
+  private int faded(int premultiplied) {
+    return ((premultiplied & EVEN) * alpha >>> 8 & EVEN)
+        | ((premultiplied >>> 8 & EVEN) * alpha & ~EVEN);
   }
 
   /// Blends `above` over `below` (source-over), two channels at a time, with weights from 0 to 256.
@@ -334,7 +350,7 @@ public final class PixelSurface implements Surface {
   /// Blends a colour into a pixel. `coverage` is the fraction of the pixel that the shape covers,
   /// and is clamped to the range 0 to 1.
   private void blend(int index, int argb, double coverage) {
-    int whole = (argb >>> 24) + (argb >>> 31);
+    int whole = ((argb >>> 24) + (argb >>> 31)) * alpha >> 8;
     int weight = Math.max(0, Math.min(whole, (int) (whole * coverage + 0.5)));
     int rest = 256 - weight;
     int below = pixels[index];

@@ -81,6 +81,14 @@ public interface Surface {
     stamp.draw(this, x, y);
   }
 
+  /// Draws shapes with an opacity from 0 to 1. A surface for still pictures draws them either whole
+  /// or not at all.
+  default void faded(double opacity, Runnable shapes) {
+    if (opacity >= 0.5) {
+      shapes.run();
+    }
+  }
+
   /// Groups shapes under a name for tooltips and screen readers. Raster surfaces ignore the name.
   default void named(Supplier<String> name, Runnable shapes) {
     shapes.run();

@@ -16,6 +16,7 @@ import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
@@ -61,12 +62,15 @@ final class BroadcastTreeDisplay {
     return !timeline.isLive() && timeline.speedProperty().get() == Playback.ONE_BY_ONE;
   }
 
-  FlightTable flights(ClusterSnapshot snapshot, CardPlan plan) {
+  FlightTable flights(ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown) {
     var flights =
         isSlowMotion()
             ? FlightTable.inSlowMotion(
-                snapshot, plan, timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
-            : FlightTable.of(snapshot, plan);
+                snapshot,
+                plan,
+                shown,
+                timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
+            : FlightTable.of(snapshot, plan, shown);
     return question.isStateHidden() ? flights.withoutContent() : flights;
   }
 

@@ -14,6 +14,7 @@ import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.style.Styles;
+import hearsay.ui.model.pulse.ShownMessages;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -72,8 +73,13 @@ final class GraphNotes extends HBox {
         free.x(), cards.bottom(), Math.max(0, right - free.x()), free.bottom() - cards.bottom());
   }
 
-  void showLegend(Journal journal, ClusterSnapshot now, boolean isSetupHidden, boolean hasServer) {
-    legend.show(seen.before(now.position(), journal), now, isSetupHidden, hasServer);
+  void showLegend(
+      Journal journal,
+      ClusterSnapshot now,
+      ShownMessages shown,
+      boolean isSetupHidden,
+      boolean hasServer) {
+    legend.show(seen.drawn(now, journal, shown), now, isSetupHidden, hasServer);
   }
 
   /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root.

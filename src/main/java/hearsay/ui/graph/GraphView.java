@@ -113,7 +113,7 @@ public final class GraphView extends Region {
             model.timeline(), operations, selectionState, model.lessons(), model.question());
     links = new LinkLayer(pixels, treeDisplay, server);
     sides = new SideLayer(hulls, model.question());
-    messages = new MessageLayer(pixels, treeDisplay, server, waiting);
+    messages = new MessageLayer(pixels, treeDisplay, server, waiting, model::shownMessages);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
@@ -149,6 +149,7 @@ public final class GraphView extends Region {
             appearance.darkProperty(),
             appearance.reducedMotionProperty(),
             appearance.viewportProperty(),
+            appearance.allMessagesProperty(),
             model.selection().treeShownProperty(),
             model.question().openProperty(),
             model.question().statusHiddenProperty(),
@@ -248,7 +249,12 @@ public final class GraphView extends Region {
 
   private void showLegend() {
     var isHidden = model.question().isStateHidden();
-    notes.showLegend(model.timeline().journal(), now.snapshot(), isHidden, server.isVisible());
+    notes.showLegend(
+        model.timeline().journal(),
+        now.snapshot(),
+        model.shownMessages(),
+        isHidden,
+        server.isVisible());
   }
 
   @Override

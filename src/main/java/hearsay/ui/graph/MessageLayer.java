@@ -19,9 +19,11 @@ import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.waiting.WaitingLayer;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The animated layer of the graph: moving and waiting messages, their outcomes and their labels.
 /// JavaFX thread only.
@@ -30,11 +32,13 @@ final class MessageLayer {
   private final BroadcastTreeDisplay treeDisplay;
   private final ServerView server;
   private final WaitingLayer waiting;
+  private final Supplier<ShownMessages> filter;
   private final MessageLabels labels = new MessageLabels();
   private final MessageEffects effects = new MessageEffects();
   private final MessageHits recent = new MessageHits();
   private CardPlan plan = CardPlan.EMPTY;
   private Palette palette = Palette.of(false);
+  private ShownMessages shown = ShownMessages.ALL;
   private FlightTable flights = FlightTable.EMPTY;
   private GraphPainter painter = new GraphPainter(Palette.of(false), plan, false);
   private ServerPainter serverPainter = new ServerPainter(Palette.of(false), 10, 16, false);
@@ -43,7 +47,9 @@ final class MessageLayer {
       PixelLayer pixels,
       BroadcastTreeDisplay treeDisplay,
       ServerView server,
-      WaitingLayer waiting) {
+      WaitingLayer waiting,
+      Supplier<ShownMessages> filter) {
+    this.filter = filter;
     this.waiting = waiting;
     this.pixels = pixels;
     this.treeDisplay = treeDisplay;
@@ -72,7 +78,8 @@ final class MessageLayer {
   }
 
   void updateFlights(ClusterSnapshot snapshot) {
-    flights = treeDisplay.flights(snapshot, plan);
+    shown = filter.get();
+    flights = treeDisplay.flights(snapshot, plan, shown);
   }
 
   /// Starts the animations for the messages that have just arrived or been lost.
@@ -85,10 +92,14 @@ final class MessageLayer {
 
   /// Paints one frame. The labels of messages avoid the boxes in `taken`.
   void paint(ShownMoment now, LinkFrame links, Highlights highlights, List<Box> taken) {
+    if (!shown.equals(filter.get())) {
+      updateFlights(now.snapshot());
+    }
     var clusterNanos = now.clusterNanos();
     var wallNanos = now.wallNanos();
     var visible =
-        treeDisplay.visibleEffects(effects.visible(now.snapshot().position(), wallNanos), flights);
+        treeDisplay.visibleEffects(
+            effects.visible(now.snapshot().position(), wallNanos, shown), flights);
     var showsActiveLinks = links.isThinned() && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     pixels.draw(
         surface -> {

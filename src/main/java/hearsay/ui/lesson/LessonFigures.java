@@ -64,7 +64,7 @@ public final class LessonFigures extends BorderPane {
     shown.unsubscribe();
     shown =
         switch (figure) {
-          case GRAPH -> Subscription.EMPTY;
+          case GRAPH, ALL_MESSAGES -> Subscription.EMPTY;
           case ENTRIES -> showEntries();
           case SPACE_TIME -> showDiagram();
         };

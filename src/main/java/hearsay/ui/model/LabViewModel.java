@@ -18,6 +18,7 @@ import hearsay.ui.model.command.PartitionOffers;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
+import hearsay.ui.model.lesson.LessonMessages;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.lesson.ShownPage;
@@ -31,10 +32,13 @@ import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.pulse.JournalReader;
+import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.PulseRate;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.rule.RuleFiles;
+import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.session.ShownSession;
@@ -103,7 +107,8 @@ public final class LabViewModel implements AutoCloseable {
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
   private final PulseListeners pulses = new PulseListeners();
-  private final PulseRate rate = new PulseRate(System.nanoTime());
+  private final MessageFilter messages;
+  private final PulseRate rate;
   private final CaptionActions captionActions;
   private final LabSettings loaded;
 
@@ -128,6 +133,8 @@ public final class LabViewModel implements AutoCloseable {
     gate = new CommandGate(running, captions, permissions);
     selection = new SelectionState(timeline::journal, question.openProperty());
     story = new StatusFollower(timeline::journal);
+    messages = new MessageFilter(timeline::journal);
+    rate = new PulseRate(messages, System.nanoTime());
     appearance = new Appearance(settings);
     activity = new UserActivity(settings.activity());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
@@ -187,6 +194,7 @@ public final class LabViewModel implements AutoCloseable {
     lessons.viewProperty().subscribe(this::followLesson);
     // Not only on a change, because the pane of a hidden lesson stays closed when the lesson ends.
     lessons.viewProperty().subscribe(() -> question.follow(lessons));
+    new LessonMessages(lessons.viewProperty(), appearance.allMessagesProperty());
   }
 
   private void announceLessonsAndRules() {
@@ -411,6 +419,11 @@ public final class LabViewModel implements AutoCloseable {
     return running.cluster().asCluster();
   }
 
+  /// Which of the messages that change nothing are drawn in the current frame.
+  public ShownMessages shownMessages() {
+    return messages.shown();
+  }
+
   public PulseListeners pulses() {
     return pulses;
   }
@@ -509,6 +522,7 @@ public final class LabViewModel implements AutoCloseable {
     selection.deselectIfAbsent(showing.snapshot());
     operations.onFrame(showing.snapshot());
     hideSolution();
+    filterMessages(showing);
     var status = story.onFrame(showing, audience(showing));
     verdict.onFrame(status, showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
@@ -522,6 +536,21 @@ public final class LabViewModel implements AutoCloseable {
       other.lessonOwner = this;
       other.question.follow(lessons);
     }
+  }
+
+  /// Updates [#shownMessages] for a moment. Each frame does so before the views are notified.
+  public void filterMessages(ShownMoment showing) {
+    var selected = selection.selectionProperty().get();
+    messages.onFrame(
+        showing, messageMode(), selected instanceof Selection.Frame frame ? frame.key() : null);
+  }
+
+  /// Whether routine messages move must not answer a question. A fault hunt needs them all.
+  private MessageFilter.Mode messageMode() {
+    if (appearance.allMessagesProperty().get() || question.isSetupHidden()) {
+      return MessageFilter.Mode.ALL;
+    }
+    return question.isStatusHidden() ? MessageFilter.Mode.NONE : MessageFilter.Mode.CATCHING_UP;
   }
 
   private Audience audience(ShownMoment showing) {

@@ -11,6 +11,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
+import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.shell.LabWindow;
 import java.math.BigInteger;
@@ -168,7 +169,8 @@ final class TourDriver {
 
   void untilFaded() {
     FxThread.until(
-        () -> "the animation has finished", () -> viewModel().pauseMillis(System.nanoTime()) > 0);
+        () -> "the animation has finished",
+        () -> viewModel().pauseMillis(System.nanoTime() - PulseRate.FADE_NANOS) > 0);
   }
 
   /// Waits for the caption to disappear. A visible caption would keep its old text after a change

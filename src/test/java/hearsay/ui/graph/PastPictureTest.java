@@ -205,6 +205,7 @@ class PastPictureTest {
   }
 
   private int[] picture(GraphView view, ShownMoment showing) {
+    model.filterMessages(showing);
     view.show(showing);
     return pixels(view.getScene().snapshot(null));
   }

@@ -17,6 +17,7 @@ import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import java.io.IOException;
@@ -62,15 +63,20 @@ class ShownWaysTest {
             new MessageEffect(
                 MessageEffect.Kind.LOST, new Link("n1", "n2"), MessageShape.DIGEST, 1, "", 0, 0));
     var ways = shownWays();
-    assertThat(ways.visibleEffects(lost, FlightTable.of(now(), plan()))).isEqualTo(lost);
+    assertThat(ways.visibleEffects(lost, FlightTable.of(now(), plan(), ShownMessages.ALL)))
+        .isEqualTo(lost);
 
     var hunt = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
     lab.model().lessons().start(hunt);
     lab.until(this::isAsking);
-    assertThat(ways.visibleEffects(lost, FlightTable.of(now(), plan()))).isEmpty();
+    assertThat(ways.visibleEffects(lost, FlightTable.of(now(), plan(), ShownMessages.ALL)))
+        .isEmpty();
 
     lab.model().operations().operate("n1", 1);
-    lab.until(() -> ways.visibleEffects(lost, FlightTable.of(now(), plan())).equals(lost));
+    lab.until(
+        () ->
+            ways.visibleEffects(lost, FlightTable.of(now(), plan(), ShownMessages.ALL))
+                .equals(lost));
   }
 
   @Test

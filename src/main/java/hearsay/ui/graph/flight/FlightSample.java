@@ -2,6 +2,7 @@ package hearsay.ui.graph.flight;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
 /// hash, so dots do not flicker and replays look identical.
 ///
 /// @param informative quorum messages, and those that carry state that is new to their receivers
-/// @param redundant the other messages
+/// @param redundant the other messages, unless they are hidden
 /// @param omitted the number of messages left out of the sample
 record FlightSample(
     List<InFlightMessage> informative, List<InFlightMessage> redundant, int omitted) {
@@ -28,7 +29,7 @@ record FlightSample(
   private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   /// @param isSlowMotion whether to include messages that normally arrive too quickly to be seen
-  static FlightSample of(ClusterSnapshot snapshot, boolean isSlowMotion) {
+  static FlightSample of(ClusterSnapshot snapshot, ShownMessages shown, boolean isSlowMotion) {
     var shortest =
         isSlowMotion ? 0 : (long) (FlightTable.SHORTEST_SHOWN_NANOS * snapshot.clockRate());
     var informative = new ArrayList<InFlightMessage>();
@@ -37,7 +38,11 @@ record FlightSample(
       // During manual delivery, a message without a name is about to get one.
       var moves = !flight.waits() && !snapshot.isManual();
       if (moves && flight.dueNanos() - flight.sentAtNanos() >= shortest) {
-        (MessageShape.isProminent(flight, snapshot) ? informative : redundant).add(flight);
+        if (MessageShape.isProminent(flight, snapshot)) {
+          informative.add(flight);
+        } else if (shown.has(flight)) {
+          redundant.add(flight);
+        }
       }
     }
     int all = informative.size() + redundant.size();

@@ -13,6 +13,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,6 +44,10 @@ public final class FlightTable {
 
   /// The most entries that a badge lists between small cards, where links are short.
   private static final int MAX_SMALL_CELLS = 3;
+
+  /// The fraction of its link over which a redundant message fades in, and fades out again once its
+  /// side is up to date. What the last receivers forward thus never appears.
+  private static final double FADE = 0.2;
 
   public static final FlightTable EMPTY = new FlightTable(List.of());
 
@@ -84,37 +89,45 @@ public final class FlightTable {
   private final List<Dot> dots;
   private final boolean isBeforeFirstUpdate;
   private final int omitted;
+  private final ShownMessages shown;
 
   public FlightTable(List<Dot> dots) {
-    this(dots, false, 0);
+    this(dots, false, 0, ShownMessages.ALL);
   }
 
-  private FlightTable(List<Dot> dots, boolean isBeforeFirstUpdate, int omitted) {
+  private FlightTable(
+      List<Dot> dots, boolean isBeforeFirstUpdate, int omitted, ShownMessages shown) {
+    this.shown = shown;
     this.omitted = omitted;
     this.isBeforeFirstUpdate = isBeforeFirstUpdate;
     this.dots = List.copyOf(dots);
   }
 
-  public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan) {
-    return sampled(snapshot, plan, FlightSample.of(snapshot, false), Map.of());
+  public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown) {
+    return sampled(snapshot, plan, shown, false, Map.of());
   }
 
   /// Builds a table that includes even the fastest messages. A message without a delay is scheduled
   /// to arrive at the instant it is sent, which leaves no time to animate it. Its actual arrival
   /// time is therefore read from `ahead`, the journal entries that follow the snapshot.
   public static FlightTable inSlowMotion(
-      ClusterSnapshot snapshot, CardPlan plan, List<JournalEntry> ahead) {
+      ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown, List<JournalEntry> ahead) {
     var arrivals = new HashMap<FrameKey, Long>();
     for (var entry : ahead) {
       if (entry.event() instanceof JournalEvent.FrameDelivered delivered) {
         arrivals.put(delivered.frame(), entry.atNanos());
       }
     }
-    return sampled(snapshot, plan, FlightSample.of(snapshot, true), arrivals);
+    return sampled(snapshot, plan, shown, true, arrivals);
   }
 
   private static FlightTable sampled(
-      ClusterSnapshot snapshot, CardPlan plan, FlightSample sample, Map<FrameKey, Long> arrivals) {
+      ClusterSnapshot snapshot,
+      CardPlan plan,
+      ShownMessages shown,
+      boolean isSlowMotion,
+      Map<FrameKey, Long> arrivals) {
+    var sample = FlightSample.of(snapshot, shown, isSlowMotion);
     var informative = sample.informative().size();
     Function<Message, MessageContent> none = _ -> MessageContent.NONE;
     var isCustom = snapshot.rule().isCustom();
@@ -140,9 +153,10 @@ public final class FlightTable {
       markCopies(dots);
     }
     dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));
-    var shown = dots.size() + sample.omitted() > MAX_UNMERGED ? merged(dots) : dots;
-    shown.sort(FlightTable::topFirst);
-    return new FlightTable(shown, snapshot.operations().acknowledged().isEmpty(), sample.omitted());
+    var drawn = dots.size() + sample.omitted() > MAX_UNMERGED ? merged(dots) : dots;
+    drawn.sort(FlightTable::topFirst);
+    return new FlightTable(
+        drawn, snapshot.operations().acknowledged().isEmpty(), sample.omitted(), shown);
   }
 
   /// After a heal, several peers send a node the same entries. Only the copy that is due first can
@@ -248,7 +262,7 @@ public final class FlightTable {
   /// Returns the same messages as plain discs, which look alike for all data types.
   public FlightTable withoutContent() {
     var plain = dots.stream().map(dot -> dot.withoutContent(MessageShape.DELTA, dot.hasNewState()));
-    return new FlightTable(plain.toList(), isBeforeFirstUpdate, omitted);
+    return new FlightTable(plain.toList(), isBeforeFirstUpdate, omitted, shown);
   }
 
   /// Whether the counter has never been updated. Messages are drawn paler until the first update.
@@ -285,9 +299,24 @@ public final class FlightTable {
     return dots.get(dot).hasNewState();
   }
 
-  /// Whether a dot has reached an external node, for which no delivery will be recorded.
+  /// Whether a dot has faded out, or has reached an external node, for which no delivery will be
+  /// recorded.
   boolean isGone(int dot, double fraction) {
-    return dots.get(dot).isExternal() && fraction >= 1;
+    return (dots.get(dot).isExternal() && fraction >= 1) || opacity(dot, fraction) <= 0;
+  }
+
+  /// A dot's opacity, from 0 to 1, after a fraction of its way.
+  double opacity(int dot, double fraction) {
+    var it = dots.get(dot);
+    if (it.hasNewState() || shown.isPinned(it.frame())) {
+      return 1;
+    }
+    // Outside a catch-up, only a copy of an informative message is in the table.
+    return shown
+        .catchUp(it.link(), it.position(), it.sentAtNanos())
+        .map(catchUp -> Math.min(fraction, fraction(dot, catchUp.untilNanos())))
+        .map(until -> Math.max(0, Math.min(1, until / FADE) - (fraction - until) / FADE))
+        .orElse(1.0);
   }
 
   Link link(int dot) {
@@ -342,7 +371,7 @@ public final class FlightTable {
   double fraction(int dot, long clusterNanos) {
     var sentNanos = dots.get(dot).sentAtNanos();
     double durationNanos = Math.max(1, dots.get(dot).dueNanos() - sentNanos);
-    return Math.clamp((clusterNanos - sentNanos) / durationNanos, 0, 1);
+    return Math.clamp(((double) clusterNanos - sentNanos) / durationNanos, 0, 1);
   }
 
   double x(int dot, double fraction) {

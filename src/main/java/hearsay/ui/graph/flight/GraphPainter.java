@@ -8,6 +8,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 
 /// The painter of the graph's animated layer: messages, their effects and highlights. Painting
 /// needs no window, so it can be benchmarked headless.
@@ -73,14 +74,22 @@ public final class GraphPainter {
     var badges = badges(flights, clusterNanos);
     messagePainter.paint(surface, flights, badges.keySet(), clusterNanos);
     effectPainter.paint(surface, effects, plan, realNanos);
+    IntToDoubleFunction opacity = dot -> flights.opacity(dot, flights.fraction(dot, clusterNanos));
     // All arrowheads come first, so that none covers another badge's text.
     badges.forEach(
         (dot, box) ->
-            badgePainter.paintArrowhead(
-                surface, flights.hasNewState(dot), box, flights.segment(dot)));
+            surface.faded(
+                opacity.applyAsDouble(dot),
+                () ->
+                    badgePainter.paintArrowhead(
+                        surface, flights.hasNewState(dot), box, flights.segment(dot))));
     badges.forEach(
         (dot, box) ->
-            badgePainter.paint(surface, flights.content(dot), flights.hasNewState(dot), box));
+            surface.faded(
+                opacity.applyAsDouble(dot),
+                () ->
+                    badgePainter.paint(
+                        surface, flights.content(dot), flights.hasNewState(dot), box)));
     highlightPainter.paintSelectedMessage(surface, highlights, flights, badges, clusterNanos);
   }
 

@@ -11,11 +11,14 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The active [MessageEffect] animations, derived from journal entries. Each animation starts at
@@ -37,6 +40,11 @@ public final class MessageEffects {
 
   private final ArrayDeque<MessageEffect> effects = new ArrayDeque<>();
 
+  /// The routine messages that have effects, by the effects' journal positions.
+  private final NavigableMap<Long, Routine> routines = new TreeMap<>();
+
+  private record Routine(FrameKey frame, long sentPosition) {}
+
   private record MergeKey(MessageEffect.Kind kind, String from, String to, long slot) {
     static MergeKey of(MessageEffect effect) {
       // A card's pulse looks the same for every sender.
@@ -52,24 +60,29 @@ public final class MessageEffects {
     var at = before;
     var folded = 0;
     // Advancing the snapshot is expensive, and most entries need only this map.
-    var sentAtNanos = new HashMap<FrameKey, Long>();
+    var sends = new HashMap<FrameKey, JournalEntry>();
+    var named = new HashSet<FrameKey>();
     var isAllChanged = false;
     for (var i = 0; i < fresh.size(); i++) {
       var entry = fresh.get(i);
       if (entry.event() instanceof JournalEvent.FrameSent sent) {
-        sentAtNanos.put(sent.frame(), entry.atNanos());
+        sends.put(sent.frame(), entry);
+      } else if (entry.event() instanceof JournalEvent.FrameHeld held && held.name() != null) {
+        named.add(held.frame());
       }
       isAllChanged |= changesCluster(entry.event());
       if (i < first) {
         continue;
       }
       if (entry.event() instanceof JournalEvent.FrameLost
-          || (isAllChanged && changesState(entry.event()))) {
+          || (isAllChanged && changesState(entry.event()))
+          || (entry.event() instanceof JournalEvent.FrameDelivered frame
+              && named.contains(frame.frame()))) {
         // Catch up to just before this entry, because earlier entries can change the due time.
         at = at.with(fresh.subList(folded, i));
         folded = i;
       }
-      add(at, entry, sentAtNanos);
+      add(at, entry, sends);
     }
   }
 
@@ -81,11 +94,11 @@ public final class MessageEffects {
     return event instanceof JournalEvent.ClusterEvent || event instanceof JournalEvent.NodeEvent;
   }
 
-  private void add(ClusterSnapshot at, JournalEntry entry, Map<FrameKey, Long> sentAtNanos) {
+  private void add(ClusterSnapshot at, JournalEntry entry, Map<FrameKey, JournalEntry> sends) {
     switch (entry.event()) {
-      case JournalEvent.ClusterStarted _ -> effects.clear();
-      case JournalEvent.FrameDelivered delivered -> delivered(delivered, entry, at, sentAtNanos);
-      case JournalEvent.FrameLost lost -> lost(lost, entry, flight(at, lost.frame()));
+      case JournalEvent.ClusterStarted _ -> clear();
+      case JournalEvent.FrameDelivered delivered -> delivered(delivered, entry, at, sends);
+      case JournalEvent.FrameLost lost -> lost(lost, entry, at);
       case JournalEvent.FrameEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.ClusterEvent _,
@@ -107,10 +120,13 @@ public final class MessageEffects {
       JournalEvent.FrameDelivered frame,
       JournalEntry entry,
       ClusterSnapshot at,
-      Map<FrameKey, Long> sentAtNanos) {
+      Map<FrameKey, JournalEntry> sends) {
     var shape = MessageShape.of(frame);
+    var flight = flight(at, frame.frame());
+    // A message whose send is not known counts as having arrived at once.
+    var sent = sends.getOrDefault(frame.frame().original(), entry);
     if (changesState(frame)
-        && flownNanos(frame.frame(), entry, at, sentAtNanos)
+        && entry.atNanos() - (flight == null ? sent.atNanos() : flight.sentAtNanos())
             < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
       addArrival(MessageEffect.Kind.FLASH, frame.link(), shape, "", entry);
     }
@@ -120,23 +136,18 @@ public final class MessageEffects {
     var text =
         frame.after().rule().isCustom() ? PrintedText.line(reason, MAX_FAULT_LENGTH) : reason;
     var isDiscarded = kind == MessageEffect.Kind.DISCARDED;
+    if ((kind == MessageEffect.Kind.REDUNDANT || isDiscarded)
+        && !shape.isQuorum()
+        && (flight == null || !flight.waits())) {
+      var sentPosition = flight == null ? sent.position() : flight.position();
+      routines.put(entry.position(), new Routine(frame.frame(), sentPosition));
+    }
     addArrival(kind, frame.link(), shape, isDiscarded ? BADGES.get("discarded") : text, entry);
   }
 
   private void addArrival(
       MessageEffect.Kind kind, Link link, MessageShape shape, String text, JournalEntry entry) {
     add(new MessageEffect(kind, link, shape, 1, text, startNanos(entry), entry.position()));
-  }
-
-  /// The time a message spent in flight; 0 if unknown.
-  private static long flownNanos(
-      FrameKey frame, JournalEntry end, ClusterSnapshot at, Map<FrameKey, Long> sentAtNanos) {
-    var sent = sentAtNanos.getOrDefault(frame, sentAtNanos.get(frame.original()));
-    if (sent != null) {
-      return end.atNanos() - sent;
-    }
-    var flight = flight(at, frame);
-    return flight == null ? 0 : end.atNanos() - flight.sentAtNanos();
   }
 
   private static MessageEffect.Kind kind(JournalEvent.FrameDelivered frame) {
@@ -152,8 +163,11 @@ public final class MessageEffects {
     };
   }
 
-  private void lost(
-      JournalEvent.FrameLost lost, JournalEntry entry, @Nullable InFlightMessage flight) {
+  private void lost(JournalEvent.FrameLost lost, JournalEntry entry, ClusterSnapshot at) {
+    var flight = flight(at, lost.frame());
+    if (flight != null && !flight.waits() && !MessageShape.isProminent(flight, at)) {
+      routines.put(entry.position(), new Routine(lost.frame(), flight.position()));
+    }
     var shape = flight == null ? MessageShape.CONTROL : MessageShape.of(flight.message());
     // A message lost on sending or while waiting is marked in the middle of the link.
     var fraction =
@@ -187,16 +201,25 @@ public final class MessageEffects {
     effects.addLast(effect);
   }
 
-  /// The effects visible at a journal position and wall-clock time, oldest first.
-  public List<MessageEffect> visible(long position, long wallNanos) {
+  /// The effects visible at a journal position and wall-clock time, oldest first. A hidden message
+  /// has none.
+  public List<MessageEffect> visible(long position, long wallNanos, ShownMessages shown) {
     while (!effects.isEmpty() && effects.getFirst().isOver(wallNanos)) {
       effects.removeFirst();
     }
+    routines.headMap(effects.isEmpty() ? Long.MAX_VALUE : effects.getFirst().position()).clear();
     var seen = new HashSet<MergeKey>();
     return effects.stream()
         .filter(effect -> effect.position() >= position - MAX_ENTRIES && !effect.isOver(wallNanos))
+        .filter(effect -> isShown(effect, shown))
         .filter(effect -> hasLabel(effect.kind()) || seen.add(MergeKey.of(effect)))
         .toList();
+  }
+
+  private boolean isShown(MessageEffect effect, ShownMessages shown) {
+    var routine = routines.get(effect.position());
+    return routine == null
+        || shown.marksEnd(routine.frame(), effect.link(), routine.sentPosition());
   }
 
   /// Whether effects of this kind have a text label. Labelled effects are never merged.
@@ -205,6 +228,7 @@ public final class MessageEffects {
   }
 
   public void clear() {
+    routines.clear();
     effects.clear();
   }
 }

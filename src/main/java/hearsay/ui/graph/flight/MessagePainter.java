@@ -47,30 +47,31 @@ public final class MessagePainter {
 
   /// Paints all messages except those whose indexes are in `badges`.
   public void paint(Surface surface, FlightTable flights, Set<Integer> badges, long clusterNanos) {
-    var dots = flights.size();
-    var isTailed = hasTails && dots <= MAX_TAILS;
-    for (var dot = dots - 1; dot >= 0; dot--) {
+    for (var index = flights.size() - 1; index >= 0; index--) {
+      var dot = index;
       var fraction = flights.fraction(dot, clusterNanos);
-      if (flights.isGone(dot, fraction) || badges.contains(dot)) {
-        continue;
+      if (!flights.isGone(dot, fraction) && !badges.contains(dot)) {
+        surface.faded(
+            flights.opacity(dot, fraction), () -> paintDot(surface, flights, dot, fraction));
       }
-      var x = flights.x(dot, fraction);
-      var y = flights.y(dot, fraction);
-      var color = color(flights, dot);
-      if (isTailed && flights.hasNewState(dot)) {
-        tail(surface, flights, dot, fraction, x, y);
-      }
-      if (color != palette.ink()) {
-        // Coloured messages are too few to need stamps.
-        paintFilled(surface, flights.kind(dot), x, y, 1, color);
-        continue;
-      }
-      var stamp = stamp(flights.kind(dot), style(flights, dot));
-      if (dots > MAX_TAILS) {
-        surface.stamp(stamp, x, y);
-      } else {
-        stamp.draw(surface, x, y);
-      }
+    }
+  }
+
+  private void paintDot(Surface surface, FlightTable flights, int dot, double fraction) {
+    var isCrowded = flights.size() > MAX_TAILS;
+    var x = flights.x(dot, fraction);
+    var y = flights.y(dot, fraction);
+    var color = color(flights, dot);
+    if (hasTails && !isCrowded && flights.hasNewState(dot)) {
+      tail(surface, flights, dot, fraction, x, y);
+    }
+    if (color != palette.ink()) {
+      // Coloured messages are too few to need stamps.
+      paintFilled(surface, flights.kind(dot), x, y, 1, color);
+    } else if (isCrowded) {
+      surface.stamp(stamp(flights.kind(dot), style(flights, dot)), x, y);
+    } else {
+      stamp(flights.kind(dot), style(flights, dot)).draw(surface, x, y);
     }
   }
 

@@ -4,7 +4,9 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.flight.MessageShape;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,9 +38,18 @@ public final class SeenSymbols {
   private @Nullable Journal examined;
   private long next;
 
+  /// Returns the symbols that have occurred, except those of messages that are now hidden.
+  public Set<Symbol> drawn(ClusterSnapshot now, Journal journal, ShownMessages shown) {
+    var symbols = before(now.position(), journal);
+    if (!shown.crossLinks(now)) {
+      symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
+    }
+    return symbols;
+  }
+
   /// Returns the symbols that occur before a journal position. Except for quorum replies, the
   /// traffic of an idle cluster before its first update does not count.
-  public Set<Symbol> before(long position, Journal journal) {
+  Set<Symbol> before(long position, Journal journal) {
     if (!journal.equals(examined)) {
       examined = journal;
       firstPositions.clear();

@@ -5,6 +5,7 @@ import hearsay.journal.WallClock;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import java.util.List;
 
 /// Chooses the frame rate. The screen's refresh rate is used while the user acts or an update
@@ -15,7 +16,11 @@ public final class PulseRate {
   static final int IDLE_MILLIS = 1000 / 12;
 
   /// The duration of the longest fade animation after an event.
-  static final long FADE_NANOS = 2_500_000_000L;
+  public static final long FADE_NANOS = 2_500_000_000L;
+
+  /// The duration of the longest movement after an event, which is that of the cards. What lasts
+  /// longer only fades, and looks smooth at the idle rate.
+  static final long ACTIVE_NANOS = 600_000_000L;
 
   /// The fade duration for an anti-entropy round that changes nothing.
   static final long SHORT_FADE_NANOS = 750_000_000L;
@@ -31,6 +36,7 @@ public final class PulseRate {
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
+  private final MessageFilter messages;
   private long shownSecond;
 
   private boolean isServerSeen;
@@ -38,7 +44,8 @@ public final class PulseRate {
   private long fadedAtNanos;
   private long floodedUntilNanos;
 
-  public PulseRate(long realNanos) {
+  public PulseRate(MessageFilter messages, long realNanos) {
+    this.messages = messages;
     fadedAtNanos = realNanos;
     floodedUntilNanos = realNanos;
     markActive(realNanos);
@@ -46,7 +53,12 @@ public final class PulseRate {
 
   /// Switches to the full frame rate for a short time.
   public void markActive(long realNanos) {
-    activeUntilNanos = realNanos + FADE_NANOS;
+    activeUntilNanos = realNanos + ACTIVE_NANOS;
+    fadeUntil(realNanos + FADE_NANOS);
+  }
+
+  private void fadeUntil(long realNanos) {
+    fadedAtNanos = Math.max(fadedAtNanos, realNanos);
   }
 
   /// Returns the delay until the next frame; 0 means the screen's next refresh.
@@ -65,9 +77,9 @@ public final class PulseRate {
   }
 
   private boolean isInvisible(JournalEntry entry) {
-    return !isServerSeen
-        && entry.event() instanceof JournalEvent.DiscoveryContacted contact
-        && contact.isOk();
+    return entry.event() instanceof JournalEvent.DiscoveryContacted contact
+        ? !isServerSeen && contact.isOk()
+        : messages.hides(entry.event());
   }
 
   private long fadeNanos(JournalEntry entry) {
@@ -81,7 +93,7 @@ public final class PulseRate {
     return isInvisible(entry) ? 0 : isRoutine ? SHORT_FADE_NANOS : FADE_NANOS;
   }
 
-  /// Records a displayed frame.
+  /// Records a displayed frame, which the [MessageFilter] must already have seen.
   ///
   /// @param isActive whether a command or playback is in progress
   /// @param isServerSeen whether discovery traffic is drawn
@@ -89,26 +101,31 @@ public final class PulseRate {
     this.isServerSeen = isServerSeen;
     shownSecond = WallClock.nanosAt(realNanos) / SECOND_NANOS;
     for (var entry : showing.fresh()) {
-      fadedAtNanos = Math.max(fadedAtNanos, realNanos + fadeNanos(entry));
+      fadeUntil(realNanos + fadeNanos(entry));
     }
     var snapshot = showing.snapshot();
     // Without a message delay nothing is animated, and drawing would slow the nodes down.
     if (showing.isLive() && snapshot.hopNanos() == 0 && showing.fresh().size() >= FLOOD_ENTRIES) {
       floodedUntilNanos = realNanos + SECOND_NANOS;
     }
-    var isFlying = !snapshot.isPaused() && !snapshot.flights().isEmpty();
+    var moving =
+        showing.isLive() && !snapshot.isPaused()
+            ? snapshot.flights().values()
+            : List.<InFlightMessage>of();
     if (isActive
         || showing.isJump()
         || showing.fresh().stream().anyMatch(entry -> isSignificant(entry, snapshot))
-        || (isFlying
-            && snapshot.flights().values().stream()
-                .anyMatch(
-                    flight ->
-                        !flight.waits()
-                            && (flight.message().kind().isQuorum()
-                                || snapshot.wouldChangeReceiver(flight))))) {
+        || moving.stream().anyMatch(flight -> isInformative(flight, snapshot))) {
       markActive(realNanos);
+    } else if (moving.stream()
+        .anyMatch(flight -> !flight.waits() && messages.shown().has(flight))) {
+      fadeUntil(realNanos + SHORT_FADE_NANOS);
     }
+  }
+
+  private static boolean isInformative(InFlightMessage flight, ClusterSnapshot snapshot) {
+    return !flight.waits()
+        && (flight.message().kind().isQuorum() || snapshot.wouldChangeReceiver(flight));
   }
 
   private static boolean isSignificant(JournalEntry entry, ClusterSnapshot snapshot) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.model.pulse.ShownMessages;
 import org.junit.jupiter.api.Test;
 
 class FlightSampleTest {
@@ -21,7 +22,8 @@ class FlightSampleTest {
   void upToAThousandFramesAllAreDrawn() {
     tellAll(16);
 
-    assertThat(FlightSample.of(world.snapshot(), false).redundant()).hasSize(16 * 59);
+    assertThat(FlightSample.of(world.snapshot(), ShownMessages.ALL, false).redundant())
+        .hasSize(16 * 59);
   }
 
   @Test
@@ -29,8 +31,8 @@ class FlightSampleTest {
     world.click("n1");
     tellAll(60);
 
-    var sample = FlightSample.of(world.snapshot(), false);
-    var table = FlightTable.of(world.snapshot(), world.plan());
+    var sample = FlightSample.of(world.snapshot(), ShownMessages.ALL, false);
+    var table = FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
 
     assertThat(sample.informative()).hasSize(59);
     assertThat(sample.redundant())
@@ -42,7 +44,7 @@ class FlightSampleTest {
   void aSwarmOfNewsIsShownFromAllOverAndItsDotsStayWhileOthersSetOut() {
     world.names.forEach(world::click);
     tellAll(60);
-    var before = FlightSample.of(world.snapshot(), false).informative();
+    var before = FlightSample.of(world.snapshot(), ShownMessages.ALL, false).informative();
 
     tellAll(3);
 
@@ -50,7 +52,8 @@ class FlightSampleTest {
         .hasSizeBetween(FlightSample.MAX_INFORMATIVE / 2, FlightSample.MAX_INFORMATIVE);
     assertThat(before.stream().map(InFlightMessage::link).map(link -> link.to()).distinct())
         .hasSizeGreaterThan(50);
-    assertThat(FlightSample.of(world.snapshot(), false).informative()).containsAll(before);
+    assertThat(FlightSample.of(world.snapshot(), ShownMessages.ALL, false).informative())
+        .containsAll(before);
   }
 
   @Test
@@ -60,6 +63,6 @@ class FlightSampleTest {
       few.send("n1", "n2", GraphWorld.HOP_NANOS);
     }
 
-    assertThat(FlightSample.of(few.snapshot(), false).omitted()).isZero();
+    assertThat(FlightSample.of(few.snapshot(), ShownMessages.ALL, false).omitted()).isZero();
   }
 }

@@ -8,6 +8,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Gatherers;
@@ -61,7 +62,7 @@ class MarkLogTest {
   void marksFadeAway() {
     kindsAfter(Reception.CHANGED, 1_000_000);
 
-    assertThat(log.visible(world.end(), bornNanos() + 5_000_000_000L)).isEmpty();
+    assertThat(log.visible(world.end(), bornNanos() + 5_000_000_000L, ShownMessages.ALL)).isEmpty();
   }
 
   @Test
@@ -92,7 +93,7 @@ class MarkLogTest {
   }
 
   private List<MessageEffect> visible() {
-    return log.visible(world.end(), bornNanos());
+    return log.visible(world.end(), bornNanos(), ShownMessages.ALL);
   }
 
   private long bornNanos() {
@@ -137,6 +138,6 @@ class MarkLogTest {
       marks.add(before, fresh);
       before = before.with(fresh);
     }
-    return marks.visible(entries.size(), 0);
+    return marks.visible(entries.size(), 0, ShownMessages.ALL);
   }
 }

@@ -8,6 +8,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -118,7 +119,7 @@ class MessageBadgeTest {
       story.send("n1", "n2");
       pictures.add(
           svg(
-              FlightTable.inSlowMotion(story.snapshot(), world.plan(), List.of())
+              FlightTable.inSlowMotion(story.snapshot(), world.plan(), ShownMessages.ALL, List.of())
                   .withoutContent()));
     }
 
@@ -126,11 +127,12 @@ class MessageBadgeTest {
   }
 
   private static FlightTable flights(GraphWorld world) {
-    return FlightTable.of(world.snapshot(), world.plan());
+    return FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
   }
 
   private String svg(Story story) {
-    return svg(FlightTable.inSlowMotion(story.snapshot(), world.plan(), List.of()));
+    return svg(
+        FlightTable.inSlowMotion(story.snapshot(), world.plan(), ShownMessages.ALL, List.of()));
   }
 
   private String svg(FlightTable flights) {

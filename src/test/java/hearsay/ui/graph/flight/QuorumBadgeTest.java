@@ -10,6 +10,7 @@ import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.QuorumStory;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,7 @@ class QuorumBadgeTest {
 
   private List<String> figures() {
     var plan = GraphWorld.mesh(3).plan();
-    var flights = FlightTable.inSlowMotion(story.snapshot(), plan, List.of());
+    var flights = FlightTable.inSlowMotion(story.snapshot(), plan, ShownMessages.ALL, List.of());
     return new GraphPainter(Palette.of(false), plan, false)
         .badges(flights, 0).keySet().stream()
             .flatMap(dot -> flights.content(dot).cells().stream())

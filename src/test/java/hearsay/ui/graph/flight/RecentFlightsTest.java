@@ -10,6 +10,7 @@ import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkFrames;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ class RecentFlightsTest {
   private Optional<MessageHit> clickAt(long clusterNanos, boolean isJump) {
     var snapshot = world.snapshot();
     var now = new ShownMoment(snapshot, snapshot, List.of(), isJump, true, clusterNanos, 0);
-    recent.show(FlightTable.of(snapshot, world.plan()), now);
+    recent.show(FlightTable.of(snapshot, world.plan(), ShownMessages.ALL), now);
     var links = DrawnLinks.of(snapshot, world.plan(), List.of(), LinkFrames.Emphasis.NONE);
     return recent.near(mouse, links, painter, now, true);
   }

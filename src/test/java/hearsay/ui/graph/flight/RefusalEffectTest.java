@@ -9,6 +9,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,6 @@ class RefusalEffectTest {
             frame, new Link("n1", "n2"), MessageKind.PUSH, Reception.REFUSED, reason, state, state);
     var effects = new MessageEffects();
     effects.add(world.snapshot(), List.of(new JournalEntry(0, 0, 0, refusal)));
-    return effects.visible(0, 0).getFirst();
+    return effects.visible(0, 0, ShownMessages.ALL).getFirst();
   }
 }

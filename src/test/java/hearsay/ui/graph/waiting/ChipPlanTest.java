@@ -13,6 +13,7 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,7 +58,10 @@ class ChipPlanTest {
     assertThat(plan.chips())
         .hasSize(2)
         .allMatch(chip -> chip.box().center().distance(chip.link().at(0.5)) < 1);
-    assertThat(FlightTable.inSlowMotion(snapshot, room(3).cards(), List.of()).size()).isZero();
+    assertThat(
+            FlightTable.inSlowMotion(snapshot, room(3).cards(), ShownMessages.ALL, List.of())
+                .size())
+        .isZero();
   }
 
   @Test

@@ -3,8 +3,10 @@ package hearsay.ui.model.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.Journal;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.io.IOException;
@@ -57,7 +59,7 @@ class MessageCommandsTest {
   void aWaitingMessageLetsTheWindowIdle() throws IOException {
     try (var lab = new PulsedLab(MANUAL)) {
       var _ = waiting(lab);
-      var rate = new PulseRate(0);
+      var rate = new PulseRate(new MessageFilter(() -> new Journal(() -> 0)), 0);
       var laterNanos = 60_000_000_000L;
 
       var moment = new ShownMoment(lab.now(), lab.now(), List.of(), false, true, 0, 0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -22,7 +23,7 @@ class PulseRateTest {
   private static final long LATER = 2 * PulseRate.FADE_NANOS;
 
   private final Story story = Story.of(Rule.PN, "n1", "n2");
-  private final PulseRate rate = new PulseRate(0);
+  private final PulseRate rate = new PulseRate(new MessageFilter(() -> new Journal(() -> 0)), 0);
 
   private void pulse(long realNanos, JournalEvent... fresh) {
     var before = story.snapshot();
@@ -176,6 +177,7 @@ class PulseRateTest {
 
     pulse(LATER, flood);
     assertThat(rate.pauseMillis(LATER)).isEqualTo(PulseRate.IDLE_MILLIS);
+    rate.markActive(LATER + 999_000_000L);
     assertThat(rate.pauseMillis(LATER + 1_000_000_000L)).isZero();
 
     story.happens(new JournalEvent.PaceChanged(PaceScale.LECTURE_NANOS, 1 / 30.0));

@@ -1,0 +1,64 @@
+package hearsay.ui.model.pulse;
+
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Tells which routine messages the graph draws: those sent while their side is catching up. A
+/// message is routine if it changes nothing, is no part of a quorum request and does not wait for
+/// the user. All other messages are always drawn.
+///
+/// @param isAll whether every routine message is drawn
+/// @param catchUps by node, the period in which its side is not up to date
+/// @param selected the selected message, which is drawn in any case
+public record ShownMessages(
+    boolean isAll, Map<String, CatchUp> catchUps, @Nullable FrameKey selected) {
+  public static final ShownMessages ALL = new ShownMessages(true, Map.of(), null);
+
+  /// A period in which a side is not up to date.
+  ///
+  /// @param from the journal position at which it begins
+  /// @param fromNanos the cluster time at which it begins
+  /// @param untilNanos the cluster time at which it ends; [Long#MAX_VALUE] while it lasts
+  public record CatchUp(long from, long fromNanos, long untilNanos) {
+    boolean isOpen() {
+      return untilNanos == Long.MAX_VALUE;
+    }
+  }
+
+  /// Whether a routine message is drawn for at least a part of its way.
+  public boolean has(InFlightMessage flight) {
+    return isPinned(flight.frame())
+        || catchUp(flight.link(), flight.position(), flight.sentAtNanos()).isPresent();
+  }
+
+  /// Whether a routine message is drawn from end to end, whatever its side does.
+  public boolean isPinned(FrameKey frame) {
+    return isAll || frame.equals(selected);
+  }
+
+  /// Returns the catch-up during which a message was sent, if any. A crashed or external receiver
+  /// has no side, so the sender's counts.
+  public Optional<CatchUp> catchUp(Link link, long sentPosition, long sentAtNanos) {
+    return Optional.ofNullable(catchUps.getOrDefault(link.to(), catchUps.get(link.from())))
+        .filter(it -> it.from() <= sentPosition && sentAtNanos < it.untilNanos());
+  }
+
+  /// Whether the arrival or loss of a routine message is marked.
+  public boolean marksEnd(FrameKey frame, Link link, long sentPosition) {
+    return isPinned(frame) || catchUp(link, sentPosition, 0).filter(CatchUp::isOpen).isPresent();
+  }
+
+  /// Whether routine messages get all the way to their receivers, and so belong in the legend. In a
+  /// catch-up of one hop they do not.
+  public boolean crossLinks(ClusterSnapshot now) {
+    var hopNanos = now.hopNanos() * now.clockRate();
+    return isAll
+        || catchUps.values().stream()
+            .anyMatch(it -> it.isOpen() && now.atNanos() - it.fromNanos() > 1.5 * hopNanos);
+  }
+}
