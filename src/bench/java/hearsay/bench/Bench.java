@@ -31,6 +31,7 @@ final class Bench {
     benchmarks.put("recover", new RecoveryTime());
     benchmarks.put("window", new Window(venue));
     benchmarks.put("package", new PackagedWindow(venue));
+    benchmarks.put("cost", new WindowCost(venue));
     benchmarks.put("crowd", new Crowd(venue));
     benchmarks.put("rule", new RuleChecking(venue));
     benchmarks.put("diagram", new DiagramScrolling(venue));

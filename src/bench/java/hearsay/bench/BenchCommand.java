@@ -28,8 +28,8 @@ final class BenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Only these: visible, repair, durable, restart, recover, window, package, crowd, rule,"
-              + " diagram, story.")
+          "Only these: visible, repair, durable, restart, recover, window, package, cost, crowd,"
+              + " rule, diagram, story.")
   private Set<String> only = Set.of();
 
   @Option(names = "--json", description = "One JSON object instead of the table.")
@@ -40,21 +40,22 @@ final class BenchCommand implements Callable<Integer> {
       description = "In a small size, to see that everything runs. The figures mean nothing.")
   private boolean isQuick;
 
-  @Option(names = "--screen", description = "For window and package: on the display.")
+  @Option(names = "--screen", description = "For window, package and cost: on the display.")
   private boolean isOnScreen;
 
   @Option(
       names = "--launcher",
       paramLabel = "FILE",
       description =
-          "For restart, package and rule: the packaged program, as"
+          "For restart, package, cost and rule: the packaged program, as"
               + " target/dist/hearsay/bin/hearsay.")
   private @Nullable Path launcher;
 
   @Option(
       names = "--baseline",
       paramLabel = "FILE",
-      description = "For rule: the launcher of another build, which is timed in the same run.")
+      description =
+          "For cost and rule: the launcher of another build, which is timed in the same run.")
   private @Nullable Path baseline;
 
   @Option(
