@@ -31,6 +31,8 @@ import hearsay.ui.model.narration.ExternalReports;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
+import hearsay.ui.model.pulse.Approach;
+import hearsay.ui.model.pulse.ArrivalPacer;
 import hearsay.ui.model.pulse.JournalReader;
 import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.PulseListeners;
@@ -58,6 +60,7 @@ import hearsay.ui.model.steps.StoryPlayer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
@@ -108,6 +111,7 @@ public final class LabViewModel implements AutoCloseable {
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
   private final PulseListeners pulses = new PulseListeners();
   private final MessageFilter messages;
+  private final ArrivalPacer arrivals = new ArrivalPacer();
   private final PulseRate rate;
   private final CaptionActions captionActions;
   private final LabSettings loaded;
@@ -116,6 +120,7 @@ public final class LabViewModel implements AutoCloseable {
   private LabViewModel lessonOwner = this;
 
   private boolean isMerging;
+  private boolean hasGraph;
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
   public LabViewModel(Engine cluster, LabSettings settings) {
@@ -274,6 +279,10 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Whether a command is still running or its result has not been shown yet.
   public boolean isBusy() {
+    return isWorking() || arrivals.isHolding();
+  }
+
+  private boolean isWorking() {
     return running.isBusy() || rules.isLoading();
   }
 
@@ -407,7 +416,8 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   public RunCommands run() {
-    return new RunCommands(gate, choice, lessons, rules, sessions, this::isBusy, this::resetView);
+    return new RunCommands(
+        gate, choice, lessons, rules, sessions, this::isWorking, this::resetView);
   }
 
   public CaptionActions captionActions() {
@@ -422,6 +432,13 @@ public final class LabViewModel implements AutoCloseable {
   /// Which of the messages that change nothing are drawn in the current frame.
   public ShownMessages shownMessages() {
     return messages.shown();
+  }
+
+  /// Called by the graph, which shows waiting messages on their way into their receivers. From then
+  /// on, the views show such an arrival only once the message is there.
+  public Supplier<Approach> animateArrivals() {
+    hasGraph = true;
+    return arrivals::approach;
   }
 
   public PulseListeners pulses() {
@@ -457,7 +474,8 @@ public final class LabViewModel implements AutoCloseable {
   ///    including the lesson, which decides what step 6 hides.
   /// 4. Let the timeline choose the moment to show: live, past or recorded.
   /// 5. Open or close `CommandGate`, and follow the state from which a step would start.
-  /// 6. Update the view models that describe the displayed moment.
+  /// 6. Update the view models that describe the displayed moment, which waits for a message that
+  ///    is still on its way to its receiver.
   /// 7. Notify the views, now that their view models are up to date.
   /// 8. Update the comparison view, which follows the moment displayed in the main view.
   /// 9. Choose the frame rate last, since any earlier step may have started work.
@@ -476,11 +494,18 @@ public final class LabViewModel implements AutoCloseable {
     amnesia.onFrame(basis, reading.fresh());
     links.onFrame(showing);
     steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
-    updateShownParts(showing);
-    pulses.dispatch(showing);
+    var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
+    updateShownParts(paced);
+    pulses.dispatch(paced);
     twin.onFrame(showing, realNanos);
     var isActive = isBusy() || timeline.playingProperty().get();
-    rate.onFrame(showing, isActive, discovery.shownProperty().get(), realNanos);
+    rate.onFrame(paced, isActive, discovery.shownProperty().get(), realNanos);
+  }
+
+  private boolean areArrivalsAnimated() {
+    return hasGraph
+        && appearance.stageProperty().get().hasGraph()
+        && !appearance.reducedMotionProperty().get();
   }
 
   private void collectBackgroundWork() {
