@@ -97,7 +97,7 @@ public final class GraphView extends Region {
         new LinkMenu(snapshots, model.links(), model.gate(), model.engine(), selectionState);
     var messageCommands = model.links().messages();
     var messageMenu = new MessageMenu(snapshots, messageCommands, selectionState);
-    waiting = new WaitingLayer(messageCommands, messageMenu);
+    waiting = new WaitingLayer(messageCommands, messageMenu, model.animateArrivals());
     camera = new Camera(appearance);
     places = new CardPositions(model.positions(), appearance, camera);
     nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::refresh);

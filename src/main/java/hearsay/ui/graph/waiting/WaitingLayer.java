@@ -2,7 +2,6 @@ package hearsay.ui.graph.waiting;
 
 import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.draw.Palette;
@@ -11,13 +10,12 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.MessageCommands;
+import hearsay.ui.model.pulse.Approach;
 import hearsay.ui.model.pulse.ShownMoment;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingLayer {
   private static final long TRAVEL_NANOS = 400_000_000;
 
-  private record Travel(Chip chip, Point from, Point to, long startNanos) {
+  private record Travel(Point from, Point to, long startNanos) {
     Point at(long nanos) {
       var part = Math.clamp((double) (nanos - startNanos) / TRAVEL_NANOS, 0, 1);
       return from.toward(to, 1 - (1 - part) * (1 - part));
@@ -39,7 +37,7 @@ public final class WaitingLayer {
 
   private final ChipControls controls;
   private final Map<Chip.Id, Travel> arriving = new HashMap<>();
-  private final List<Travel> leaving = new ArrayList<>();
+  private final Supplier<Approach> approach;
   private List<InFlightMessage> waiting = List.of();
   private List<WaitHistory.Change> history = List.of();
   private List<Chip> chips = List.of();
@@ -47,7 +45,8 @@ public final class WaitingLayer {
   private boolean isRoomNew;
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
-  public WaitingLayer(MessageCommands commands, MessageMenu menu) {
+  public WaitingLayer(MessageCommands commands, MessageMenu menu, Supplier<Approach> approach) {
+    this.approach = approach;
     controls = new ChipControls(commands, menu);
   }
 
@@ -83,7 +82,6 @@ public final class WaitingLayer {
     isRoomNew = false;
     shown = snapshot;
     arriving.values().removeIf(it -> isStill || it.isOver(nanos));
-    leaving.removeIf(it -> isStill || it.isOver(nanos));
     controls.onFrame(canAct, now.isLive(), nanos);
   }
 
@@ -103,15 +101,7 @@ public final class WaitingLayer {
     for (var chip : current.values()) {
       if (!old.containsKey(chip.id())) {
         var from = origin(chip, old, now.clusterNanos());
-        arriving.put(chip.id(), new Travel(chip, from, chip.center(), nanos));
-      }
-    }
-    old.keySet().removeAll(current.keySet());
-    var delivered = delivered(now);
-    for (var chip : old.values()) {
-      var receiver = room.cards().find(chip.message().link().to());
-      if (receiver != null && delivered.contains(chip.message().frame())) {
-        leaving.add(new Travel(chip, center(chip, nanos), receiver.center(), nanos));
+        arriving.put(chip.id(), new Travel(from, chip.center(), nanos));
       }
     }
   }
@@ -130,20 +120,18 @@ public final class WaitingLayer {
     return chip.link().at(Math.clamp((clusterNanos - moving.sentAtNanos()) / duration, 0, 1));
   }
 
-  private static Set<FrameKey> delivered(ShownMoment now) {
-    return now.fresh().stream()
-        .<FrameKey>mapMulti(
-            (entry, frames) -> {
-              if (entry.event() instanceof JournalEvent.FrameDelivered delivery) {
-                frames.accept(delivery.frame());
-              }
-            })
-        .collect(Collectors.toSet());
-  }
-
   private Point center(Chip chip, long nanos) {
     var travel = arriving.get(chip.id());
-    return travel == null ? chip.center() : travel.at(nanos);
+    var place = travel == null ? chip.center() : travel.at(nanos);
+    return isLeaving(chip) ? place.toward(chip.link().end(), approach.get().progress()) : place;
+  }
+
+  private boolean isLeaving(Chip chip) {
+    return approach.get().frames().contains(chip.message().frame());
+  }
+
+  private boolean isMoving(Chip chip) {
+    return arriving.containsKey(chip.id()) || isLeaving(chip);
   }
 
   /// The places that labels should leave uncovered.
@@ -153,13 +141,13 @@ public final class WaitingLayer {
 
   public void paint(Surface surface, Palette palette, @Nullable FrameKey selected, long nanos) {
     for (var chip : chips) {
-      if (!arriving.containsKey(chip.id())) {
+      if (!isMoving(chip)) {
         ChipPainter.paintTether(surface, palette, chip);
       }
     }
     for (var chip : chips) {
       chip.behind().stream()
-          .filter(later -> arriving.containsKey(later.id()))
+          .filter(this::isMoving)
           .forEach(
               later -> ChipPainter.paint(surface, palette, later, center(later, nanos), false));
       var isSelected = chip.message().frame().equals(selected);
@@ -172,6 +160,5 @@ public final class WaitingLayer {
         ChipPainter.paintCount(surface, palette, chip);
       }
     }
-    leaving.forEach(it -> ChipPainter.paint(surface, palette, it.chip(), it.at(nanos), false));
   }
 }

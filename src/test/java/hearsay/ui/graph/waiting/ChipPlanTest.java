@@ -1,6 +1,5 @@
 package hearsay.ui.graph.waiting;
 
-import hearsay.ui.model.pulse.ShownMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
@@ -15,6 +14,7 @@ import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.layout.ClusterLayout;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.settings.DetailLevel;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -83,7 +83,9 @@ class ChipPlanTest {
 
       assertThat(chips).hasSize(nodes - 1);
       assertThat(chips).as("%s", stage).allMatch(chip -> chip.shown().equals(chip.content()));
-      assertThat(FlightTable.inSlowMotion(journal.latest(), room.cards(), ShownMessages.ALL, List.of()).size())
+      assertThat(
+              FlightTable.inSlowMotion(journal.latest(), room.cards(), ShownMessages.ALL, List.of())
+                  .size())
           .isZero();
     }
   }
