@@ -13,6 +13,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.selection.SelectionState;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabWindow;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -78,17 +79,14 @@ final class TourDriver {
 
   void captureThemes(String picture) {
     robot.type(KeyCode.SPACE);
-    robot.click("theme");
-    screenshots.take(picture + "-dark");
-    robot.click("theme");
+    captureDark(picture);
     robot.type(KeyCode.P);
     screenshots.take(picture + "-projector");
     robot.type(KeyCode.P);
     robot.type(KeyCode.SPACE);
   }
 
-  /// Takes a screenshot in the dark theme without pausing the cluster. The theme is set through the
-  /// view model, because the theme button may be hidden.
+  /// Takes a screenshot in the dark theme without pausing the cluster.
   void captureDark(String picture) {
     captureDark(picture, FxThread.get(() -> window.stage().getScene()));
   }
@@ -184,6 +182,10 @@ final class TourDriver {
   /// Removes a caption that would distract from the next pictures.
   void clearCaption() {
     FxThread.run(() -> viewModel().captions().clear());
+  }
+
+  void showStage(StageView view) {
+    FxThread.run(() -> viewModel().appearance().stageProperty().set(view));
   }
 
   void startOver() {

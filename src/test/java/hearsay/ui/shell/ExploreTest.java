@@ -52,29 +52,28 @@ class ExploreTest {
   }
 
   @Test
-  void anExpertSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
-    expert();
-    assertThat(lab.isShown("#mistake")).isFalse();
+  void aUserSwitchesAmnesiaOnAndTheBarWarnsUntilItIsMended() {
+    explore();
+    assertThat(lab.isShown("#rule .broken-icon")).isFalse();
 
     lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("amnesia"));
-    lab.until(() -> lab.isShown("#mistake"));
+    lab.until(() -> lab.isShown("#rule .broken-icon"));
 
-    assertThat(lab.text("#mistake")).isEqualTo(SHELL.text("broken"));
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
-    lab.until(() -> lab.isInside("#mistake"));
-    lab.click("#mistake");
-    lab.until(() -> !lab.isShown("#mistake"));
+    lab.until(() -> lab.isInside("#rule .broken-icon"));
+    lab.choose("#rule", SHELL.text("mistake.mend"));
+    lab.until(() -> !lab.isShown("#rule .broken-icon"));
     assertThat(lab.now().environment().isAmnesiac()).isFalse();
   }
 
   @Test
-  void anExpertBreaksALawAndEverythingSaysSo() {
-    expert();
+  void aUserBreaksALawAndEverythingSaysSo() {
+    explore();
 
     lab.choose("#rule", SHELL.text("rule.inject"), BUGS.text("sums.name"));
 
     lab.untilSnapshot(now -> now.environment().bug() == InjectedBug.SUMS);
-    lab.until(() -> lab.isShown("#mistake"));
+    lab.until(() -> lab.isShown("#rule .broken-icon"));
     assertThat(lab.onFx(() -> lab.stage().getTitle())).endsWith(BUGS.text("sums.name"));
     assertThat(lab.text("#rule")).isEqualTo(BUGS.text("sums.name"));
     assertThat(lab.onFx(() -> lab.viewModel().verdict().verdictProperty().get().spoken()))
@@ -84,7 +83,7 @@ class ExploreTest {
   @Test
   void whereALogIsKeptAmnesiaSaysWhyItCantBe() {
     keepLogs();
-    expert();
+    explore();
 
     lab.until(
         () ->
@@ -107,7 +106,7 @@ class ExploreTest {
               lab.stage().setHeight(LabSettings.MIN_HEIGHT);
             });
 
-        lab.until(() -> lab.isInside("#mistake") && lab.isInside("#help"));
+        lab.until(() -> lab.isInside("#rule .broken-icon") && lab.isInside("#startOver"));
         assertThat(lab.onFx(this::barOverflow)).as(level + ", " + isProjector).isEmpty();
       }
     }
@@ -115,7 +114,7 @@ class ExploreTest {
 
   @Test
   void theArchitectureIsShownAndItsServerStoppedAndStartedByClicks() {
-    lab.choose("#menu-view", SHELL.text("command.architecture"));
+    lab.choose("#menu-view", SHELL.text("name.stage"), SHELL.text("command.architecture"));
     lab.until(() -> lab.isShown("#discovery-server"));
     lab.until(() -> registered() == 5);
 
@@ -136,8 +135,8 @@ class ExploreTest {
     lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
   }
 
-  private void expert() {
-    lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPERT));
+  private void explore() {
+    lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE));
   }
 
   /// What of the bar lies beyond the window.

@@ -20,9 +20,11 @@ public enum KeyCommand {
   PROJECTOR("P"),
   LECTURE("L"),
   EXPLORE("E"),
+  /// A second key for Explore. Stored key choices use this name.
   EXPERT("X"),
   INSPECTOR("I"),
   TIMELINE("T"),
+  /// Shows the next [StageView]. Stored key choices use this name.
   WHOLE("F"),
   ARCHITECTURE("A");
 

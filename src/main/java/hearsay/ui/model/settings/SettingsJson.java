@@ -40,6 +40,7 @@ final class SettingsJson {
               new SimpleModule()
                   .addSerializer(Rule.class, new RuleWriter())
                   .addDeserializer(Rule.class, new RuleReader())
+                  .addDeserializer(DetailLevel.class, new LevelReader())
                   .addDeserializer(Boolean.class, new Flag())
                   .addDeserializer(boolean.class, new Flag()))
           .build();
@@ -65,6 +66,14 @@ final class SettingsJson {
     public Rule deserialize(JsonParser parser, DeserializationContext context) {
       return Rule.parse(parser.getString().strip())
           .orElseThrow(() -> DatabindException.from(parser, "not a rule"));
+    }
+  }
+
+  private static final class LevelReader extends ValueDeserializer<DetailLevel> {
+    @Override
+    public DetailLevel deserialize(JsonParser parser, DeserializationContext context) {
+      return DetailLevel.parse(parser.getString())
+          .orElseThrow(() -> DatabindException.from(parser, "not a level"));
     }
   }
 
@@ -96,6 +105,12 @@ final class SettingsJson {
         .retain(Stream.of(KeyCommand.values()).map(Enum::name).toList())
         .removeIf(JsonNode::isContainer);
     try {
+      var settings = MAPPER.treeToValue(tree, LabSettings.class);
+      if (file.path("start").has("stage") || !file.path("panes").has("bottomTab")) {
+        return settings;
+      }
+      var stage = settings.panes().impliedStage(settings.start().level());
+      tree.withObject("/start").put("stage", stage.name());
       return MAPPER.treeToValue(tree, LabSettings.class);
     } catch (JacksonException e) {
       if (e instanceof ValueInstantiationException

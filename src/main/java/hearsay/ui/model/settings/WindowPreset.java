@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// A window setup for one lecture, which can hide the controls that are not needed.
 ///
-/// @param start the level, theme, projector mode and cluster; its window size is ignored
+/// @param start the level, stage, theme, projector mode and cluster; its window size is ignored
 /// @param hidden the [#PARTS] to hide
 /// @param lesson the name or file of a lesson to open; empty for none
 public record WindowPreset(
@@ -38,6 +38,7 @@ public record WindowPreset(
           "undo",
           "redo",
           "architecture",
+          "stage",
           "lessons",
           "startOver",
           "file",
@@ -47,7 +48,7 @@ public record WindowPreset(
 
   /// The [#PARTS] that stored presets may name but that have no toolbar control.
   public static final Set<String> MENU_ONLY =
-      Set.of("topology", "log", "undo", "redo", "architecture");
+      Set.of("topology", "log", "undo", "redo", "architecture", "nodes", "theme", "help");
 
   private static final int MAX_BYTES = 128 * 1024;
 
@@ -101,6 +102,7 @@ public record WindowPreset(
     var begin =
         new LabSettings.Start(
             start.level(),
+            start.stage(),
             start.isDark(),
             start.isProjector(),
             remembered.start().size(),

@@ -18,10 +18,17 @@ class SettingsJsonTest {
             {"start": {"level": "expert", "isDark": "yes", "cluster": {"count": "7"}},
              "looks": {"keys": {"changed": {"PROJECTOR": "K", "UNKNOWN": "J"}}}}
             """);
-    assertThat(settings.start().level()).isEqualTo(DetailLevel.EXPERT);
+    assertThat(settings.start().level()).isEqualTo(DetailLevel.EXPLORE);
     assertThat(settings.start().isDark()).isTrue();
     assertThat(settings.start().cluster().count()).isEqualTo(7);
     assertThat(settings.looks().keys().changed()).isEqualTo(Map.of(KeyCommand.PROJECTOR, "K"));
+  }
+
+  @Test
+  void keyChosenForExpertIsKept() {
+    var settings = SettingsJson.read("{\"keys\": {\"changed\": {\"EXPERT\": \"J\"}}}");
+
+    assertThat(settings.looks().keys().find("J")).contains(KeyCommand.EXPERT);
   }
 
   @ParameterizedTest
