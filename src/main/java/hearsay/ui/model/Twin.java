@@ -216,7 +216,6 @@ public final class Twin implements Comparison, AutoCloseable {
     share(looks.reducedMotionProperty(), appearance.reducedMotionProperty());
     share(looks.scaleProperty(), appearance.scaleProperty());
     share(looks.viewportProperty(), appearance.viewportProperty());
-    share(looks.allMessagesProperty(), appearance.allMessagesProperty());
     looks.windowScaleProperty().bind(appearance.windowScaleProperty());
     share(model.selection().treeShownProperty(), treeShown);
     Bindings.bindContentBidirectional(model.positions(), positions);

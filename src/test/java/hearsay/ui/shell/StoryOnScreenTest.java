@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.steps.StepList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
@@ -90,6 +92,31 @@ class StoryOnScreenTest {
     untilSteps(0);
     untilValues("0", "0", "0");
     lab.until(() -> lab.isShown("#stepRetry"));
+  }
+
+  @Test
+  void nextShowsTheMessageOfAMergeBeforeTheValueChangesAlsoInAReplay() {
+    var seen = new CopyOnWriteArrayList<String>();
+    lab.run(() -> lab.viewModel().storyPlayer().open("n1+1 n1>n2"));
+    lab.untilSnapshot(now -> now.nodes().size() == 2);
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    lab.until(() -> lab.now().node("n1").orElseThrow().state().version().signum() > 0);
+    lab.run(() -> lab.viewModel().pulses().add(now -> seen.add(describe(now.snapshot()))));
+
+    for (int take = 0; take < 2; take++) {
+      lab.until(() -> !lab.viewModel().isBusy() && describe(lab.now()).equals("0 waiting, n2=0"));
+      seen.clear();
+      lab.robot().type(KeyCode.PAGE_DOWN);
+      lab.until(() -> seen.contains("0 waiting, n2=1"));
+
+      assertThat(seen).containsSequence("1 waiting, n2=0", "0 waiting, n2=1");
+      lab.robot().type(KeyCode.PAGE_UP);
+    }
+  }
+
+  private static String describe(ClusterSnapshot now) {
+    var version = now.node("n2").orElseThrow().state().version();
+    return now.waiting().size() + " waiting, n2=" + version;
   }
 
   private void deliver(String message, String to) {

@@ -106,7 +106,7 @@ public record ShownPage(View view) {
   }
 
   /// Whether the lesson asks the user to find a fault and has not been answered yet.
-  boolean isHunt() {
+  public boolean isHunt() {
     return view instanceof View.Playing(var playing, var progress)
         && playing.kind() == Lesson.Kind.HUNT
         && progress.visits().stream()
