@@ -334,8 +334,8 @@ public final class PixelSurface implements Surface {
   }
 
   private int faded(int premultiplied) {
-    return ((premultiplied & EVEN) * alpha >>> 8 & EVEN)
-        | ((premultiplied >>> 8 & EVEN) * alpha & ~EVEN);
+    return (((premultiplied & EVEN) * alpha) >>> 8 & EVEN)
+        | (((premultiplied >>> 8 & EVEN) * alpha) & ~EVEN);
   }
 
   /// Blends `above` over `below` (source-over), two channels at a time, with weights from 0 to 256.
@@ -350,7 +350,7 @@ public final class PixelSurface implements Surface {
   /// Blends a colour into a pixel. `coverage` is the fraction of the pixel that the shape covers,
   /// and is clamped to the range 0 to 1.
   private void blend(int index, int argb, double coverage) {
-    int whole = ((argb >>> 24) + (argb >>> 31)) * alpha >> 8;
+    int whole = (((argb >>> 24) + (argb >>> 31)) * alpha) >> 8;
     int weight = Math.max(0, Math.min(whole, (int) (whole * coverage + 0.5)));
     int rest = 256 - weight;
     int below = pixels[index];
