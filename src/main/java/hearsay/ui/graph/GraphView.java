@@ -97,7 +97,7 @@ public final class GraphView extends Region {
         new LinkMenu(snapshots, model.links(), model.gate(), model.engine(), selectionState);
     var messageCommands = model.links().messages();
     var messageMenu = new MessageMenu(snapshots, messageCommands, selectionState);
-    waiting = new WaitingLayer(messageCommands, messageMenu);
+    waiting = new WaitingLayer(messageCommands, messageMenu, model.animateArrivals());
     camera = new Camera(appearance);
     places = new CardPositions(model.positions(), appearance, camera);
     nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::refresh);
@@ -111,7 +111,7 @@ public final class GraphView extends Region {
             model.timeline(), operations, selectionState, model.lessons(), model.question());
     links = new LinkLayer(pixels, treeDisplay, server);
     sides = new SideLayer(hulls, model.question());
-    messages = new MessageLayer(pixels, treeDisplay, server, waiting);
+    messages = new MessageLayer(pixels, treeDisplay, server, waiting, model::shownMessages);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
@@ -147,6 +147,7 @@ public final class GraphView extends Region {
             appearance.darkProperty(),
             appearance.reducedMotionProperty(),
             appearance.viewportProperty(),
+            appearance.allMessagesProperty(),
             model.selection().treeShownProperty(),
             model.question().openProperty(),
             model.question().statusHiddenProperty(),
@@ -243,7 +244,12 @@ public final class GraphView extends Region {
 
   private void showLegend() {
     var isHidden = model.question().isStateHidden();
-    notes.showLegend(model.timeline().journal(), now.snapshot(), isHidden, server.isVisible());
+    notes.showLegend(
+        model.timeline().journal(),
+        now.snapshot(),
+        model.shownMessages(),
+        isHidden,
+        server.isVisible());
   }
 
   @Override

@@ -77,7 +77,7 @@ public final class LessonFigures extends BorderPane {
 
   private Subscription show(Figure wanted) {
     return switch (wanted) {
-      case GRAPH -> showGraph();
+      case GRAPH, ALL_MESSAGES -> showGraph();
       case ENTRIES -> showGraph().and(showEntries());
       case SPACE_TIME -> StageView.DIAGRAM.override(appearance.stageProperty());
     };

@@ -18,6 +18,7 @@ import hearsay.ui.model.command.PartitionOffers;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
+import hearsay.ui.model.lesson.LessonMessages;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.lesson.ShownPage;
@@ -30,11 +31,16 @@ import hearsay.ui.model.narration.ExternalReports;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
+import hearsay.ui.model.pulse.Approach;
+import hearsay.ui.model.pulse.ArrivalPacer;
 import hearsay.ui.model.pulse.JournalReader;
+import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.PulseRate;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.rule.RuleFiles;
+import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.session.ShownSession;
@@ -55,6 +61,7 @@ import hearsay.ui.model.steps.StoryPlayer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
@@ -104,7 +111,9 @@ public final class LabViewModel implements AutoCloseable {
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
   private final PulseListeners pulses = new PulseListeners();
-  private final PulseRate rate = new PulseRate(System.nanoTime());
+  private final MessageFilter messages;
+  private final ArrivalPacer arrivals = new ArrivalPacer();
+  private final PulseRate rate;
   private final CaptionActions captionActions;
   private final LabSettings loaded;
 
@@ -112,6 +121,7 @@ public final class LabViewModel implements AutoCloseable {
   private LabViewModel lessonOwner = this;
 
   private boolean isMerging;
+  private boolean hasGraph;
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
   public LabViewModel(Engine cluster, LabSettings settings) {
@@ -129,6 +139,8 @@ public final class LabViewModel implements AutoCloseable {
     gate = new CommandGate(running, captions, permissions);
     selection = new SelectionState(timeline::journal, question.openProperty());
     story = new StatusFollower(timeline::journal);
+    messages = new MessageFilter(timeline::journal);
+    rate = new PulseRate(messages, System.nanoTime());
     appearance = new Appearance(settings);
     activity = new UserActivity(settings.activity());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
@@ -188,6 +200,7 @@ public final class LabViewModel implements AutoCloseable {
     lessons.viewProperty().subscribe(this::followLesson);
     // Not only on a change, because the pane of a hidden lesson stays closed when the lesson ends.
     lessons.viewProperty().subscribe(() -> question.follow(lessons));
+    new LessonMessages(lessons.viewProperty(), appearance.allMessagesProperty());
   }
 
   private void announceLessonsAndRules() {
@@ -269,6 +282,10 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Whether a command is still running or its result has not been shown yet.
   public boolean isBusy() {
+    return isWorking() || arrivals.isHolding();
+  }
+
+  private boolean isWorking() {
     return running.isBusy() || rules.isLoading();
   }
 
@@ -402,7 +419,8 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   public RunCommands run() {
-    return new RunCommands(gate, choice, lessons, rules, sessions, this::isBusy, this::resetView);
+    return new RunCommands(
+        gate, choice, lessons, rules, sessions, this::isWorking, this::resetView);
   }
 
   public CaptionActions captionActions() {
@@ -412,6 +430,18 @@ public final class LabViewModel implements AutoCloseable {
   /// Returns the in-process cluster, which must be running. Used by the guided tour and by tests.
   public Cluster cluster() {
     return running.cluster().asCluster();
+  }
+
+  /// Which of the messages that change nothing are drawn in the current frame.
+  public ShownMessages shownMessages() {
+    return messages.shown();
+  }
+
+  /// Called by the graph, which shows waiting messages on their way into their receivers. From then
+  /// on, the views show such an arrival only once the message is there.
+  public Supplier<Approach> animateArrivals() {
+    hasGraph = true;
+    return arrivals::approach;
   }
 
   public PulseListeners pulses() {
@@ -447,7 +477,8 @@ public final class LabViewModel implements AutoCloseable {
   ///    including the lesson, which decides what step 6 hides.
   /// 4. Let the timeline choose the moment to show: live, past or recorded.
   /// 5. Open or close `CommandGate`, and follow the state from which a step would start.
-  /// 6. Update the view models that describe the displayed moment.
+  /// 6. Update the view models that describe the displayed moment, which waits for a message that
+  ///    is still on its way to its receiver.
   /// 7. Notify the views, now that their view models are up to date.
   /// 8. Update the comparison view, which follows the moment displayed in the main view.
   /// 9. Choose the frame rate last, since any earlier step may have started work.
@@ -466,11 +497,18 @@ public final class LabViewModel implements AutoCloseable {
     amnesia.onFrame(basis, reading.fresh());
     links.onFrame(showing);
     steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
-    updateShownParts(showing);
-    pulses.dispatch(showing);
+    var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
+    updateShownParts(paced);
+    pulses.dispatch(paced);
     twin.onFrame(showing, realNanos);
     var isActive = isBusy() || timeline.playingProperty().get();
-    rate.onFrame(showing, isActive, discovery.shownProperty().get(), realNanos);
+    rate.onFrame(paced, isActive, discovery.shownProperty().get(), realNanos);
+  }
+
+  private boolean areArrivalsAnimated() {
+    return hasGraph
+        && appearance.stageProperty().get().hasGraph()
+        && !appearance.reducedMotionProperty().get();
   }
 
   private void collectBackgroundWork() {
@@ -512,6 +550,7 @@ public final class LabViewModel implements AutoCloseable {
     selection.deselectIfAbsent(showing.snapshot());
     operations.onFrame(showing.snapshot());
     hideSolution();
+    filterMessages(showing);
     var status = story.onFrame(showing, audience(showing));
     verdict.onFrame(status, showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
@@ -525,6 +564,21 @@ public final class LabViewModel implements AutoCloseable {
       other.lessonOwner = this;
       other.question.follow(lessons);
     }
+  }
+
+  /// Updates [#shownMessages] for a moment. Each frame does so before the views are notified.
+  public void filterMessages(ShownMoment showing) {
+    var selected = selection.selectionProperty().get();
+    messages.onFrame(
+        showing, messageMode(), selected instanceof Selection.Frame frame ? frame.key() : null);
+  }
+
+  /// Whether routine messages move must not answer a question. A fault hunt needs them all.
+  private MessageFilter.Mode messageMode() {
+    if (appearance.allMessagesProperty().get() || question.isSetupHidden()) {
+      return MessageFilter.Mode.ALL;
+    }
+    return question.isStatusHidden() ? MessageFilter.Mode.NONE : MessageFilter.Mode.CATCHING_UP;
   }
 
   private Audience audience(ShownMoment showing) {
