@@ -8,9 +8,12 @@ import java.util.Locale;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 
-/// Build step that writes the man page and shell completion into a `share` directory.
+/// Build step that writes the man page, the shell completion and the manual's stories into a
+/// `share` directory. It runs in the project's root.
 void main(String[] args) throws IOException {
   var share = Path.of(args[0]);
+  copyStories("lectures", share);
+  copyStories("exercises", share);
   var hearsay = RootCommand.commandLine();
   hearsay.setResourceBundle(new HelpTexts());
   write(
@@ -30,6 +33,15 @@ void main(String[] args) throws IOException {
         """
                 .formatted(hearsay.getCommandSpec().usageMessage().description()[0])
             + help(hearsay));
+  }
+}
+
+/// A teacher opens and edits these files, so the module's resources cannot serve.
+void copyStories(String folder, Path share) throws IOException {
+  try (var stories = Files.newDirectoryStream(Path.of("assets", folder), "*.story")) {
+    for (var story : stories) {
+      write(share.resolve("hearsay", folder).resolve(story.getFileName()), Files.readString(story));
+    }
   }
 }
 

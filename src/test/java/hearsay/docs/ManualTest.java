@@ -49,6 +49,17 @@ class ManualTest {
   }
 
   @Test
+  void readmeEndsWithATableOfAllPages() throws IOException {
+    var readme = ManualPages.read(ManualPages.README);
+    var table = readme.substring(readme.lastIndexOf("\n\n"));
+
+    assertThat(find("]\\(([^)]+)\\)", table))
+        .map(Path::of)
+        .containsExactlyInAnyOrderElementsOf(
+            ManualPages.all().stream().filter(page -> page.startsWith("docs")).toList());
+  }
+
+  @Test
   void readmeIsShort() throws IOException {
     assertThat(find("(\\S+)", ManualPages.read(ManualPages.README))).hasSizeLessThan(1_000);
   }

@@ -1,3 +1,16 @@
 /// The recording file format. Start with [SessionFile]; [StoredNames] lists the JSON names. Input
 /// is untrusted, so reading is bounded and validated.
+///
+/// The fields of an event are the components of its record in `JournalEvent`. [StoredRules] chooses
+/// the format version. These values have a form of their own:
+///
+/// - W and R are text, such as `"2"` or `"majority"`. A request's `amount` is 0 for a read, and
+///   writes with W = 1 have no request events.
+/// - A cart's operation is text such as `"+milk"`, also in the `amount` of `OperationClicked`.
+/// - A cart's state starts with `rule`, and a custom counter's with `history`. The reader tells
+///   them apart by this first field, and never interprets a payload.
+/// - A `Detail` is either a string, which is never translated, or a key with arguments, such as
+///   `["version.old","3","4"]`. Arguments may be nested, and an unknown key is an error.
+/// - The base snapshot lists a link's losses as `[detail, count]` pairs. Versions 1 to 4 used an
+///   object.
 package hearsay.journal.file;

@@ -9,7 +9,10 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.io.IOException;
@@ -19,12 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Follows "A first demo" in the README with the mouse, and checks that it names each control as
-/// the window does.
+/// Follows "A first demo" in the README with the mouse, and checks that each step names exactly the
+/// controls that it needs, as the window does.
 class FirstDemoTest {
   private static final long HOP_NANOS = 100_000_000;
 
@@ -33,86 +35,143 @@ class FirstDemoTest {
       new LabOnScreen(
           new ClusterSettings(5, Rule.PN, Topology.MESH, HOP_NANOS, 1), DetailLevel.LECTURE);
 
-  /// The labels of the controls that the test has used.
+  /// The labels of the controls that the current step has used.
   private final List<String> used = new ArrayList<>();
+
+  private String otherSide = "";
 
   @Test
   void everyStepHasTheResultThatTheReadmePromises() throws IOException {
+    List<Runnable> steps =
+        List.of(
+            this::increment,
+            this::diverge,
+            this::heal,
+            this::loseAnUpdate,
+            this::bringBackAnItem,
+            this::beTheNetwork,
+            this::seeTheCapTheorem);
+    var texts = stepsOfTheReadme();
+    assertThat(texts).hasSameSizeAs(steps);
+
+    for (int index = 0; index < steps.size(); index++) {
+      used.clear();
+      steps.get(index).run();
+      assertThat(namedControls(texts.get(index))).as(texts.get(index)).hasSameElementsAs(used);
+    }
+  }
+
+  private void increment() {
     clickOnCard("plus", "n1");
     untilValues(1, 1);
+  }
 
-    var other = partition();
+  private void diverge() {
+    partition();
     clickOnCard("plus", "n1");
-    clickOnCard("plus", other);
-    clickOnCard("plus", other);
+    clickOnCard("plus", otherSide);
+    clickOnCard("plus", otherSide);
     untilValues(2, 3);
+  }
 
+  private void heal() {
     click("#healAll");
     untilValues(4, 4);
+  }
 
+  private void loseAnUpdate() {
+    use("#rule");
     switchTo(Rule.VERSIONED);
     click("#concurrent");
     lab.untilSnapshot(now -> now.operations().value().intValue() == 2);
     untilValues(1, 1);
+  }
 
+  private void bringBackAnItem() {
     removeMilkDuringAPartition(Rule.SIBLINGS, Set.of(MILK, EGGS));
     removeMilkDuringAPartition(Rule.OR_SET, Set.of(EGGS));
+  }
 
+  private void beTheNetwork() {
     click("#manual");
-    lab.untilSnapshot(now -> now.isManual());
+    lab.untilSnapshot(ClusterSnapshot::isManual);
     clickOnCard("add-bread", "n1");
     lab.click("#waiting-m1-n2");
     lab.untilSnapshot(now -> now.waiting().size() == 1);
-    lab.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
+    click("#stepBack");
     lab.untilSnapshot(now -> now.waiting().size() == 2);
+    click("#stepNext");
+    lab.untilSnapshot(now -> now.waiting().size() == 1);
+  }
 
-    assertThat(namedControls())
-        .isNotEmpty()
-        .allSatisfy(
-            name ->
-                assertThat(used)
-                    .anyMatch(label -> label.equals(name) || label.startsWith(name + " (")));
+  private void seeTheCapTheorem() {
+    var resetAll = SHELL.text("name.resetAll");
+    used.addAll(List.of(SHELL.text("menu.cluster"), resetAll));
+    lab.choose("#menu-cluster", resetAll);
+    lab.untilSnapshot(now -> now.rule() == Rule.PN && now.running().size() == 5);
+    // Reset all has restored the default delay, with which a timeout takes 15 s.
+    lab.run(() -> lab.viewModel().pace().setHopNanos(HOP_NANOS));
+
+    use("#consistency");
+    lab.choose(
+        "#consistency",
+        SHELL.text("consistency.majority", ConsistencyText.sizes(Consistency.MAJORITY, 5)));
+    lab.until(() -> lab.text("#consistency").equals(ConsistencyText.name(Consistency.MAJORITY, 5)));
+    use("#consistency");
+
+    partition();
+    clickOnCard("plus", "n1");
+    clickOnCard("plus", otherSide);
+    lab.untilSnapshot(now -> now.requests().confirmed() == 1 && now.requests().unknown() == 1);
+
+    click("#healAll");
+    untilValues(2, 2);
   }
 
   private void removeMilkDuringAPartition(Rule rule, Set<Item> result) {
     switchTo(rule);
     clickOnCard("add-milk", "n1");
     untilCarts(1, Set.of(MILK));
-    var other = partition();
+    partition();
     clickOnCard("remove-milk", "n1");
-    clickOnCard("add-eggs", other);
+    clickOnCard("add-eggs", otherSide);
     lab.untilSnapshot(now -> now.cartLedger().entries().size() == 3);
     click("#healAll");
     untilCarts(3, result);
   }
 
-  /// Returns the names that the numbered steps set in italics.
-  private static List<String> namedControls() throws IOException {
-    var readme = Files.readString(Path.of("README.md"));
-    var steps = readme.split("## A first demo\\s+", -1)[1].split("\\R\\R", -1)[0];
+  private static List<String> stepsOfTheReadme() throws IOException {
+    var readme = Files.readString(Path.of("README.md")).replace("\r\n", "\n");
+    var list = readme.split("## A first demo\\s+", -1)[1].split("\n\n", -1)[0];
+    return List.of(list.split("\n(?=\\d\\. )", -1));
+  }
+
+  /// Returns the names that a step sets in italics.
+  private static List<String> namedControls(String step) {
     return Pattern.compile("(?<!\\*)\\*([^*\\s][^*]*)\\*(?!\\*)")
-        .matcher(steps)
+        .matcher(step)
         .results()
         .flatMap(name -> Pattern.compile(" → ").splitAsStream(name.group(1)))
         .toList();
   }
 
-  /// Returns a node on the other side from n1.
-  private String partition() {
+  /// Splits the network, and sets [#otherSide] to a node that n1 cannot reach.
+  private void partition() {
     click("#partition");
     click("#halves");
     lab.untilSnapshot(now -> now.groups().size() == 2);
-    return lab.onFx(
-        () ->
-            lab.now().nodes().keySet().stream()
-                .filter(node -> !lab.groupOf("n1").contains(node))
-                .findFirst()
-                .orElseThrow());
+    otherSide =
+        lab.onFx(
+            () ->
+                lab.now().nodes().keySet().stream()
+                    .filter(node -> !lab.groupOf("n1").contains(node))
+                    .findFirst()
+                    .orElseThrow());
   }
 
   private void switchTo(Rule rule) {
     var name = ClusterChoice.name(rule);
-    used.addAll(List.of(lab.onFx(() -> lab.text("#rule")), name));
+    used.add(name);
     lab.choose("#rule", SHELL.text("rule." + rule.keyword(), name));
 
     lab.untilSnapshot(
@@ -123,9 +182,14 @@ class FirstDemoTest {
   }
 
   private void click(String id) {
-    lab.until(() -> lab.isShown(id));
-    used.add(lab.onFx(() -> lab.text(id)));
+    use(id);
     lab.click(id);
+  }
+
+  /// Notes a control's label, without an explanation in parentheses.
+  private void use(String id) {
+    lab.until(() -> lab.isShown(id));
+    used.add(lab.onFx(() -> lab.text(id)).replaceFirst(" \\(.*", ""));
   }
 
   private void clickOnCard(String button, String node) {

@@ -1,0 +1,34 @@
+package hearsay.ui.model.lesson;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Language;
+import hearsay.teach.lesson.file.LessonLibrary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/// Ties the table in `docs/teaching.md` to the course.
+class CourseTableTest {
+  private final LessonLibrary library = LessonLibrary.open();
+
+  @Test
+  void everyUnitHasItsTitleDurationAndLessons() throws IOException {
+    var page = Files.readString(Path.of("docs/teaching.md"));
+
+    assertThat(Course.UNITS).allSatisfy(unit -> assertThat(page).contains(row(unit)));
+  }
+
+  private String row(Course.Unit unit) {
+    var title = Language.inEnglish(unit::heading).replaceFirst("Unit (\\d+):", "$1.");
+    int minutes = unit.lessons().stream().mapToInt(this::minutes).sum();
+    var lessons = unit.lessons().stream().map(id -> "`" + id + "`").collect(joining(", "));
+    return "| %s | %d | %s |".formatted(title, minutes, lessons);
+  }
+
+  private int minutes(String id) {
+    return library.find(id, 1).flatMap(read -> read.lesson()).orElseThrow().minutes();
+  }
+}
