@@ -551,7 +551,7 @@ public final class LabViewModel implements AutoCloseable {
     operations.onFrame(showing.snapshot());
     hideSolution();
     filterMessages(showing);
-    var status = story.onFrame(showing, audience(showing));
+    var status = story.onFrame(showing, audience(showing), messages.shown());
     verdict.onFrame(status, showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
     var wasMerging = isMerging;

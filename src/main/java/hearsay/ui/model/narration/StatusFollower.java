@@ -10,6 +10,8 @@ import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.spread.CostText;
+import hearsay.engine.node.peer.Reception;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +71,16 @@ public final class StatusFollower {
     return onFrame(showing, Audience.VIEWER);
   }
 
-  /// Returns the status to show, which is the previous instance if nothing has changed.
   public Status onFrame(ShownMoment showing, Audience audience) {
+    return onFrame(showing, audience, ShownMessages.ALL);
+  }
+
+  /// Returns the status to show, which is the previous instance if nothing has changed. It explains
+  /// no message that the graph hides.
+  public Status onFrame(ShownMoment showing, Audience audience, ShownMessages messages) {
     var now = showing.snapshot();
     var isChanged = follow(showing);
-    var inTurn = arrivals.onFrame(showing);
+    var inTurn = arrivals.onFrame(showing).filter(it -> isSeen(it, messages));
     var arrival = now.isManual() ? stepArrival : inTurn;
     var millis = showing.wallNanos() / 1_000_000;
     if (audience.isAsked() && (last == null || !last.audience().isAsked())) {
@@ -107,6 +114,12 @@ public final class StatusFollower {
           audience.isStatusHidden() || now.isManual() ? CostText.NONE : CostText.of(spreads, now));
     }
     return status;
+  }
+
+  private static boolean isSeen(Arrival arrival, ShownMessages messages) {
+    var delivery = arrival.delivery();
+    return delivery.reception() != Reception.KNEW
+        || messages.marksEnd(delivery.frame(), delivery.link(), Long.MAX_VALUE);
   }
 
   /// Reads the entries up to the moment shown, and returns whether there were any.

@@ -11,6 +11,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
+import javafx.scene.text.TextBoundsType;
 
 /// Shares the message bar's first row between the headline and the totals, without changing a font.
 /// The least important totals give way first, and then the headline's last clauses move to the
@@ -103,6 +104,7 @@ final class HeadlineRow {
 
   private boolean fits(Label label, String text, double width) {
     var ruler = new Text(text);
+    ruler.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER); // as in a label
     ruler.setFont(label.getFont());
     ruler.setLineSpacing(label.getLineSpacing());
     ruler.setWrappingWidth(Math.max(1, Math.floor(width)));

@@ -60,6 +60,8 @@ class PictureExportTest {
           "tspan",
           "switch",
           "defs",
+          "linearGradient",
+          "stop",
           "clipPath");
 
   private static final Set<String> NUMBERS =
@@ -80,6 +82,7 @@ class PictureExportTest {
           "stroke-width",
           "opacity",
           "fill-opacity",
+          "offset",
           "stroke-opacity");
 
   private static final Set<String> OTHERS =
@@ -99,6 +102,9 @@ class PictureExportTest {
           "stroke-dasharray",
           "stroke-linecap",
           "id",
+          "gradientUnits",
+          "spreadMethod",
+          "stop-color",
           "clip-path");
 
   private final Session session = RecordedStory.session(4);
