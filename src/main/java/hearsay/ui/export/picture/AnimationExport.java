@@ -10,7 +10,6 @@ import hearsay.ui.draw.PngWriter;
 import hearsay.ui.model.history.Playback;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongFunction;
@@ -35,11 +34,7 @@ final class AnimationExport {
   private static final int SAMPLES = 5;
 
   /// The number of levels per channel that [GifPalette] distinguishes.
-  private static final int FADE_STEPS = 32;
-
-  /// How many times each colour of a fading effect is counted when the GIF palette is chosen. The
-  /// repetition gives these colours priority over text colours.
-  private static final int FADE_WEIGHT = 32;
+  private static final int FADE_STEPS = 16;
 
   /// The number of state changes that fit in an animation at the timeline's slow-motion speed.
   private static final int CHANGES_AT_NORMAL_SPEED = 9;
@@ -169,8 +164,7 @@ final class AnimationExport {
       var at = from + (options.to() - from) * i / (SAMPLES - 1);
       samples.add(PngWriter.pixels(FxThread.get(() -> moment.apply(at).snapshot(null))));
     }
-    samples.addAll(Collections.nCopies(FADE_WEIGHT, fades(Palette.of(options.isDark()))));
-    return GifPalette.of(samples);
+    return GifPalette.of(samples, fades(Palette.of(options.isDark())));
   }
 
   /// Generates the colours of fading effects. Few of these colours occur in the sampled frames.

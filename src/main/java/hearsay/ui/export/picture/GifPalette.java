@@ -63,8 +63,13 @@ final class GifPalette {
   }
 
   /// @param pictures frames of opaque ARGB pixels
-  static GifPalette of(List<int[]> pictures) {
-    var areas = areas(pictures);
+  /// @param reserved at most 64 colours to keep exactly, however rare they are in the pictures
+  static GifPalette of(List<int[]> pictures, int... reserved) {
+    var areas =
+        IntStream.concat(Arrays.stream(areas(pictures)), Arrays.stream(reserved))
+            .map(colour -> colour & ~OPAQUE)
+            .distinct()
+            .toArray();
     var boxes = new PriorityQueue<>(Comparator.comparingDouble(CellBox::priority).reversed());
     boxes.add(new CellBox(cells(pictures)));
     while (boxes.size() < MAX_COLOURS - areas.length && boxes.element().cells().size() > 1) {
