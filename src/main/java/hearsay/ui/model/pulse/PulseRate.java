@@ -114,9 +114,12 @@ public final class PulseRate {
             : List.<InFlightMessage>of();
     if (isActive
         || showing.isJump()
-        || showing.fresh().stream().anyMatch(entry -> isSignificant(entry, snapshot))
-        || moving.stream().anyMatch(flight -> isInformative(flight, snapshot))) {
+        || showing.fresh().stream().anyMatch(entry -> isSignificant(entry, snapshot))) {
       markActive(realNanos);
+    } else if (moving.stream().anyMatch(flight -> isInformative(flight, snapshot))) {
+      // Nothing moves after the arrival: a card's light fades in steps that the idle rate shows.
+      activeUntilNanos = Math.max(activeUntilNanos, realNanos + IDLE_MILLIS * 1_000_000L);
+      fadeUntil(realNanos + FADE_NANOS);
     } else if (moving.stream()
         .anyMatch(flight -> !flight.waits() && messages.shown().has(flight))) {
       fadeUntil(realNanos + SHORT_FADE_NANOS);
