@@ -12,6 +12,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.legend.SeenSymbols;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
+import hearsay.ui.model.narration.StatusFollower;
+import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.MessageFilter.Mode;
 import hearsay.ui.model.pulse.ShownMessages;
@@ -47,6 +49,19 @@ class HiddenMessagesTest {
 
     mode = Mode.ALL;
     assertThat(marks()).containsExactly(MessageEffect.Kind.REDUNDANT, MessageEffect.Kind.LOST);
+  }
+
+  @Test
+  void theMessageBarExplainsADuplicateOnlyIfItIsDrawn() {
+    story.click("n1", 1).tell("n1", "n2").tell("n1", "n3").click("n2", 1).tell("n2", "n1");
+    story.tell("n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3")).tell("n1", "n2");
+    drawn();
+    var now = story.snapshot();
+    var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
+    var bar = new StatusFollower(() -> story.spread(1));
+
+    assertThat(bar.onFrame(moment, Audience.VIEWER, ShownMessages.ALL).showsMerge()).isTrue();
+    assertThat(bar.onFrame(moment, Audience.VIEWER, filter.shown()).showsMerge()).isFalse();
   }
 
   @Test
