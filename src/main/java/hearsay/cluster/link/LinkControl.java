@@ -301,19 +301,21 @@ public final class LinkControl implements LinkTable {
     var open = filter(target, faults -> !faults.isSevered());
     cut.keySet().forEach(this::sever);
     cut.keySet().forEach(this::awaitSevered);
-    cut.forEach(this::recordFaults);
-    open.forEach(this::recordFaults);
+    var events = new ArrayList<JournalEvent>();
+    cut.forEach((link, faults) -> events.add(recordFaults(link, faults)));
+    open.forEach((link, faults) -> events.add(recordFaults(link, faults)));
+    journal.appendTogether(events); // so that no view shows half a partition
     open.forEach(this::setIncoming);
     open.forEach(this::setOutgoing);
   }
 
-  private void recordFaults(Link link, LinkFaults faults) {
+  private JournalEvent recordFaults(Link link, LinkFaults faults) {
     if (faults.equals(LinkFaults.NONE)) {
       faulty.remove(link);
     } else {
       faulty.put(link, faults);
     }
-    journal.append(new JournalEvent.LinkFaultsChanged(link, faults));
+    return new JournalEvent.LinkFaultsChanged(link, faults);
   }
 
   private void sever(Link link) {

@@ -315,9 +315,11 @@ final class InferredSteps {
       }
     } else if (!links.faults(link).equals(faults)) {
       long first = Objects.requireNonNullElse(losses.remove(link), entry.position());
-      // A real cluster closes the sockets of all the links of a cut before it journals the first.
+      // A real cluster closes the sockets of all the links of a cut before it journals the first,
+      // but a socket may report that late.
       boolean isNextCut =
           !startUp.isSimulated()
+              && links.canAdd(link.reversed())
               && first < entry.position()
               && last != null
               && first > last.position();

@@ -138,8 +138,10 @@ class StepLogTest {
     }
   }
 
-  @Test
-  void aMessageThatIsLostWhileACutIsJournalledDoesNotSplitIt() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aMessageOrSocketThatIsLostWhileACutIsJournalledDoesNotSplitIt(boolean isMessage)
+      throws IOException {
     try (var cluster = start(Rule.PN, 2, false)) {
       cluster.operate("n1", 1).join();
       var link = new Link("n1", "n2");
@@ -147,7 +149,10 @@ class StepLogTest {
 
       journal.append(new JournalEvent.LinkFaultsChanged(link, LinkFaults.SEVERED));
       journal.append(
-          new JournalEvent.FrameLost(new FrameKey(999, 0, 0), link.reversed(), Detail.of("cut")));
+          isMessage
+              ? new JournalEvent.FrameLost(
+                  new FrameKey(999, 0, 0), link.reversed(), Detail.of("cut"))
+              : new JournalEvent.SocketClosed(link.reversed(), 999, Detail.of("cut")));
       journal.append(new JournalEvent.LinkFaultsChanged(link.reversed(), LinkFaults.SEVERED));
 
       assertThat(notation(asOlderRecording(journal.recordedUntil(journal.end()))))
