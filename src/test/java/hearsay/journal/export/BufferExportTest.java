@@ -36,7 +36,7 @@ class BufferExportTest {
     var journal = record(rule, "n1+10>m1 m1>n2 n1-1>m2 n2-2>m3 m3>n3 m2>n3");
 
     assertThat(text(journal, TextFormat.DOT))
-        .contains("delivery: " + order, "n3\\n" + value + "\\n" + vector)
+        .contains("delivery: " + order, "n3\\n" + value + "\\nD=" + vector)
         .contains("vector=\"%s\", buffer=\"%s\"".formatted(vector, buffer));
     assertThat(text(journal, TextFormat.GRAPHML))
         .contains("<key id=\"vector\"", "<key id=\"buffer\"")

@@ -2,6 +2,7 @@ package hearsay.ui.shell.menu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabOnScreen;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,8 @@ class WindowStateTest {
             {"time":0,"node":"order-processing-service-right","event":"tick"}
             """);
     lab.run(() -> lab.viewModel().sessions().open(file));
+    lab.until(() -> lab.now().isTraced());
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.GRAPH));
     lab.until(() -> lab.isShown("#name-order-processing-service-right"));
 
     assertThat(lab.onFx(() -> lab.stage().getTitle())).contains("orders.jsonl");
