@@ -25,6 +25,7 @@ final class ArrivalLight extends Region {
     setManaged(false);
     setMouseTransparent(true);
     setVisible(false);
+    Styles.keepAsBitmapInWindow(this); // only its opacity changes from step to step
   }
 
   /// @param light null to turn the light off
