@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
+import hearsay.ui.Clipped;
 import hearsay.ui.model.format.CurrentLanguage;
 import hearsay.ui.model.setup.TwinVariant;
 import java.util.List;
@@ -56,7 +57,8 @@ class MessageBarOnScreenTest {
     lab.until(() -> model.verdict().verdictProperty().get().text().contains("n1"));
 
     assertThat(sizes()).isEqualTo(sizes);
-    lab.until(() -> !label("#words").isTextTruncated() && !label("#totals").isTextTruncated());
+    assertThat(lab.onFx(() -> Clipped.in(lab.stage().getScene().getRoot())))
+        .noneMatch(text -> text.contains("verdict-words") || text.contains("verdict-totals"));
     assertThat(lab.onFx(() -> label("#words").getFont().getSize()))
         .isGreaterThan(lab.onFx(() -> label("#detail").getFont().getSize()));
     assertThat(lab.onFx(() -> lab.text("#words") + lab.text("#detail"))).contains("n1");
