@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.LatestUpdates;
 import hearsay.journal.analysis.ManualStep;
@@ -10,7 +11,6 @@ import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.spread.CostText;
-import hearsay.engine.node.peer.Reception;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
