@@ -23,6 +23,13 @@ final class DirtyRuns {
     runs[pixel >> RUN_BITS] = PAINTED;
   }
 
+  /// Marks the pixels from `from` to `to` (exclusive).
+  void markPainted(int from, int to) {
+    if (from < to) {
+      Arrays.fill(runs, from >> RUN_BITS, ((to - 1) >> RUN_BITS) + 1, PAINTED);
+    }
+  }
+
   /// Whether anything was painted in the run that contains this pixel.
   boolean isPainted(int pixel) {
     return runs[pixel >> RUN_BITS] == PAINTED;

@@ -159,9 +159,15 @@ public final class PixelSurface implements Surface {
   public void arrowhead(double x, double y, double dx, double dy, double halfWidth, int argb) {
     var length = Math.hypot(dx, dy);
     var side = Math.hypot(length, halfWidth);
-    for (int py = top((y - side) * scale); py < bottom((y + side) * scale); py++) {
+    // Half the base's extent along each axis. The margins hold the anti-aliased corners.
+    var baseX = Math.abs(dy) * halfWidth / length;
+    var baseY = Math.abs(dx) * halfWidth / length;
+    var fromPx = left((x + Math.min(-baseX, dx)) * scale - 2);
+    var toPx = right((x + Math.max(baseX, dx)) * scale + 2);
+    var toPy = bottom((y + Math.max(baseY, dy)) * scale + 2);
+    for (int py = top((y + Math.min(-baseY, dy)) * scale - 2); py < toPy; py++) {
       var fromY = (py + 0.5) / scale - y;
-      for (int px = left((x - side) * scale); px < right((x + side) * scale); px++) {
+      for (int px = fromPx; px < toPx; px++) {
         var fromX = (px + 0.5) / scale - x;
         var along = (fromX * dx + fromY * dy) / length;
         var across = Math.abs(fromX * dy - fromY * dx) / length;
@@ -192,12 +198,16 @@ public final class PixelSurface implements Surface {
     for (int py = top(cy - innerY - outer), end = bottom(cy + innerY + outer); py < end; py++) {
       var dy = Math.abs(py + 0.5 - cy) - innerY;
       var reach = innerX + halfChord(outer, dy);
-      // Half the width of the unpainted interior in this row.
-      var free = thickness > 0 && dy < clear ? innerX + halfChord(clear, dy) : 0;
+      // Half the width of the interior in this row, which needs no anti-aliasing.
+      var free = dy < clear ? innerX + halfChord(clear, dy) : 0;
       int gap = free > 1 ? left(cx - free) : -1;
       for (int px = left(cx - reach), endX = right(cx + reach); px < endX; px++) {
         if (px == gap && left(cx + free) > px) {
-          px = left(cx + free) - 1;
+          var after = Math.min(width, left(cx + free));
+          if (thickness <= 0) {
+            span(py * width + px, py * width + after, argb);
+          }
+          px = after - 1;
           continue;
         }
         var dx = Math.abs(px + 0.5 - cx) - innerX;
@@ -276,8 +286,18 @@ public final class PixelSurface implements Surface {
     var toX = Math.clamp(Math.max(Math.round((x + fillWidth) * scale), fromX + 1L), 0, width);
     var toY = Math.clamp(Math.max(Math.round((y + fillHeight) * scale), fromY + 1L), 0, height);
     for (var py = fromY; py < toY; py++) {
-      for (var px = fromX; px < toX; px++) {
-        blend(py * width + px, argb, 1);
+      span(py * width + fromX, py * width + toX, argb);
+    }
+  }
+
+  /// Covers the pixels from `from` to `to` (exclusive) completely.
+  private void span(int from, int to, int argb) {
+    if (argb >>> 24 == 0xFF && alpha == 256) {
+      Arrays.fill(pixels, from, to, argb);
+      dirtyRuns.markPainted(from, to);
+    } else {
+      for (var index = from; index < to; index++) {
+        blend(index, argb, 1);
       }
     }
   }

@@ -126,6 +126,8 @@ final class BroadcastTreeDisplay {
         isSlowMotion()
             ? without(MessageEffect.Kind.FLASH, without(MessageEffect.Kind.REDUNDANT, marks))
             : marks;
+    // The colour of a halo would tell whose update has arrived.
+    seen = question.isStateHidden() ? without(MessageEffect.Kind.APPLIED, seen) : seen;
     return flights.isBeforeFirstUpdate() && lessons.isHunt()
         ? without(MessageEffect.Kind.LOST, seen)
         : seen;

@@ -15,7 +15,6 @@ import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.layout.Camera;
 import hearsay.ui.graph.link.LinkMenu;
-import hearsay.ui.graph.model.Arrivals;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
@@ -40,7 +39,6 @@ final class CardLayer {
   final AnswerPane answers;
   final NameTags tags;
 
-  private final Arrivals arrivals = new Arrivals();
   private Lag lag = Lag.NONE;
 
   /// @param refresh calls [#show] with the current arguments
@@ -111,13 +109,6 @@ final class CardLayer {
         card,
         dragArea);
     return card;
-  }
-
-  /// Lights up the cards at which updates arrive. Call it for every frame, after [#show].
-  void animate(ShownMoment now) {
-    var lights = arrivals.lights(now, model.appearance().reducedMotionProperty().get());
-    // The colour of a light would tell whose update has arrived.
-    cards.showArrivals(model.question().isStateHidden() ? Map.of() : lights);
   }
 
   /// Which nodes are behind is hidden with the status, because it would give the answer away.

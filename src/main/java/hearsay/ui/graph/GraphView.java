@@ -233,7 +233,6 @@ public final class GraphView extends Region {
     } else if (before.position() != next.position()) {
       showLegend();
     }
-    nodes.animate(showing);
     paintMessages();
   }
 
@@ -359,7 +358,9 @@ public final class GraphView extends Region {
         Stream.of(sides.labelBounds(), server.taken(), waiting.boxes())
             .<Box>flatMap(Collection::stream)
             .toList();
-    messages.paint(now, links.frame(), highlights, taken);
+    var landing = messages.paint(now, links.frame(), highlights, taken);
+    nodes.cards.enlargeChanges(
+        model.appearance().reducedMotionProperty().get() ? Set.of() : landing);
     linkGestures.dotsMoved();
   }
 

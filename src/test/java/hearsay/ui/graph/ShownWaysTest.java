@@ -61,7 +61,14 @@ class ShownWaysTest {
     var lost =
         List.of(
             new MessageEffect(
-                MessageEffect.Kind.LOST, new Link("n1", "n2"), MessageShape.DIGEST, 1, "", 0, 0));
+                MessageEffect.Kind.LOST,
+                new Link("n1", "n2"),
+                MessageShape.DIGEST,
+                1,
+                "",
+                0,
+                0,
+                0));
     var ways = shownWays();
     assertThat(ways.visibleEffects(lost, FlightTable.of(now(), plan(), ShownMessages.ALL)))
         .isEqualTo(lost);

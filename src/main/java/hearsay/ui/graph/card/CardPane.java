@@ -5,7 +5,6 @@ import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.layout.Camera;
-import hearsay.ui.graph.model.Arrivals;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.OperationCommands;
@@ -115,9 +114,9 @@ public final class CardPane extends Pane {
     show();
   }
 
-  /// Lights up the cards at which an update has just arrived, and no others.
-  public void showArrivals(Map<String, Arrivals.Light> lights) {
-    cards.forEach((name, card) -> card.showArrival(lights.get(name)));
+  /// Enlarges the changed entries on the cards of these nodes, and on no others.
+  public void enlargeChanges(Set<String> nodes) {
+    cards.forEach((name, card) -> card.enlargeChanges(nodes.contains(name)));
   }
 
   public void fade(double opacity) {

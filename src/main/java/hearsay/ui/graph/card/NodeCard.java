@@ -8,7 +8,6 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.model.Arrivals;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.CardMetrics;
@@ -22,6 +21,7 @@ import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -57,7 +57,6 @@ public final class NodeCard extends Region {
   private final Runnable open;
   private final Label line = Styles.styled(new Label(), "happening");
   private final CardBadges badges;
-  private final ArrivalLight arrival;
   private final Region timer = Styles.styled(new Region(), "timer");
   private final Region timeLeft = Styles.styled(new Region(), "time-left");
   private final Region highlight = Styles.styled(new Region(), "light");
@@ -67,6 +66,7 @@ public final class NodeCard extends Region {
   private @Nullable CardModel shown;
   private @Nullable CardMetrics metrics;
 
+  private Set<Node> enlarged = Set.of();
   private boolean needsCss = true;
 
   /// The locale in which the card's content was built, used to detect a language change.
@@ -99,13 +99,12 @@ public final class NodeCard extends Region {
     line.setId("happening-" + name);
     timeLeft.setId("time-left-" + name);
     badges = new CardBadges(name);
-    arrival = new ArrivalLight(name);
     highlightBadge.setId("light-" + name);
     for (var decoration : List.of(line, badges, timer, timeLeft, highlight, highlightBadge)) {
       decoration.setManaged(false);
       decoration.setMouseTransparent(true);
     }
-    getChildren().addAll(arrival, highlight, timer, timeLeft, line, badges, highlightBadge);
+    getChildren().addAll(highlight, timer, timeLeft, line, badges, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
   }
 
@@ -248,9 +247,19 @@ public final class NodeCard extends Region {
     timeLeft.setVisible(timer.isVisible());
   }
 
-  /// @param light null if no update has just arrived
-  void showArrival(Arrivals.@Nullable Light light) {
-    arrival.show(light, this);
+  void enlargeChanges(boolean isEnlarged) {
+    if (isEnlarged == enlarged.isEmpty()) {
+      scaleEnlarged(1);
+      enlarged = isEnlarged ? lookupAll(":changed") : Set.of();
+      scaleEnlarged(1.25);
+    }
+  }
+
+  private void scaleEnlarged(double factor) {
+    for (var entry : enlarged) {
+      entry.setScaleX(factor);
+      entry.setScaleY(factor);
+    }
   }
 
   private void showHighlight(CardHighlight lit, boolean isDot) {
@@ -300,7 +309,6 @@ public final class NodeCard extends Region {
       center(line, getHeight(), 0.2);
       layOutTimer(shown.timeLeft(), em);
     }
-    arrival.resizeRelocate(0, 0, getWidth(), getHeight());
     var edge = 0.28 * em;
     highlight.resizeRelocate(-edge, -edge, getWidth() + 2 * edge, getHeight() + 2 * edge);
     if (highlightBadge.isVisible()) {

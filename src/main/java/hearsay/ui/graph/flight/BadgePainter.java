@@ -179,10 +179,14 @@ public final class BadgePainter {
   }
 
   static int argb(Cell cell, Palette palette) {
-    return switch (cell.colour()) {
+    return argb(cell.colour(), palette);
+  }
+
+  static int argb(int colour, Palette palette) {
+    return switch (colour) {
       case Cell.EMPTY, Cell.NEUTRAL -> palette.ink();
       case Cell.REPLY -> palette.good();
-      default -> palette.node(cell.colour());
+      default -> palette.node(colour);
     };
   }
 

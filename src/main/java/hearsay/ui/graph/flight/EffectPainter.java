@@ -20,9 +20,13 @@ final class EffectPainter {
   /// The card width, in pixels, below which the pulse around an updated card is scaled down.
   private static final double FULL_PULSE = 36;
 
+  /// A halo fades in steps, because JavaFX redraws the card above it at each change.
+  private static final int HALO_STEPS = 6;
+
   private final Palette palette;
   private final MessagePainter dots;
   private final double corner;
+  private final double halo;
   private final CardSize cardSize;
   private final boolean isMotionReduced;
 
@@ -31,6 +35,7 @@ final class EffectPainter {
     this.palette = palette;
     this.dots = dots;
     this.corner = corner(metrics);
+    this.halo = 0.75 * metrics.em();
     this.cardSize = metrics.size();
     this.isMotionReduced = isMotionReduced;
   }
@@ -55,7 +60,7 @@ final class EffectPainter {
   private void paint(Surface surface, MessageEffect effect, Box from, Box to, double age) {
     var segment = Segment.between(from, to);
     switch (effect.kind()) {
-      case APPLIED -> pulse(surface, to, age);
+      case APPLIED -> light(surface, to, BadgePainter.argb(effect.colour(), palette), age);
       case REDUNDANT, DISCARDED -> unchanged(surface, effect.shape(), segment, age);
       case BUFFERED -> dots.paintBuffered(surface, end(segment), fading(age));
       case LOST ->
@@ -65,10 +70,21 @@ final class EffectPainter {
     }
   }
 
-  private void pulse(Surface surface, Box card, double age) {
-    if (cardSize == CardSize.FULL) {
-      return;
+  private void light(Surface surface, Box card, int argb, double age) {
+    if (cardSize == CardSize.DOT) {
+      pulse(surface, card, argb, age);
+    } else {
+      var opacity = isMotionReduced ? 1 : Math.ceil(HALO_STEPS * (1 - age)) / HALO_STEPS;
+      BadgePainter.box(
+          surface,
+          card.grown(halo / 2 - 1),
+          corner + halo / 2,
+          halo,
+          Argb.faded(argb, 0.8 * opacity));
     }
+  }
+
+  private void pulse(Surface surface, Box card, int argb, double age) {
     // Keep the pulse of a small disc clear of its neighbours.
     var part = Math.min(1, card.width() / FULL_PULSE);
     var grown = part * (isMotionReduced ? 5 : 4 + 12 * Math.sqrt(age));
@@ -79,7 +95,7 @@ final class EffectPainter {
         card.height() / 2 + grown,
         corner + grown,
         Math.max(1, part * (isMotionReduced ? 3 : 4 * (1 - age) + 1)),
-        Argb.faded(palette.ink(), isMotionReduced ? 0.9 : 1 - age * age));
+        Argb.faded(argb, isMotionReduced ? 0.9 : 1 - age * age));
   }
 
   private void unchanged(Surface surface, MessageShape kind, Segment segment, double age) {

@@ -6,6 +6,7 @@ import hearsay.journal.event.Link;
 ///
 /// @param fraction how far the message travelled along its link, from 0 to 1
 /// @param text the reason for the loss or rejection; may be empty
+/// @param colour the colour of the node whose update has arrived, as a `Cell` names it
 /// @param startNanos the epoch time of the journal entry that caused the animation
 /// @param position the journal position of that entry
 public record MessageEffect(
@@ -14,11 +15,12 @@ public record MessageEffect(
     MessageShape shape,
     double fraction,
     String text,
+    int colour,
     long startNanos,
     long position) {
   /// The outcome of a message, with the duration of its animation.
   public enum Kind {
-    /// A pulse around a small card or disc whose state changed. Full cards highlight their entries.
+    /// A halo around a card whose state changed, or a pulse around a disc.
     APPLIED(700),
     /// A fading equals sign at the receiver's card, shown when a message is redundant.
     REDUNDANT(600),
@@ -43,6 +45,12 @@ public record MessageEffect(
   /// The progress of the animation, from 0 to 1.
   double age(long realNanos) {
     return Math.max(0, Math.min(1, (double) (realNanos - startNanos) / kind.durationNanos));
+  }
+
+  /// Whether the receiver's changed entries are enlarged. They are not at first, because history
+  /// can stop there, and they have only one other size, because each costs a new image of the card.
+  public boolean isLanding(long realNanos) {
+    return kind == Kind.APPLIED && age(realNanos) > 0.1 && age(realNanos) < 0.5;
   }
 
   boolean isOver(long realNanos) {

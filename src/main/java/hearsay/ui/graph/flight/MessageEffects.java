@@ -2,7 +2,9 @@ package hearsay.ui.graph.flight;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.PrintedText;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -47,7 +49,7 @@ public final class MessageEffects {
 
   private record MergeKey(MessageEffect.Kind kind, String from, String to, long slot) {
     static MergeKey of(MessageEffect effect) {
-      // A card's pulse looks the same for every sender.
+      // One halo is enough for several senders.
       var from = effect.kind() == MessageEffect.Kind.APPLIED ? "" : effect.link().from();
       return new MergeKey(
           effect.kind(), from, effect.link().to(), effect.startNanos() / MERGE_WINDOW_NANOS);
@@ -128,7 +130,7 @@ public final class MessageEffects {
     if (changesState(frame)
         && entry.atNanos() - (flight == null ? sent.atNanos() : flight.sentAtNanos())
             < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
-      addArrival(MessageEffect.Kind.FLASH, frame.link(), shape, "", entry);
+      addArrival(MessageEffect.Kind.FLASH, frame.link(), shape, "", Cell.NEUTRAL, entry);
     }
     // An older version is routine gossip, unlike a conflict between equal versions.
     var kind = frame.reason().hasKey("version.old") ? MessageEffect.Kind.REDUNDANT : kind(frame);
@@ -142,12 +144,26 @@ public final class MessageEffects {
       var sentPosition = flight == null ? sent.position() : flight.position();
       routines.put(entry.position(), new Routine(frame.frame(), sentPosition));
     }
-    addArrival(kind, frame.link(), shape, isDiscarded ? BADGES.get("discarded") : text, entry);
+    var hasColour =
+        kind == MessageEffect.Kind.APPLIED && at.nodes().size() <= Replicas.MAX_BAR_NODES;
+    var label = isDiscarded ? BADGES.get("discarded") : text;
+    addArrival(kind, frame.link(), shape, label, hasColour ? colour(frame) : Cell.NEUTRAL, entry);
+  }
+
+  /// A state without a history does not name its authors, so its sender stands in for them.
+  private static int colour(JournalEvent.FrameDelivered arrival) {
+    var news = arrival.after().history().deltaSince(arrival.before().history());
+    return Replicas.colour(news.isEmpty() ? arrival.link().from() : news.actorAt(0).name());
   }
 
   private void addArrival(
-      MessageEffect.Kind kind, Link link, MessageShape shape, String text, JournalEntry entry) {
-    add(new MessageEffect(kind, link, shape, 1, text, startNanos(entry), entry.position()));
+      MessageEffect.Kind kind,
+      Link link,
+      MessageShape shape,
+      String text,
+      int colour,
+      JournalEntry entry) {
+    add(new MessageEffect(kind, link, shape, 1, text, colour, startNanos(entry), entry.position()));
   }
 
   private static MessageEffect.Kind kind(JournalEvent.FrameDelivered frame) {
@@ -181,6 +197,7 @@ public final class MessageEffects {
             shape,
             fraction,
             lost.reason().text(),
+            Cell.NEUTRAL,
             startNanos(entry),
             entry.position()));
   }

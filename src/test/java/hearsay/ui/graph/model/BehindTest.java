@@ -7,14 +7,11 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Mark;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.story.Stories;
-import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,43 +58,6 @@ class BehindTest {
         .map(slot -> slot.item().keyword())
         .containsExactly("eggs");
     assertThat(card.accessibleText()).contains(STATE.get("missing", "n1"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, 6", "true, 1"})
-  void onlyAnArrivalThatChangesACardLightsItUpAndTheLightGoesOut(boolean isStill, int steps)
-      throws Exception {
-    var journal = Stories.record(Rule.PN, "nodes 3; n2+1>m1 m1>n3 m1>n3").journal();
-    var frames =
-        journal.read(0, Integer.MAX_VALUE).stream()
-            .filter(entry -> entry.event() instanceof JournalEvent.FrameDelivered)
-            .toList();
-    var now = journal.latest();
-    long start = frames.getFirst().wallMillis() * 1_000_000;
-    var arrivals = new Arrivals();
-
-    var lights =
-        LongStream.range(0, 20)
-            .mapToObj(
-                i ->
-                    new ShownMoment(
-                        now,
-                        now,
-                        i == 0 ? frames : List.of(),
-                        false,
-                        true,
-                        0,
-                        start + i * 50_000_000))
-            .map(moment -> arrivals.lights(moment, isStill))
-            .distinct()
-            .toList();
-
-    assertThat(lights)
-        .hasSize(steps + 1)
-        .startsWith(Map.of("n3", new Arrivals.Light(1, 0)))
-        .endsWith(Map.of());
-    var duplicate = new ShownMoment(now, now, List.of(frames.getLast()), true, true, 0, start);
-    assertThat(arrivals.lights(duplicate, isStill)).isEmpty();
   }
 
   @Test
