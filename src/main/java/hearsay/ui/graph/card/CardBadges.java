@@ -8,7 +8,8 @@ import hearsay.ui.graph.style.Styles;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/// The badges on a card's top edge: its most urgent notice, and how far it is behind.
+/// The badge on a card's top edge: its most urgent notice, or else how far it is behind. Both would
+/// be wider than the card, and the striped frame shows that a card with a notice is behind.
 final class CardBadges extends HBox {
   private final Label notice = Styles.styled(new Label(), "badge");
   private final Label behind = Styles.styled(new Label(), "behind-tag");
@@ -24,7 +25,7 @@ final class CardBadges extends HBox {
   void show(CardModel model, CardSize size) {
     notice.setText(notice(model, size));
     // Small cards stand so close that a lasting badge would hit the request of the card above.
-    behind.setText(size == CardSize.FULL ? model.behindText() : "");
+    behind.setText(size == CardSize.FULL && notice.getText().isEmpty() ? model.behindText() : "");
     Visibility.set(notice, !notice.getText().isEmpty());
     Visibility.set(behind, !behind.getText().isEmpty());
     setVisible(notice.isVisible() || behind.isVisible());

@@ -124,6 +124,7 @@ public final class HullLayout {
     }
     var outlines = outlines(groups, plan);
     var taken = new ArrayList<>(around.notes());
+    taken.addAll(plan.badges());
     var hulls = new ArrayList<Hull>();
     var edge = around.area().grown(areAllVisible(around) ? -EDGE : BEYOND);
     outlines.forEach(

@@ -3,6 +3,7 @@ package hearsay.ui.graph.model;
 import hearsay.ui.graph.geometry.Box;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ public record CardPlan(
     CollapsedNodes collapsed,
     CardMetrics collapsedMetrics) {
   public static final CardPlan EMPTY = new CardPlan(CardMetrics.full(16), Map.of());
+
+  private static final double BADGE_WIDTH_EM = 6;
+  private static final double BADGE_HEIGHT_EM = 1;
 
   public CardPlan(CardMetrics metrics, Map<String, Box> boxes) {
     this(metrics, boxes, CollapsedNodes.NONE, metrics);
@@ -42,6 +46,16 @@ public record CardPlan(
       throw new IllegalArgumentException(node + " is not in the layout");
     }
     return box;
+  }
+
+  /// The room above each full card that a badge such as "2 behind" may take.
+  public List<Box> badges() {
+    var width = BADGE_WIDTH_EM * metrics.em();
+    var height = BADGE_HEIGHT_EM * metrics.em();
+    return boxes.values().stream()
+        .filter(_ -> metrics.size() == CardSize.FULL)
+        .map(card -> new Box(card.center().x() - width / 2, card.y() - height, width, height))
+        .toList();
   }
 
   /// A copy snapped to whole pixels, so that text and edges are sharp.

@@ -32,6 +32,10 @@ final class ChipLayout {
   private final ChipPlan.Room room;
   private final double em;
   private final List<Box> cards;
+
+  /// The cards and their badges.
+  private final List<Box> obstacles;
+
   private final Box usual;
   private final Map<Chip.Id, Place> places = new LinkedHashMap<>();
 
@@ -40,6 +44,7 @@ final class ChipLayout {
     this.usual = usual;
     em = room.em();
     cards = List.copyOf(room.cards().boxes().values());
+    obstacles = Stream.concat(cards.stream(), room.cards().badges().stream()).toList();
   }
 
   /// Returns the centres of the messages that still wait. Those beyond the capacity of their link
@@ -68,7 +73,7 @@ final class ChipLayout {
     var clear = clearOfCards(link, compact);
     return Stream.concat(slots(link, compact, clear).stream(), clear.stream())
         .map(center -> at(center, compact, link))
-        .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), cards))
+        .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), obstacles))
         .findFirst()
         .or(() -> newestOnSameLink(id))
         .or(() -> beside(link, compact, taken))
@@ -84,7 +89,7 @@ final class ChipLayout {
     var steps = (int) (link.length() / (STEP_EMS * em));
     return IntStream.range(1, steps)
         .mapToObj(step -> link.at(1 - (double) step / steps))
-        .filter(center -> isFree(at(center, size, link).footprint(), cards))
+        .filter(center -> isFree(at(center, size, link).footprint(), obstacles))
         .toList();
   }
 
@@ -146,7 +151,7 @@ final class ChipLayout {
     }
     return candidates.stream()
         .filter(place -> room.area().contains(place.footprint()))
-        .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), cards))
+        .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), obstacles))
         .findFirst();
   }
 

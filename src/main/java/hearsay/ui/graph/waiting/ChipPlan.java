@@ -88,6 +88,7 @@ final class ChipPlan {
       return compact;
     }
     var taken = new ArrayList<>(room.cards().boxes().values());
+    taken.addAll(room.cards().badges());
     others.forEach(other -> taken.addAll(other.covered()));
     var brief = MessageContent.of(compact.message().message(), replicas, MAX_BRIEF_CELLS);
     var smaller = Math.rint(Math.max(SMALLEST_EM, SCALE * room.em()));

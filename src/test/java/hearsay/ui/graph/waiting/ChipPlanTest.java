@@ -140,6 +140,7 @@ class ChipPlanTest {
 
   private static void assertNothingCovered(List<Chip> chips, ChipPlan.Room room) {
     var taken = new ArrayList<>(room.cards().boxes().values());
+    taken.addAll(room.cards().badges());
     for (var chip : chips) {
       assertThat(room.area().contains(chip.box())).isTrue();
       assertThat(chip.box().overlapArea(taken))
