@@ -109,7 +109,7 @@ class ArchitectureTest {
   private static final String LAB =
       "base.contract engine.crdt engine.protocol engine.node engine.fault base.text base.file"
           + " base.concurrent journal cluster story teach.lesson verify.simulation teach.vote"
-          + " teach.classroom base.platform";
+          + " teach.classroom teach.practice base.platform";
   private static final String VIEW = LAB + " ui.model ui.draw ui.control";
 
   static Stream<Room> rooms() {
@@ -173,6 +173,8 @@ class ArchitectureTest {
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
                 + " base.concurrent journal cluster story verify.simulation verify.rule"
                 + " engine.node.quorum"),
+        Room.of(
+            "teach.practice", "base engine.crdt engine.rule journal cluster story teach.lesson"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model"),
@@ -184,12 +186,14 @@ class ArchitectureTest {
         Room.of("ui.faults", VIEW),
         Room.of("ui.lesson", VIEW),
         Room.of("ui.export.picture", VIEW + " ui.graph ui.spacetime"),
+        Room.of("ui.practice", VIEW + " ui.spacetime"),
+        Room.of("ui.export.sheet", VIEW + " ui.spacetime ui.export.picture"),
         Room.of("ui.export.page", VIEW + " ui.graph"),
         Room.of(
             "ui.shell",
             VIEW
                 + " ui.graph ui.spacetime ui.chart ui.inspector ui.timeline ui.faults"
-                + " ui.lesson ui.export.picture ui.export.page"),
+                + " ui.lesson ui.practice ui.export.picture ui.export.page"),
         Room.of(
             "ui.tour",
             VIEW + " ui.shell ui.graph ui.spacetime ui.inspector ui.timeline ui.export.picture"));

@@ -12,5 +12,9 @@ public enum EventLabels {
   /// The rows of the node's card, such as entries, siblings, dots or the buffer.
   DETAIL,
   /// An empty box for a student's answer, large enough for a vector.
-  BOXES
+  BOXES;
+
+  public boolean isClock() {
+    return this == LAMPORT || this == VECTOR;
+  }
 }

@@ -25,15 +25,20 @@ public final class LogicalClocks {
 
   /// Counts an event, given the times that these clocks gave the sends of what it receives.
   public Tick tick(String node, List<Timestamp> received) {
+    return advance(node, received, after(node, now(node), received));
+  }
+
+  /// Returns the time of an event that follows the time `before` on its node. It moves no clock.
+  public Timestamp after(String node, Timestamp before, List<Timestamp> received) {
     int own = index(node);
-    var counts = Arrays.copyOf(now(node).counts, indexes.size());
+    var counts = Arrays.copyOf(before.counts, indexes.size());
     for (var message : received) {
       for (int i = 0; i < message.counts.length; i++) {
         counts[i] = Math.max(counts[i], message.counts[i]);
       }
     }
     counts[own]++;
-    return advance(node, received, counts);
+    return stamp(before, received, counts);
   }
 
   /// Counts an event whose vector is given, as in an imported trace.
@@ -41,7 +46,7 @@ public final class LogicalClocks {
     vector.keySet().forEach(this::index);
     var counts = new long[indexes.size()];
     vector.forEach((other, count) -> counts[index(other)] = count);
-    return advance(node, received, counts);
+    return advance(node, received, stamp(now(node), received, counts));
   }
 
   /// Sets a node's clocks back to before an event, so that it can be counted again.
@@ -49,13 +54,16 @@ public final class LogicalClocks {
     latest.put(tick.node(), tick.before());
   }
 
-  private Tick advance(String node, List<Timestamp> received, long[] counts) {
-    var before = now(node);
+  private Timestamp stamp(Timestamp before, List<Timestamp> received, long[] counts) {
     long lamport = before.lamport();
     for (var message : received) {
       lamport = Math.max(lamport, message.lamport());
     }
-    var time = new Timestamp(lamport + 1, counts, indexes);
+    return new Timestamp(lamport + 1, counts, indexes);
+  }
+
+  private Tick advance(String node, List<Timestamp> received, Timestamp time) {
+    var before = now(node);
     latest.put(node, time);
     return new Tick(node, before, received, time);
   }

@@ -1,7 +1,10 @@
 package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.analysis.EventLabels;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,6 +18,18 @@ public record Expression(String text, Term term) {
 
   /// The condition that every update has been delivered to all reachable nodes.
   public static final Expression SETTLED = parse("settled");
+
+  private static final Map<ClusterFunction, EventLabels> LABELS =
+      Map.of(
+          ClusterFunction.LAMPORT, EventLabels.LAMPORT,
+          ClusterFunction.VECTOR_TIME, EventLabels.VECTOR,
+          ClusterFunction.VERSIONS, EventLabels.VERSION,
+          ClusterFunction.DELIVERED, EventLabels.VERSION,
+          ClusterFunction.VALUE, EventLabels.STATE,
+          ClusterFunction.CART_OF, EventLabels.STATE);
+
+  /// The label of a node's latest event on the space–time diagram.
+  public record Label(EventLabels kind, String node) {}
 
   /// Parses an expression, or throws a [hearsay.story.syntax.SyntaxException].
   public static Expression parse(String text) {
@@ -55,6 +70,16 @@ public record Expression(String text, Term term) {
   /// Whether the expression has the same value in every cluster state.
   public boolean isConstant() {
     return term.isConstant();
+  }
+
+  /// Returns the label that the expression asks for, if it is a call such as `vector(n3)`.
+  public Optional<Label> label() {
+    if (!(term instanceof Term.Call(var function, var arguments))
+        || arguments.size() != 1
+        || !(arguments.getFirst() instanceof Term.Constant(Value.Node(var node)))) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(LABELS.get(function)).map(kind -> new Label(kind, node));
   }
 
   public Set<String> nodes() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 ///
 /// @param options the option texts of a multiple-choice or ordering question
 /// @param vectorSize the number of entries that an answer to a vector question must have
-record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize) {
+public record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize) {
   private static final Pattern REMARK =
       Pattern.compile(
           "(?iu)\\s{2,}|\\t|\\s(?:\\(|#|//|-+\\s)|[.;]\\s(?=\\p{L}{2})"
@@ -66,8 +66,15 @@ record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize) {
         question.form(), question.options().stream().map(Page.Option::text).toList(), vectorSize);
   }
 
+  /// Returns the parser for answers of the same kind as a number, a cart or a vector.
+  public static TypedAnswer like(Value example) {
+    return example instanceof Value.Vector(var entries)
+        ? new TypedAnswer(Form.VECTOR, List.of(), entries.size())
+        : new TypedAnswer(example instanceof Value.Cart ? Form.CART : Form.NUMBER, List.of(), 0);
+  }
+
   /// Parses an answer, ignoring a trailing remark. Returns empty for invalid or ambiguous input.
-  Optional<Value> parse(String typed) {
+  public Optional<Value> parse(String typed) {
     var text = TypedText.plain(typed);
     var whole = value(text);
     if (whole.isPresent()) {

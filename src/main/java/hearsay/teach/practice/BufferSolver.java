@@ -1,0 +1,177 @@
+package hearsay.teach.practice;
+
+import hearsay.engine.crdt.DeliveryBuffer;
+import hearsay.engine.crdt.DeliveryBuffer.Result;
+import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.engine.crdt.Handling.Outcome;
+import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.StampedOperation;
+import hearsay.journal.analysis.Timestamp;
+import hearsay.teach.lesson.expression.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The vector D of the operation-based counter, after an arrival and all that it releases.
+record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<DeliveryBuffer.Result> {
+  /// A problem may leave one operation in a buffer for this many events.
+  private static final int EVENTS_PER_LEFTOVER = 8;
+
+  @Override
+  public Result start() {
+    return new Result(DeliveryBuffer.empty(order), List.of());
+  }
+
+  @Override
+  public Result next(Event event, Result own, @Nullable Result message) {
+    var buffer = own.buffer();
+    if (event.update() != null) {
+      return buffer.receive(buffer.stamp(nodes.replica(event.node()), 1));
+    }
+    return message == null || message.handled().isEmpty()
+        ? new Result(buffer, List.of())
+        : buffer.receive(message.handled().getFirst().operation());
+  }
+
+  @Override
+  public Value answer(Result state) {
+    return nodes.value(state.buffer().vector());
+  }
+
+  @Override
+  public void slips(Move<Result> move, BiConsumer<Slip, Value> results) {
+    var handled = move.after().handled();
+    if (move.source() == null || handled.isEmpty()) {
+      return;
+    }
+    var before = move.before().buffer().vector();
+    var arrived = handled.getFirst().operation();
+    var counted = move.after().buffer().vector().plus(nodes.replica(move.node()), 1, 0);
+    results.accept(Slip.RECEIVE_COUNTED, nodes.value(counted));
+    if (handled.getFirst().outcome() == Outcome.BUFFERED) {
+      // Students raise the sender's entry, copy it from V, or take the maximum with all of V.
+      var own = arrived.vector().only(List.of(arrived.author()));
+      Stream.of(
+              before.plus(arrived.author(), 1, 0),
+              before.merge(own),
+              before.merge(arrived.vector()))
+          .forEach(early -> results.accept(Slip.TOO_EARLY, nodes.value(early)));
+    }
+    var stopped = before;
+    for (var handling : handled) {
+      var slip = handling.outcome() == Outcome.RELEASED ? Slip.BUFFER_NOT_SEARCHED : Slip.HELD;
+      if (handling.isApplied()) {
+        results.accept(slip, nodes.value(stopped));
+        stopped = stopped.plus(handling.operation().author(), 1, 0);
+      }
+    }
+  }
+
+  @Override
+  public String working(Move<Result> move, Value typed) {
+    var node = nodes.title(move.node());
+    var before = answer(move.before()).text();
+    var after = answer(move.after()).text();
+    var source = move.source();
+    var handled = move.after().handled();
+    if (source == null || handled.isEmpty()) {
+      var key = handled.isEmpty() ? "working.version.send" : "working.version.update";
+      return TEXTS.get(key, node, before, after);
+    }
+    var v = nodes.entries(handled.getFirst().operation().vector());
+    var d = nodes.entries(move.before().buffer().vector());
+    int sender = source.node();
+    // The entry that decides is the sender's or, if that is right, the first that is too large.
+    int entry =
+        IntStream.range(0, nodes.size())
+            .filter(k -> !handled.getFirst().isApplied() && v.get(sender) == d.get(sender) + 1)
+            .filter(k -> k != sender && v.get(k) > d.get(k))
+            .findFirst()
+            .orElse(sender);
+    var kind =
+        switch (handled.getFirst().outcome()) {
+          case DELIVERED, RELEASED -> order.keyword();
+          case BUFFERED, OVERFLOWED -> entry == sender ? "not_next" : "depends";
+          case DISCARDED -> "discarded";
+        };
+    var decision =
+        TEXTS.get("working.buffer." + kind, node, nodes.title(entry), v.get(entry), d.get(entry));
+    return TEXTS.get(
+        "working.buffer", Timestamp.text(v), before, decision, handled.size() - 1, after);
+  }
+
+  /// The student's buffer holds what has arrived and is not in the student's D. Only an arrival
+  /// makes the student search it.
+  @Override
+  public boolean follows(Move<Result> move, Boxes typed) {
+    var d = nodes.version(Vectors.entries(typed.at(move.previous())));
+    var waiting =
+        move.earlier()
+            .filter(_ -> move.event().receives())
+            .flatMap(it -> operation(it.source(), typed).stream())
+            .filter(it -> it.number() > d.tally(it.author()).increments())
+            .toList();
+    var own = new Result(new DeliveryBuffer(order, d, waiting), List.of());
+    var next =
+        operation(move.source(), typed)
+            .map(own.buffer()::receive)
+            .orElseGet(() -> next(move.event(), own, null));
+    return answer(next).equals(typed.at(move));
+  }
+
+  /// Returns the operation of an update, with the student's vector.
+  private Optional<StampedOperation> operation(@Nullable Move<Result> update, Boxes typed) {
+    if (update == null) {
+      return Optional.empty();
+    }
+    var author = nodes.replica(update.node());
+    return Optional.of(nodes.version(Vectors.entries(typed.at(update))))
+        .filter(vector -> vector.tally(author).increments() > 0)
+        .map(vector -> new StampedOperation(author, 1, vector));
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return List.of(Kind.SENT_UPDATE, Kind.SENT_UPDATE);
+  }
+
+  @Override
+  public List<Operation> updates(Result state) {
+    return List.of(Operation.of(1));
+  }
+
+  @Override
+  public boolean isIdle(Move<Result> move, List<Move<Result>> earlier) {
+    return move.firstArrival().isPresent();
+  }
+
+  /// Under causal order, the released operation must be one that was next from its sender.
+  @Override
+  public boolean isProblem(List<Move<Result>> moves) {
+    var held = new ArrayList<Move<Result>>();
+    boolean hasRelease = false;
+    for (var move : moves) {
+      for (var handling : move.after().handled()) {
+        if (handling.outcome() == Outcome.BUFFERED) {
+          held.add(move);
+        } else if (handling.outcome() == Outcome.RELEASED) {
+          var operation = handling.operation();
+          var arrival =
+              held.stream()
+                  .filter(it -> it.node() == move.node())
+                  .filter(it -> it.after().handled().getFirst().operation().isSameAs(operation))
+                  .findFirst()
+                  .orElseThrow();
+          held.removeIf(it -> it.index() == arrival.index());
+          long delivered = arrival.before().buffer().delivered(operation.author());
+          hasRelease |= order == DeliveryOrder.FIFO || operation.number() == delivered + 1;
+        }
+      }
+    }
+    return hasRelease && held.size() <= moves.size() / EVENTS_PER_LEFTOVER;
+  }
+}

@@ -1,0 +1,62 @@
+package hearsay.teach.practice;
+
+import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.file.Session;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import hearsay.story.StoryRecorder;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A story that has been played on real nodes, so that its diagram can be drawn and filled in.
+///
+/// @param problem what the story was generated as, or null if it is a teacher's
+/// @param name the problem's seed, or the name of the teacher's story
+/// @param story names its rule
+public record Handout(
+    @Nullable Problem problem, String name, Story story, Session session, Exercise exercise) {
+  private static final Texts TEXTS = Texts.of(Handout.class);
+
+  /// Blocks while the story is played.
+  public static Handout of(Problem problem) throws IOException {
+    try {
+      return play(problem, problem.seed(), problem.story(), problem.topic().labels());
+    } catch (StoryException refused) {
+      throw new IOException(refused.getMessage(), refused);
+    }
+  }
+
+  /// Blocks while a teacher's story is played. It must name its rule.
+  ///
+  /// @throws IOException also if the story has no such labels, with a message for the user
+  public static Handout of(String name, Story story, EventLabels labels)
+      throws IOException, StoryException {
+    return play(null, name, story, labels);
+  }
+
+  private static Handout play(
+      @Nullable Problem problem, String name, Story story, EventLabels labels)
+      throws IOException, StoryException {
+    var rule = Objects.requireNonNull(story.setup().rule());
+    var session = StoryRecorder.record(story, ClusterSettings.of(1).withRule(rule));
+    var journal = session.journal();
+    var exercise =
+        Exercise.of(journal, journal.end(), labels)
+            .orElseThrow(() -> new IOException(TEXTS.get("story.no_labels", name)));
+    int boxes = exercise.boxes().size();
+    if (boxes > Exercise.MAX_BOXES) {
+      throw new IOException(TEXTS.get("story.too_long", name, boxes, Exercise.MAX_BOXES));
+    }
+    return new Handout(problem, name, story, session, exercise);
+  }
+
+  /// Returns all that is needed to draw the problem again, or the name of the teacher's story.
+  public String title() {
+    return problem == null
+        ? name
+        : TEXTS.get("title", problem.topic().title(), problem.difficulty().title(), name);
+  }
+}

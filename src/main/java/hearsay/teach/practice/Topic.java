@@ -1,0 +1,87 @@
+package hearsay.teach.practice;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.analysis.EventLabels;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a problem is about. A keyword is part of its problems' seed, so it never changes.
+public enum Topic {
+  LAMPORT("lamport", Rule.PN, EventLabels.LAMPORT, "lamport-clocks"),
+  VECTOR("vector", Rule.PN, EventLabels.VECTOR, "vector-clocks"),
+  MERGE("merge", Rule.PN, EventLabels.STATE, "merge-maximum"),
+  VERSION_VECTORS("version-vectors", Rule.SIBLINGS, EventLabels.VERSION, "version-vectors"),
+  OR_SET("or-set", Rule.OR_SET, EventLabels.STATE, "or-set"),
+  FIFO("fifo", Rule.OPERATIONS_FIFO, EventLabels.VERSION, "overtaken"),
+  CAUSAL("causal", Rule.OPERATIONS_CAUSAL, EventLabels.VERSION, "two-senders");
+
+  private static final Texts TEXTS = Texts.of(Topic.class);
+
+  private final String keyword;
+  private final Rule rule;
+  private final EventLabels labels;
+  private final String lesson;
+
+  Topic(String keyword, Rule rule, EventLabels labels, String lesson) {
+    this.keyword = keyword;
+    this.rule = rule;
+    this.labels = labels;
+    this.lesson = lesson;
+  }
+
+  /// Parses a [#keyword], ignoring case.
+  public static Optional<Topic> parse(String text) {
+    return Stream.of(values()).filter(it -> it.keyword.equalsIgnoreCase(text)).findFirst();
+  }
+
+  /// Returns the topic that the lesson with this ID teaches.
+  public static Optional<Topic> ofLesson(String id) {
+    return Stream.of(values()).filter(it -> it.lesson.equals(id)).findFirst();
+  }
+
+  /// Returns the topic that explains these labels. Clocks are the same under every rule, and
+  /// versions under every rule for carts.
+  static Optional<Topic> of(EventLabels labels, Rule rule) {
+    return Stream.of(values())
+        .filter(it -> it.labels == labels)
+        .filter(
+            it ->
+                switch (it) {
+                  case LAMPORT, VECTOR -> true;
+                  case VERSION_VECTORS -> Rule.CARTS.contains(rule);
+                  case FIFO -> rule.deliveryOrder().isPresent() && rule != CAUSAL.rule;
+                  case MERGE, OR_SET, CAUSAL -> it.rule == rule;
+                })
+        .findFirst();
+  }
+
+  public String keyword() {
+    return keyword;
+  }
+
+  public Rule rule() {
+    return rule;
+  }
+
+  public EventLabels labels() {
+    return labels;
+  }
+
+  /// Returns the name in the current language.
+  public String title() {
+    return TEXTS.get("topic." + keyword);
+  }
+
+  /// @param played the rule of the run, which decides the order of delivery
+  Solver<?> solver(Vectors nodes, Rule played) {
+    return switch (this) {
+      case LAMPORT -> new ClockSolver(nodes, false);
+      case VECTOR -> new ClockSolver(nodes, true);
+      case MERGE -> new MergeSolver(nodes);
+      case VERSION_VECTORS -> new VersionSolver(nodes);
+      case OR_SET -> new OrSetSolver(nodes);
+      case FIFO, CAUSAL -> new BufferSolver(nodes, played.deliveryOrder().orElseThrow());
+    };
+  }
+}

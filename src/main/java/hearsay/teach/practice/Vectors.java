@@ -1,0 +1,68 @@
+package hearsay.teach.practice;
+
+import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.teach.lesson.expression.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongBinaryOperator;
+import java.util.stream.IntStream;
+
+/// The nodes of a problem, and the arithmetic of vectors with one entry for each.
+///
+/// @param titles what the diagram calls the nodes
+record Vectors(List<String> titles) {
+  static Vectors of(int nodes) {
+    return new Vectors(IntStream.rangeClosed(1, nodes).mapToObj(n -> "n" + n).toList());
+  }
+
+  int size() {
+    return titles.size();
+  }
+
+  String title(int node) {
+    return titles.get(node);
+  }
+
+  ActorId replica(int node) {
+    return new ActorId(Integer.toString(node), 0);
+  }
+
+  /// Returns a version vector's entries in the order of the nodes.
+  List<Long> entries(PnCounter version) {
+    return IntStream.range(0, size())
+        .mapToObj(i -> version.tally(replica(i)).increments())
+        .toList();
+  }
+
+  PnCounter version(List<Long> entries) {
+    var version = PnCounter.empty();
+    for (int i = 0; i < size(); i++) {
+      version = entries.get(i) == 0 ? version : version.plus(replica(i), entries.get(i), 0);
+    }
+    return version;
+  }
+
+  Value value(PnCounter version) {
+    return new Value.Vector(entries(version));
+  }
+
+  /// Returns the entries of a vector. A number counts as a vector with one entry.
+  static List<Long> entries(Value value) {
+    return value instanceof Value.Count(var number)
+        ? List.of(number.longValue())
+        : ((Value.Vector) value).entries();
+  }
+
+  static List<Long> combined(List<Long> one, List<Long> other, LongBinaryOperator operator) {
+    return IntStream.range(0, one.size())
+        .mapToObj(i -> operator.applyAsLong(one.get(i), other.get(i)))
+        .toList();
+  }
+
+  static List<Long> raised(List<Long> vector, int index) {
+    var copy = new ArrayList<>(vector);
+    copy.set(index, copy.get(index) + 1);
+    return copy;
+  }
+}
