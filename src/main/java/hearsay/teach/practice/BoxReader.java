@@ -23,13 +23,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the events of a diagram that get a box, and their labels.
-record BoxReader(Vectors nodes, List<Event> events, List<Box> boxes) {
+record BoxReader(Vectors nodes, boolean hasCrash, List<Event> events, List<Box> boxes) {
   private static final Texts TEXTS = Texts.of(BoxReader.class);
 
   /// Returns empty if there is no event, or one has no such label.
   static Optional<BoxReader> read(RunEvents run, EventLabels labels) {
     var titles = run.nodes().stream().map(run.index()::title).toList();
-    var read = new BoxReader(new Vectors(titles), new ArrayList<>(), new ArrayList<>());
+    var marks = new ArrayList<NodeMark>();
+    run.index().marks(run.index().begin(), run.index().end(), marks::add);
+    boolean hasCrash = marks.stream().anyMatch(NodeMark::isDown);
+    var read = new BoxReader(new Vectors(titles), hasCrash, new ArrayList<>(), new ArrayList<>());
     for (var stamped : run.events()) {
       var answer = answer(run, stamped, labels);
       var mark = stamped.event().mark();

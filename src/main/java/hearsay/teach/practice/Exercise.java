@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A run whose labels are boxes to fill in. The answers are what the diagram's labels show.
@@ -37,6 +38,7 @@ public final class Exercise {
   private final EventLabels labels;
   private final Rule rule;
   private final Vectors nodes;
+  private final boolean hasCrash;
   private final List<Event> events;
   private final List<Box> boxes;
   private final @Nullable Topic topic;
@@ -46,6 +48,7 @@ public final class Exercise {
     this.labels = labels;
     rule = cluster.rule();
     nodes = run.nodes();
+    hasCrash = run.hasCrash();
     events = run.events();
     boxes = run.boxes();
     topic = topic(labels, cluster).orElse(null);
@@ -117,14 +120,17 @@ public final class Exercise {
     boolean sendsUpdates = events.stream().anyMatch(it -> it.update() != null && it.sends());
     var keys =
         switch (topic) {
-          case null -> List.<String>of();
+          case null -> List.of("named");
           case LAMPORT, VECTOR ->
               List.of(topic.keyword(), rule.deliveryOrder().isPresent() ? "deliveries" : "events");
           case MERGE -> List.of("merge", sendsUpdates ? "merge_own" : "merge_all");
           case VERSION_VECTORS, OR_SET -> List.of(topic.keyword());
           case FIFO, CAUSAL -> List.of("buffer", rule.deliveryOrder().orElseThrow().keyword());
         };
-    return keys.stream().map(key -> TEXTS.get("rules." + key)).collect(Collectors.joining(" "));
+    var restart = labels.isClock() ? "restart_clock" : "restart_state";
+    return Stream.concat(keys.stream(), Stream.of(restart).filter(_ -> hasCrash))
+        .map(key -> TEXTS.get("rules." + key, rule.notation()))
+        .collect(Collectors.joining(" "));
   }
 
   /// Says how to write an answer.

@@ -50,6 +50,11 @@ record Marker(List<String> names, List<Value> answers, @Nullable Moves<?> moves)
 
   Optional<Value> parse(String text) {
     var answer = answers.getFirst();
+    if (answer instanceof Value.Vector(var entries)
+        && text.strip().matches("\\d{" + entries.size() + "}")) {
+      // With one digit for each entry, 210 can only mean (2, 1, 0).
+      return TypedAnswer.like(answer).parse(text.strip().replace("", " "));
+    }
     return answer instanceof Value.Cart && EMPTY_SET.matcher(text.strip()).matches()
         ? Optional.of(new Value.Cart(Set.of()))
         : TypedAnswer.like(answer).parse(text);

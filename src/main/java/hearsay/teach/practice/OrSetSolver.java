@@ -130,11 +130,11 @@ record OrSetSolver(Vectors nodes) implements Solver<CartNode> {
     return List.of(Kind.UPDATE, Kind.SENT_UPDATE, Kind.SENT_UPDATE, Kind.SENT_UPDATE, Kind.SEND);
   }
 
-  /// Updates of milk are the most likely, so that they meet.
+  /// Two items keep the boxes narrow. Updates of milk are the most likely, so that they meet.
   @Override
   public List<Operation> updates(CartNode state) {
     var updates = new ArrayList<Operation>();
-    for (var item : List.of(Item.MILK, Item.MILK, Item.MILK, Item.EGGS, Item.BREAD)) {
+    for (var item : List.of(Item.MILK, Item.MILK, Item.MILK, Item.EGGS, Item.EGGS)) {
       updates.add(new Operation.Add(item));
       if (state.items().contains(item)) {
         updates.addAll(Collections.nCopies(3, new Operation.Remove(item)));

@@ -94,6 +94,7 @@ class MarkingTest {
           pn       | n1>m1 m1>n2 n2=b           | VECTOR  | [1,0]/n1:1/1 1 | rMf   | NO_INCREMENT
           pn       | n1>m1 n2=b m1>n2           | VECTOR  | (1, 0)/0,1/1 1 | rrM   |
           pn       | n1>m1 n2=b m1>n2           | VECTOR  | <1; 0>/0 1 0/  | ru.   |
+          pn       | n1>m1 n2=b m1>n2           | VECTOR  | 10/ 01 /120    | rru   |
           pn       | n1+3>m1 m1>n2 m1>n2 n2-1   | STATE   | 3/3/6/5        | rrMf  | DUPLICATE_COUNTED
           pn       | n1+3 n1>n2 n1:restart n1+1 | STATE   | 3/3/3/4        | rrrM  |
           or-set   | n1+milk n1+eggs n1-milk    | STATE   | Milch/eggs & milk/{eggs} | rrr |
@@ -130,6 +131,8 @@ class MarkingTest {
 
     assertThat(exercise.check(boxes("3/4")).detail())
         .isEqualTo(Texts.of(Marker.class).get("working.answer", "1"));
+    assertThat(exercise.rules()).endsWith(Texts.of(Marker.class).get("rules.restart_state"));
+    assertThat(exercise("rule siblings; n1+milk", EventLabels.STATE).rules()).contains("siblings");
   }
 
   @Test
