@@ -278,7 +278,7 @@ public final class SvgSurface implements Surface {
   }
 
   /// Escapes text for XML and replaces illegal characters with U+FFFD.
-  static String escaped(String text) {
+  public static String escaped(String text) {
     var safe = new StringBuilder();
     text.codePoints()
         .forEach(

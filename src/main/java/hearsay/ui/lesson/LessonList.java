@@ -2,6 +2,7 @@ package hearsay.ui.lesson;
 
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.practice.Topic;
 import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.ScoreText;
@@ -17,6 +18,7 @@ import javafx.scene.layout.VBox;
 /// The lesson pane's start menu, which offers free exploration, the [Course] and lesson files.
 record LessonList(Lessons lessons, Runnable openFile) {
   private static final Texts TEXTS = Texts.of(LessonList.class);
+  private static final String CORE_SIGN = "★";
 
   Region of(List<Lesson> known) {
     var column =
@@ -26,12 +28,26 @@ record LessonList(Lessons lessons, Runnable openFile) {
                 TEXTS.get("choice.play"),
                 TEXTS.get("choice.play.about"),
                 new Region(),
-                lessons::close));
+                lessons::close),
+            entry(
+                "openPractice",
+                TEXTS.get("choice.practice"),
+                TEXTS.get("choice.practice.about"),
+                new Region(),
+                lessons.practice()::open));
+    if (!known.isEmpty()) {
+      var core = known.stream().filter(lesson -> Course.CORE.contains(lesson.id())).toList();
+      var text = TEXTS.get("choice.core", CORE_SIGN, core.size(), minutes(core), minutes(known));
+      column.getChildren().add(PageParts.label(text, "lesson-core"));
+    }
     for (var unit : Course.UNITS) {
       var members = known.stream().filter(lesson -> unit.lessons().contains(lesson.id())).toList();
       if (!members.isEmpty()) {
         column.getChildren().add(PageParts.label(unit.heading(), "lesson-unit"));
-        members.forEach(lesson -> column.getChildren().add(entry(lesson)));
+        for (var lesson : members) {
+          column.getChildren().add(entry(lesson));
+          Topic.ofLesson(lesson.id()).map(this::entry).ifPresent(column.getChildren()::add);
+        }
       }
     }
     var open = new Button(TEXTS.get("choice.open"));
@@ -44,6 +60,22 @@ record LessonList(Lessons lessons, Runnable openFile) {
     return column;
   }
 
+  private static int minutes(List<Lesson> some) {
+    return some.stream().mapToInt(Lesson::minutes).sum();
+  }
+
+  private Button entry(Topic topic) {
+    var button =
+        entry(
+            "practice-" + topic.keyword(),
+            TEXTS.get("practice", topic.title()),
+            TEXTS.get("choice.solved", lessons.practice().solved(topic)),
+            new Region(),
+            () -> lessons.practice().open(topic));
+    button.getStyleClass().add("practice-entry");
+    return button;
+  }
+
   private Button entry(Lesson lesson) {
     var id = lesson.id();
     var isCompleted = lessons.completed().contains(id);
@@ -52,6 +84,9 @@ record LessonList(Lessons lessons, Runnable openFile) {
     status.getStyleClass().add("entry-status");
     status.setMinWidth(Region.USE_PREF_SIZE);
     status.setMaxHeight(Region.USE_PREF_SIZE);
+    if (Course.CORE.contains(id)) {
+      status.getChildren().add(PageParts.label(CORE_SIGN, "entry-core"));
+    }
     if (score.isPresent()) {
       var points = ScoreText.points(score.get().points(), score.get().total());
       status.getChildren().add(PageParts.label(points, "entry-score"));
@@ -71,6 +106,9 @@ record LessonList(Lessons lessons, Runnable openFile) {
         .map(best -> ScoreText.headline(best.points(), best.total()))
         .or(() -> isCompleted ? Optional.of(ScoreText.completed()) : Optional.empty())
         .ifPresent(result -> button.setAccessibleText(result + ". " + button.getAccessibleText()));
+    if (Course.CORE.contains(id)) {
+      button.setAccessibleText(button.getAccessibleText() + " " + TEXTS.get("choice.core.one"));
+    }
     if (isCompleted) {
       status.getChildren().add(PageParts.mark(true));
     } else if (lessons.nextLesson().filter(id::equals).isPresent()) {

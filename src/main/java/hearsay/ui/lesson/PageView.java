@@ -14,6 +14,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.ValueText;
 import hearsay.teach.lesson.vote.ClassVote;
 import hearsay.teach.lesson.vote.VoteOptions;
+import hearsay.teach.practice.Marking;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Course;
@@ -155,11 +156,27 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     parts.addAll(verdict(TEXTS.get(result), outcome.isRight()), happened);
     if (!outcome.isRight()) {
       parts.add(compared("said", prediction, more, "wrong"));
+      lessons
+          .boxes()
+          .diagnosis(playing.progress().shownPage())
+          .map(this::diagnosis)
+          .ifPresent(parts::add);
     }
     var explanation = label(lessons.text(question.reveal().text()), "lesson-say");
     explanation.setId("lessonExplanation");
     parts.add(explanation);
     addWhatIfLink(parts);
+  }
+
+  /// Without earlier boxes, the first mistake may lie before the answer, so no place is named.
+  private Node diagnosis(Marking marking) {
+    var isLocated =
+        marking.marks().contains(Marking.Mark.FOLLOWS)
+            || marking.marks().contains(Marking.Mark.RIGHT);
+    var text =
+        label((isLocated ? marking.headline() + ". " : "") + marking.detail(), "lesson-hint");
+    text.setId("lessonDiagnosis");
+    return text;
   }
 
   private void addWhatIfLink(ObservableList<Node> parts) {
@@ -218,9 +235,12 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     var answers = form.build();
     if (answers.lookup(".answer-number") instanceof TextField number) {
       number.setOnAction(event -> lessons.commit());
+      lessons.boxes().askedText().ifPresent(number.textProperty()::bindBidirectional);
     }
     parts.add(answers);
-    if (question.form() != Page.Form.CHOICE) {
+    if (lessons.boxes().askedText().isPresent()) {
+      parts.add(quiet("ask.boxes"));
+    } else if (question.form() != Page.Form.CHOICE) {
       parts.add(instructions(question.form()));
     }
     parts.add(reason);

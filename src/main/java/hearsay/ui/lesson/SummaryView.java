@@ -6,6 +6,7 @@ import static hearsay.ui.lesson.PageParts.link;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.SummarySection;
+import hearsay.teach.practice.Topic;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
@@ -24,6 +25,7 @@ record SummaryView(Lessons lessons, View.Playing playing) {
     var summary = playing.lesson().summary();
     var parts = new ArrayList<Node>();
     lessons.score(playing).map(this::score).ifPresent(parts::add);
+    Topic.ofLesson(playing.lesson().id()).map(this::practice).ifPresent(parts::add);
     parts.add(label(TEXTS.get("idea"), "quiet"));
     parts.add(label(lessons.text(playing.lesson().idea()), "lesson-idea"));
     if (!summary.question().isEmpty()) {
@@ -64,6 +66,11 @@ record SummaryView(Lessons lessons, View.Playing playing) {
       box.getChildren().add(label(text.skipNote(), "quiet"));
     }
     return box;
+  }
+
+  private Node practice(Topic topic) {
+    var text = TEXTS.get("practice", topic.title());
+    return link("lessonPractice", text, () -> lessons.practice().open(topic));
   }
 
   private Node exam() {

@@ -3,8 +3,10 @@ package hearsay.ui.model;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.teach.lesson.grade.Score;
+import hearsay.teach.practice.Marking;
 import hearsay.ui.model.lesson.LessonSpeech;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.narration.SpokenEvents;
 import hearsay.ui.model.rule.RuleStatus;
@@ -12,6 +14,7 @@ import hearsay.ui.model.rule.RuleVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,20 @@ public final class Announcer {
 
   void announce(Score score) {
     waiting.addAll(new ScoreText(score).spoken());
+  }
+
+  void announce(Practice.@Nullable Attempt attempt) {
+    if (attempt != null) {
+      var exercise = attempt.handout().exercise();
+      var first = exercise.boxes().getFirst().description();
+      Stream.of(exercise.task(), exercise.rules(), exercise.format(), first).forEach(waiting::add);
+    }
+  }
+
+  void announce(@Nullable Marking marking) {
+    if (marking != null) {
+      waiting.add(marking.headline() + ". " + marking.detail());
+    }
   }
 
   /// Announces each new verdict on the open rule file.

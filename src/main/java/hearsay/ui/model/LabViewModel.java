@@ -192,6 +192,7 @@ public final class LabViewModel implements AutoCloseable {
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     loaded = settings;
     followLessons();
+    new PracticePlayback(this);
     announceLessonsAndRules();
     openInspectorOnSelection();
   }
@@ -207,6 +208,8 @@ public final class LabViewModel implements AutoCloseable {
     var lesson = lessons.viewProperty();
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
+    lessons.practice().attemptProperty().subscribe((_, now) -> announcer.announce(now));
+    lessons.practice().markingProperty().subscribe((_, now) -> announcer.announce(now));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
   }
 
@@ -286,7 +289,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private boolean isWorking() {
-    return running.isBusy() || rules.isLoading();
+    return running.isBusy() || rules.isLoading() || lessons.practice().isLoading();
   }
 
   public Appearance appearance() {
@@ -583,7 +586,7 @@ public final class LabViewModel implements AutoCloseable {
 
   private Audience audience(ShownMoment showing) {
     return new Audience(
-        showing.isLive() && !lessonOwner.lessons.isPlaying(),
+        showing.isLive() && !lessonOwner.lessons.isPlaying() && timeline.run().script().isEmpty(),
         question.isOpen(),
         question.isStatusHidden(),
         question.isSetupHidden(),

@@ -8,6 +8,7 @@ import hearsay.ui.lesson.LessonFigures;
 import hearsay.ui.lesson.LessonPane;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.practice.PracticeHost;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
@@ -83,7 +84,10 @@ public final class LabController {
     // The engine's settings do not apply to the past.
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));
     engine.visibleProperty().bind(banner.visibleProperty().not());
-    middle.setTop(new VBox(new ClassroomBanner(viewModel.discovery().network()), engine));
+    var banners = new VBox(new ClassroomBanner(viewModel.discovery().network()), engine);
+    middle.setTop(banners);
+    new PracticeHost(
+        viewModel.lessons().practice(), viewModel.appearance(), room, banners, pictures);
     var isPaused = viewModel.pace().pausedProperty().and(banner.visibleProperty().not());
     var dropped =
         new StatusOverlay(

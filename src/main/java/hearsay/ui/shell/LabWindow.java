@@ -143,6 +143,7 @@ public final class LabWindow {
       request.consume();
       // Uncover the confirmation prompt.
       panels.unblank();
+      viewModel.lessons().practice().close();
       panels.helpShownProperty().set(false);
       clock.onInput();
     }

@@ -28,7 +28,7 @@ record ClockExplanation(String headline, String detail) {
       EventLabels labels,
       Selection selection,
       Measure measure) {
-    return labels == EventLabels.LAMPORT || labels == EventLabels.VECTOR
+    return labels.isClock()
         ? index
             .clocks(filter)
             .map(

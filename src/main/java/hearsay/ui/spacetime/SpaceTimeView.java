@@ -13,6 +13,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.lesson.TypedBoxes;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
@@ -67,6 +68,7 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramReader reader = new DiagramReader();
   private final DiagramViewModel viewModel = new DiagramViewModel();
   private final DiagramPane diagram = new DiagramPane();
+  private final AnswerBoxes boxes = new AnswerBoxes();
   private final OpenQuestion question;
   private final ObservableValue<EventLabels> labels;
   private final BooleanProperty isBlank = new SimpleBooleanProperty();
@@ -84,7 +86,8 @@ public final class SpaceTimeView extends StackPane {
       PulseListeners pulses,
       Appearance appearance,
       ObjectProperty<EventLabels> chosenLabels,
-      OpenQuestion question) {
+      OpenQuestion question,
+      ObservableValue<@Nullable TypedBoxes> lessonBoxes) {
     this.question = question;
     var fixedLabels = question.labelsProperty();
     labels =
@@ -127,8 +130,11 @@ public final class SpaceTimeView extends StackPane {
     timeline.runProperty().subscribe((_, run) -> fillBoxes(run, chosenLabels));
     diagram.setId("diagram");
     diagram.setFocusTraversable(true);
-    VBox.setVgrow(diagram, Priority.ALWAYS);
-    getChildren().addAll(new VBox(controls, diagram, explanation), tip);
+    lessonBoxes.subscribe(boxes::show);
+    var figure = new StackPane(diagram, boxes);
+    figure.setMinSize(0, 0);
+    VBox.setVgrow(figure, Priority.ALWAYS);
+    getChildren().addAll(new VBox(controls, figure, explanation), tip);
     setMinSize(0, 0);
     new DiagramGestures(
         selectionState,
@@ -204,6 +210,7 @@ public final class SpaceTimeView extends StackPane {
     var frame = viewModel.frame(index, moment, diagram.getWidth(), diagram.getHeight(), em, scale);
     var isDark = appearance.darkProperty().get();
     diagram.show(frame, Palette.of(isDark), scale);
+    boxes.place(frame);
     description.set(
         frame.bracket() == null ? selectionText() : frame.bracket().labels().getFirst());
     explanation.show(
@@ -246,7 +253,7 @@ public final class SpaceTimeView extends StackPane {
       return;
     }
     var text = DiagramTooltip.text(timeline, hit);
-    var top = diagram.getBoundsInParent().getMinY();
+    var top = diagram.getParent().getBoundsInParent().getMinY();
     tip.show(text, event.getX(), event.getY() + top, getWidth(), getHeight());
   }
 

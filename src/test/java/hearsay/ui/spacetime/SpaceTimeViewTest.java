@@ -67,7 +67,8 @@ class SpaceTimeViewTest {
             model.pulses(),
             model.appearance(),
             model.panes().diagramLabelsProperty(),
-            model.question());
+            model.question(),
+            model.lessons().boxes().openProperty());
     timer =
         new AnimationTimer() {
           @Override

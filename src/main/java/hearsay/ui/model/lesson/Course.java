@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import hearsay.base.text.Texts;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The built-in lessons, grouped into numbered units in teaching order. Lessons are named by ID.
 public final class Course {
@@ -52,6 +53,21 @@ public final class Course {
   /// The lessons of all units, in teaching order.
   public static final List<String> LESSONS =
       UNITS.stream().flatMap(unit -> unit.lessons().stream()).toList();
+
+  /// The lessons that a student with one hour should take.
+  public static final Set<String> CORE =
+      Set.of(
+          "one-click",
+          "two-at-once",
+          "partition-and-heal",
+          "merge-maximum",
+          "happens-before",
+          "lamport-clocks",
+          "vector-clocks",
+          "cant-have-it-all",
+          "overtaken",
+          "stale-read",
+          "version-vectors");
 
   /// A group of lessons on one topic.
   public record Unit(String key, List<String> lessons) {

@@ -68,6 +68,8 @@ public final class Lessons {
   private final HandIn handIn;
   private final LessonStage stage;
   private final PreviousSetup previous;
+  private final Practice practice;
+  private final LessonBoxes boxes;
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper mistake = new ReadOnlyStringWrapper("");
@@ -100,6 +102,8 @@ public final class Lessons {
     handIn = new HandIn(loader);
     stage = new LessonStage(running, choice, captions);
     previous = new PreviousSetup(running, choice, notices);
+    practice = new Practice(activity);
+    boxes = new LessonBoxes(stage::journal, this::commit);
   }
 
   public ReadOnlyObjectProperty<View> viewProperty() {
@@ -180,6 +184,14 @@ public final class Lessons {
 
   public LessonComparison comparison() {
     return comparison;
+  }
+
+  public Practice practice() {
+    return practice;
+  }
+
+  public LessonBoxes boxes() {
+    return boxes;
   }
 
   public HandIn handIn() {
@@ -281,6 +293,7 @@ public final class Lessons {
     comparison.reset();
     missing.set("");
     votes.reset();
+    boxes.reset();
     view.set(next);
   }
 
@@ -331,6 +344,7 @@ public final class Lessons {
     previous.onFrame();
     loader.onFrame();
     votes.onFrame();
+    practice.onFrame();
     pulseNanos = realNanos;
     var present = player;
     // The old cluster still has the move that is being taken back, which must not reach the goal.
@@ -354,6 +368,7 @@ public final class Lessons {
     lesson = next;
     answer.clear();
     votes.reset();
+    boxes.reset();
     withPlayer(present -> present.revise(next));
   }
 
@@ -368,6 +383,7 @@ public final class Lessons {
       if (!isSamePage(next)) {
         answer.clear();
       }
+      boxes.follow(next);
       view.set(next);
       if (next.progress().isComplete(next.lesson())
           && Course.LESSONS.contains(next.lesson().id())) {

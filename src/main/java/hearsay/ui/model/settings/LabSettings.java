@@ -203,14 +203,19 @@ public record LabSettings(
   ///   scores has no entry in `lessonScores`.
   /// @param lessonScores newest first. Windows that were open together may each have added a score
   ///   for the same lesson.
+  /// @param solvedProblems the IDs of the practice problems that were solved without help
   public record Activity(
-      List<String> recentFiles, List<String> completedLessons, List<LessonScore> lessonScores) {
-    public static final Activity NONE = new Activity(List.of(), List.of(), List.of());
+      List<String> recentFiles,
+      List<String> completedLessons,
+      List<LessonScore> lessonScores,
+      List<String> solvedProblems) {
+    public static final Activity NONE = new Activity(List.of(), List.of(), List.of(), List.of());
 
     public Activity {
       recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();
       completedLessons = completedLessons.stream().filter(Objects::nonNull).toList();
       lessonScores = lessonScores.stream().filter(Objects::nonNull).toList();
+      solvedProblems = solvedProblems.stream().filter(Objects::nonNull).toList();
     }
   }
 

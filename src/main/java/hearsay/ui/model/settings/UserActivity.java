@@ -13,8 +13,8 @@ import javafx.collections.ObservableList;
 import javafx.collections.ObservableMap;
 import javafx.collections.ObservableSet;
 
-/// The recent files and the results of lessons, which are saved between launches. Application
-/// thread only.
+/// The recent files and the results of lessons and practice, which are saved between launches.
+/// Application thread only.
 public final class UserActivity {
   static final int MAX_RECENT_FILES = 8;
 
@@ -23,6 +23,8 @@ public final class UserActivity {
       FXCollections.observableSet(new TreeSet<String>());
   private final ObservableMap<String, LessonScore> scores =
       FXCollections.observableMap(new TreeMap<>());
+  private final ObservableSet<String> solvedProblems =
+      FXCollections.observableSet(new TreeSet<String>());
 
   public UserActivity(LabSettings.Activity saved) {
     saved.recentFiles().reversed().stream()
@@ -30,6 +32,7 @@ public final class UserActivity {
         .forEach(this::addRecentFile);
     completedLessons.addAll(saved.completedLessons());
     saved.lessonScores().reversed().forEach(this::addScore);
+    solvedProblems.addAll(saved.solvedProblems());
   }
 
   /// Skips a path that is invalid here, as in settings copied from another operating system.
@@ -75,14 +78,20 @@ public final class UserActivity {
     }
   }
 
+  /// The modifiable set of the IDs of the practice problems that were solved without help.
+  public ObservableSet<String> solvedProblems() {
+    return solvedProblems;
+  }
+
   public Stream<Observable> savedProperties() {
-    return Stream.of(recentFiles, completedLessons, scores);
+    return Stream.of(recentFiles, completedLessons, scores, solvedProblems);
   }
 
   public LabSettings.Activity toSettings() {
     return new LabSettings.Activity(
         recentFiles.stream().map(Path::toString).toList(),
         completedLessons.stream().toList(),
-        List.copyOf(scores.values()));
+        List.copyOf(scores.values()),
+        solvedProblems.stream().toList());
   }
 }

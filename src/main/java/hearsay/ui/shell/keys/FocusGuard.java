@@ -79,10 +79,13 @@ public final class FocusGuard {
     }
   }
 
-  /// Whether the node is in the lesson pane, which manages and displays its own focus.
+  /// Whether the node is in the lesson pane or in practice, which manage their own focus.
   private static boolean isInLessonPane(Node node) {
     return Stream.iterate(node, each -> each != null, Node::getParent)
-        .anyMatch(each -> each.getStyleClass().contains("lesson-pane"));
+        .anyMatch(
+            each ->
+                each.getStyleClass().contains("lesson-pane")
+                    || each.getStyleClass().contains("practice"));
   }
 
   static boolean isWithin(@Nullable Node node, Node container) {

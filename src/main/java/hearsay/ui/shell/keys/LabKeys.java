@@ -5,6 +5,7 @@ import hearsay.teach.lesson.Page.Form;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
@@ -22,6 +23,7 @@ import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.Optional;
 import java.util.Set;
 import javafx.event.Event;
+import javafx.event.EventHandler;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
@@ -78,14 +80,26 @@ public final class LabKeys {
   }
 
   public void install(Scene scene) {
-    scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> pressed(scene, event));
-    scene.addEventFilter(KeyEvent.KEY_RELEASED, event -> released(scene, event));
-    scene.addEventFilter(KeyEvent.KEY_TYPED, event -> typed(scene, event));
+    scene.addEventFilter(KeyEvent.KEY_PRESSED, unlessPractising(event -> pressed(scene, event)));
+    scene.addEventFilter(KeyEvent.KEY_RELEASED, unlessPractising(event -> released(scene, event)));
+    scene.addEventFilter(KeyEvent.KEY_TYPED, unlessPractising(event -> typed(scene, event)));
     scene.addEventFilter(
         InputMethodEvent.INPUT_METHOD_TEXT_CHANGED,
         event -> isComposing = !event.getComposed().isEmpty());
     // A key released in another window sends no event here.
     scene.windowProperty().flatMap(Window::focusedProperty).subscribe(any -> held.clear());
+  }
+
+  /// The practice screen hides all that the keys act on, except for the window itself.
+  private EventHandler<KeyEvent> unlessPractising(EventHandler<KeyEvent> handler) {
+    return event -> {
+      if (viewModel.lessons().practice().modeProperty().get() != Practice.Mode.SOLVING
+          || event.getCode() == KeyCode.F11) {
+        handler.handle(event);
+      } else {
+        held.clear();
+      }
+    };
   }
 
   private void pressed(Scene scene, KeyEvent event) {

@@ -2,6 +2,7 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
+import hearsay.teach.practice.Topic;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
@@ -91,15 +92,26 @@ public final class MainMenu {
     var lessons = lab.lessons();
     return ActionGroup.of(
         "menu.lessons",
-        Action.of("lessons.all", lessons::choose).enabledIf(lessons::areOffered),
         Action.of("lessons.next", this::startNextLesson).enabledIf(lessons::areOffered),
         Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying),
+        practice(),
         SEPARATOR,
         Action.of(KeyCommand.LESSONS, this::toggleLessons)
             .enabledIf(lessons::areOffered)
             .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
         Action.of(KeyCommand.NOTES, lab.notes()::toggle)
             .checkedIf(lab.notes().shownProperty()::get));
+  }
+
+  private ActionGroup practice() {
+    var practice = lab.lessons().practice();
+    return ActionGroup.dynamic(
+            "lessons.practice",
+            () ->
+                Stream.of(Topic.values())
+                    .map(topic -> Action.named(topic.title(), () -> practice.open(topic)))
+                    .toList())
+        .enabledIf(lab.lessons()::areOffered);
   }
 
   private void startNextLesson() {

@@ -57,7 +57,8 @@ public final class StagePane extends Region {
             model.pulses(),
             model.appearance(),
             model.panes().diagramLabelsProperty(),
-            model.question());
+            model.question(),
+            model.lessons().boxes().openProperty());
     // The diagram keeps its place during a question, so that the cards do not move.
     var placeholder = new Label();
     placeholder.setId("diagramHiddenByQuestion");

@@ -6,6 +6,7 @@ import hearsay.journal.spacetime.Interval;
 import hearsay.journal.spacetime.NodeMark;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dimFromX the x coordinate from which events are dimmed, or NaN if nothing is dimmed
 /// @param bracket the bracket that marks the current measurement, or null
 /// @param leaders the lines that join distant labels to their events
+/// @param boxes those `labels` that are empty boxes, by their events
 public record DiagramFrame(
     Plot plot,
     Lanes lanes,
@@ -37,7 +39,8 @@ public record DiagramFrame(
     @Nullable Bracket bracket,
     List<DiagramLabel> labels,
     List<Polyline> leaders,
-    List<WaitShape> waits) {
+    List<WaitShape> waits,
+    Map<DiagramEvent.Key, DiagramLabel> boxes) {
 
   /// The relation of a diagram element to the current highlight.
   public enum Emphasis {
@@ -113,6 +116,7 @@ public record DiagramFrame(
     marks = List.copyOf(marks);
     events = List.copyOf(events);
     waits = List.copyOf(waits);
+    boxes = Map.copyOf(boxes);
     leaders = List.copyOf(leaders);
     tickXs = List.copyOf(tickXs);
     bookmarkXs = List.copyOf(bookmarkXs);

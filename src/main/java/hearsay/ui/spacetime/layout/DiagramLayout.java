@@ -171,7 +171,8 @@ public final class DiagramLayout {
         bracket,
         words.placed(veil),
         beside.leaders(),
-        waits);
+        waits,
+        beside.boxes());
   }
 
   /// Returns the router for the event-order axis, or null if events are too close for bends.
@@ -245,7 +246,7 @@ public final class DiagramLayout {
       others.removeIf(other -> other.mark().equals(shape.event().mark()));
       for (var slot : plan.slots().of(shape.event())) {
         if (!slot.isCaption() || shape.emphasis() != Emphasis.FADED) {
-          layout.fill(slot, new Point(shape.x(), shape.y()));
+          layout.fill(slot, shape);
         }
       }
     }

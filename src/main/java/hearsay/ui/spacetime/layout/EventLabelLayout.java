@@ -1,11 +1,15 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
 import hearsay.ui.spacetime.layout.LabelSlots.Slot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Places the labels of events in their slots, and the names of messages beside their arrows. A
@@ -29,6 +33,7 @@ final class EventLabelLayout {
   private final List<Point> points;
   private final List<Line> lines = new ArrayList<>();
   private final List<Polyline> leaders = new ArrayList<>();
+  private final Map<DiagramEvent.Key, DiagramLabel> boxes = new HashMap<>();
   private int dropped;
 
   /// An arrow or a wait, which names keep clear of.
@@ -67,23 +72,35 @@ final class EventLabelLayout {
     return dropped > 0;
   }
 
-  /// Fills a slot or, if that is taken, one that is mirrored or leans another way.
-  void fill(Slot slot, Point event) {
+  Map<DiagramEvent.Key, DiagramLabel> boxes() {
+    return boxes;
+  }
+
+  void fill(Slot slot, DiagramFrame.EventShape event) {
+    fill(slot, new Point(event.x(), event.y()))
+        .filter(label -> label.role() == Role.BOX)
+        .ifPresent(box -> boxes.put(event.event().key(), box));
+  }
+
+  /// Fills a slot or, if that is taken, one that is mirrored or leans another way. Returns the
+  /// label if all of it is in view.
+  Optional<DiagramLabel> fill(Slot slot, Point event) {
     // At the edge of a diagram that scrolls, another slot would be that of a neighbour.
     var own = slots.label(slot, event, size, plot.width() / size);
     var isCutOff = own.left() < 0 || own.left() + own.width() > plot.width();
     if (isCutOff && slots.mayScroll() && placed.tryPlaceCutOff(own)) {
-      return;
+      return Optional.empty();
     }
     for (int lean : new int[] {placed.isAtCursor(event.x()) ? -1 : slot.lean(), -1, 1}) {
       for (int side : new int[] {slot.side(), -slot.side()}) {
         var label = slots.label(slot.on(side, lean), event, size, plot.width() / size);
         if (isClear(label) && placed.tryPlace(label)) {
-          return;
+          return Optional.of(label);
         }
       }
     }
     dropped++;
+    return Optional.empty();
   }
 
   private boolean isClear(DiagramLabel label) {

@@ -25,6 +25,11 @@ final class LabelSlots {
 
   private static final double HAND_WIDTH = 1.2;
 
+  /// What a box on the screen has beyond the width and the height of its text, for typing.
+  private static final double TYPING_WIDTH = 0.7;
+
+  private static final double TYPING_HEIGHT = 0.3;
+
   /// The least height of a box as a fraction of the figure's width: 7 mm of 15 cm.
   private static final double PRINTED_HEIGHT = 0.047;
 
@@ -72,14 +77,14 @@ final class LabelSlots {
         labelling.kind() == EventLabels.DETAIL && (labelling.isBlank() || labelling.isForPrint());
     var spare = DiagramLabel.width("x".repeat(texts.spareCharacters()), 1);
     var width = Math.max(isDetailBox ? spare : 1.4, widest.max().orElse(0));
-    boxWidth = labelling.isForPrint() ? HAND_WIDTH * width + 0.8 : width;
+    boxWidth = labelling.isForPrint() ? HAND_WIDTH * width + 0.8 : width + TYPING_WIDTH;
     lines = Math.max(isDetailBox ? 2 : 1, all.stream().mapToInt(List::size).max().orElse(1));
   }
 
   /// Returns the height of the tallest slot in a figure that is `width` wide.
   private double height(double width) {
     if (!labelling.isForPrint() || labelling.kind() == EventLabels.NONE) {
-      return lines * DiagramLabel.LINE_EM;
+      return lines * DiagramLabel.LINE_EM + (labelling.isBlank() ? TYPING_HEIGHT : 0);
     }
     var printed = PRINTED_HEIGHT * width;
     return Math.max(

@@ -28,7 +28,7 @@ public record Labelling(EventLabels kind, boolean isBlank, boolean isForPrint, b
   }
 
   boolean hasClocks() {
-    return kind == EventLabels.LAMPORT || kind == EventLabels.VECTOR;
+    return kind.isClock();
   }
 
   /// Whether the marker would tell what a buffer did, or how a request ended.

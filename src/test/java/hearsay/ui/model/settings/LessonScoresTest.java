@@ -49,7 +49,9 @@ class LessonScoresTest {
     activity.addScore(new LessonScore("b", 2, 2));
 
     assertThat(activity.toSettings())
-        .isEqualTo(new Activity(List.of(), List.of("a", "b"), List.of(new LessonScore("b", 2, 2))));
+        .isEqualTo(
+            new Activity(
+                List.of(), List.of("a", "b"), List.of(new LessonScore("b", 2, 2)), List.of()));
   }
 
   @Test
@@ -61,6 +63,19 @@ class LessonScoresTest {
 
     assertThat(new UserActivity(file.load().settings().activity()).scores().values())
         .containsExactly(new LessonScore("a", 3, 4));
+  }
+
+  @Test
+  void problemsSolvedInTwoWindowsAreAllKept(@TempDir Path directory) throws IOException {
+    var file = new SettingsFile(directory.resolve("settings.json"));
+
+    for (var id : List.of("vector easy 1", "fifo hard 2")) {
+      var solved = SettingsJson.read("{\"activity\": {\"solvedProblems\": [\"" + id + "\"]}}");
+      file.update(LabSettings.DEFAULT, solved);
+    }
+
+    assertThat(new UserActivity(file.load().settings().activity()).solvedProblems())
+        .containsExactlyInAnyOrder("vector easy 1", "fifo hard 2");
   }
 
   @ParameterizedTest

@@ -19,6 +19,7 @@ import hearsay.ui.spacetime.DiagramPainter;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +126,8 @@ class DiagramSvgTest {
             null,
             List.of(word),
             List.of(),
-            List.of());
+            List.of(),
+            Map.of());
     var svg = new SvgSurface(900, 250, "");
     DiagramPainter.paint(svg, frame, Palette.of(false));
     return svg.document().split("<rect", -1).length;

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// What the status depends on besides the journal.
 ///
-/// @param isFree whether the user may update the cluster and no lesson says what to do
+/// @param isFree whether the user may update the cluster and no lesson or story says what to do
 /// @param isAsked whether a lesson question is open
 /// @param isStatusHidden whether the status would give away an answer
 /// @param isSetupHidden whether even the counter type would

@@ -1,0 +1,2 @@
+/// Printable sheets of practice problems.
+package hearsay.ui.export.sheet;

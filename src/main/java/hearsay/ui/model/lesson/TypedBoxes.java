@@ -1,0 +1,70 @@
+package hearsay.ui.model.lesson;
+
+import hearsay.teach.practice.Exercise;
+import hearsay.teach.practice.Marking;
+import hearsay.teach.practice.Marking.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+/// What a student has typed into the boxes of a diagram, and the marks of the last check. A box
+/// loses its mark when it is edited. Application thread only.
+public final class TypedBoxes {
+  private final Exercise exercise;
+  private final Runnable submit;
+  private final List<StringProperty> texts = new ArrayList<>();
+  private final List<ReadOnlyObjectWrapper<Mark>> marks = new ArrayList<>();
+
+  TypedBoxes(Exercise exercise, Runnable submit) {
+    this.exercise = exercise;
+    this.submit = submit;
+    for (var _ : exercise.boxes()) {
+      var text = new SimpleStringProperty("");
+      var mark = new ReadOnlyObjectWrapper<>(Mark.OPEN);
+      text.subscribe((_, _) -> mark.set(Mark.OPEN));
+      texts.add(text);
+      marks.add(mark);
+    }
+  }
+
+  public Exercise exercise() {
+    return exercise;
+  }
+
+  public StringProperty textProperty(int box) {
+    return texts.get(box);
+  }
+
+  public ReadOnlyObjectProperty<Mark> markProperty(int box) {
+    return marks.get(box).getReadOnlyProperty();
+  }
+
+  /// Returns the first empty box after this one.
+  public OptionalInt nextEmpty(int box) {
+    return IntStream.range(box + 1, texts.size())
+        .filter(it -> texts.get(it).get().isBlank())
+        .findFirst();
+  }
+
+  /// Checks the boxes of a problem, or submits the answer to a lesson's question.
+  public void submit() {
+    submit.run();
+  }
+
+  List<String> texts() {
+    return texts.stream().map(StringProperty::get).toList();
+  }
+
+  Marking check() {
+    var marking = exercise.check(texts());
+    for (int box = 0; box < marks.size(); box++) {
+      marks.get(box).set(marking.marks().get(box));
+    }
+    return marking;
+  }
+}

@@ -1,0 +1,194 @@
+package hearsay.ui.practice;
+
+import hearsay.base.text.Texts;
+import hearsay.teach.practice.Difficulty;
+import hearsay.teach.practice.Marking;
+import hearsay.teach.practice.Topic;
+import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.MenuItems;
+import hearsay.ui.control.Tooltips;
+import hearsay.ui.control.Visibility;
+import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.spacetime.ExerciseDiagram;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javafx.css.PseudoClass;
+import javafx.scene.AccessibleAttribute;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/// The practice screen: a toolbar, the task, the diagram with its boxes, and the result of the last
+/// check. It takes the place of the whole window, and all keys. JavaFX thread only.
+public final class PracticePane extends BorderPane {
+  private static final Texts TEXTS = Texts.of(PracticePane.class);
+  private static final PseudoClass SOLVED = PseudoClass.getPseudoClass("solved");
+  private static final PseudoClass MISTAKE = PseudoClass.getPseudoClass("mistake");
+
+  private final Practice practice;
+  private final ExerciseDiagram diagram;
+  private final MenuButton topics = new MenuButton();
+  private final MenuButton difficulties = new MenuButton();
+  private final Button another;
+  private final Label task = label("practiceTask");
+  private final Label count = label("practiceCount");
+  private final Label rules = label("practiceRules");
+  private final Label headline = label("practiceHeadline");
+  private final Label detail = label("practiceDetail");
+  private final VBox result = FormControls.column("practice-result", headline, detail);
+
+  public PracticePane(Practice practice, Appearance appearance) {
+    this.practice = practice;
+    setId("practice");
+    getStyleClass().add("practice");
+    var sheet = PracticePane.class.getResource("/hearsay/assets/styles/practice.css");
+    getStylesheets().add(Objects.requireNonNull(sheet).toExternalForm());
+    diagram = new ExerciseDiagram(appearance.darkProperty());
+    another = button("another", practice::another);
+    count.setMinWidth(USE_PREF_SIZE);
+    HBox.setHgrow(task, Priority.ALWAYS);
+    var heading = FormControls.column("practice-heading", new HBox(task, count), rules);
+    setTop(new VBox(toolbar(), heading));
+    setCenter(diagram);
+    setBottom(result);
+    setMinSize(0, 0);
+    addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+    practice.attemptProperty().subscribe(this::show);
+    practice.markingProperty().subscribe((_, marking) -> onChecked(marking));
+    practice.failureProperty().subscribe((_, _) -> showTexts());
+    LocalizedBindings.onLanguageChange(this, this::showTexts);
+  }
+
+  private static Label label(String id) {
+    var label = FormControls.label("", "label");
+    label.setId(id);
+    label.setMinHeight(USE_PREF_SIZE);
+    return label;
+  }
+
+  private Region toolbar() {
+    var check = button("check", practice::check);
+    check.getStyleClass().add("accent");
+    Tooltips.install(check, () -> TEXTS.get("check.keys"));
+    var watch = button("watch", practice::watch);
+    Stream.of(check, watch)
+        .forEach(it -> it.disableProperty().bind(practice.attemptProperty().isNull()));
+    topics.setId("practiceTopic");
+    difficulties.setId("practiceDifficulty");
+    Stream.of(topics, difficulties).forEach(LocalizedBindings::bindAccessibleText);
+    var gap = new Region();
+    HBox.setHgrow(gap, Priority.ALWAYS);
+    var bar = new HBox(button("close", practice::close), topics, difficulties, gap);
+    bar.getChildren().addAll(check, watch, another);
+    bar.getStyleClass().add("practice-bar");
+    return bar;
+  }
+
+  private static Button button(String key, Runnable action) {
+    return FormControls.button(() -> TEXTS.get(key), "practice-" + key, action);
+  }
+
+  /// Consumes keys that have no meaning here, because the hidden menus would act on them.
+  private void pressed(KeyEvent key) {
+    if (key.getCode() == KeyCode.ESCAPE) {
+      practice.close();
+    } else if (key.getCode() == KeyCode.ENTER && key.isShortcutDown()) {
+      practice.check();
+    } else if (key.getCode() == KeyCode.ENTER && key.getTarget() instanceof ButtonBase button) {
+      button.fire();
+    } else if (key.getCode() == KeyCode.TAB || key.getCode().isArrowKey()) {
+      return;
+    }
+    key.consume();
+  }
+
+  private void show(Practice.@Nullable Attempt attempt) {
+    showTexts();
+    diagram.show(attempt);
+    requestFocus();
+  }
+
+  private void onChecked(@Nullable Marking marking) {
+    showTexts();
+    if (marking != null) {
+      requestFocus();
+      headline.notifyAccessibleAttributeChanged(AccessibleAttribute.TEXT);
+    }
+  }
+
+  /// Focuses the box that needs the student next, or else *Another problem*.
+  @Override
+  public void requestFocus() {
+    var attempt = practice.attemptProperty().get();
+    var marking = practice.markingProperty().get();
+    if (attempt == null || (marking != null && marking.isSolved())) {
+      another.requestFocus();
+    } else if (getScene() != null) {
+      getScene().getRoot().applyCss();
+      getScene().getRoot().layout();
+      diagram.focus(marking == null ? attempt.boxes().nextEmpty(-1).orElse(0) : marking.box());
+    }
+  }
+
+  private void showTexts() {
+    var attempt = practice.attemptProperty().get();
+    var marking = practice.markingProperty().get();
+    var handout = attempt == null ? null : attempt.handout();
+    showChoices(handout != null && handout.problem() == null ? handout.name() : null);
+    result.pseudoClassStateChanged(SOLVED, marking != null && marking.isSolved());
+    result.pseudoClassStateChanged(MISTAKE, marking != null && marking.hasMistake());
+    if (handout == null) {
+      var failure = practice.failureProperty().get();
+      headline.setText(TEXTS.get(failure.isEmpty() ? "loading" : "failed"));
+      detail.setText(failure);
+      return;
+    }
+    var exercise = handout.exercise();
+    task.setText(exercise.task());
+    rules.setText(exercise.rules());
+    count.setText(
+        handout.problem() == null
+            ? ""
+            : TEXTS.get("count", handout.name(), practice.solved(practice.topic())));
+    headline.setText(marking == null ? TEXTS.get("start") : marking.headline());
+    detail.setText(
+        marking == null
+            ? exercise.format() + " " + TEXTS.get("start.keys")
+            : marking.isSolved()
+                ? TEXTS.get(practice.isUncounted() ? "next.helped" : "next")
+                : marking.detail());
+  }
+
+  /// @param story the name of a teacher's story, or null
+  private void showChoices(@Nullable String story) {
+    var topic = practice.topic();
+    var difficulty = practice.difficulty();
+    topics.setMnemonicParsing(false);
+    topics.setText(story == null ? topic.title() : story);
+    topics
+        .getItems()
+        .setAll(MenuItems.choices(List.of(Topic.values()), topic, Topic::title, practice::open));
+    Visibility.set(difficulties, story == null);
+    difficulties.setText(difficulty.title());
+    difficulties
+        .getItems()
+        .setAll(
+            MenuItems.choices(
+                List.of(Difficulty.values()),
+                difficulty,
+                Difficulty::title,
+                size -> practice.choose(topic, size)));
+  }
+}

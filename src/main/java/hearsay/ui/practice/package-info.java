@@ -1,0 +1,2 @@
+/// The screen on which a student solves practice problems.
+package hearsay.ui.practice;

@@ -1,0 +1,155 @@
+package hearsay.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.teach.lesson.expression.Value;
+import hearsay.teach.practice.Difficulty;
+import hearsay.teach.practice.Problem;
+import hearsay.teach.practice.Slip;
+import hearsay.teach.practice.Topic;
+import hearsay.ui.model.SmallLesson;
+import hearsay.ui.model.lesson.Practice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Practice and the boxes of lessons, as a student uses them with the keyboard.
+@Tag("long")
+class PracticeOnScreenTest {
+  private static final Problem PROBLEM = Problem.of(Topic.LAMPORT, Difficulty.EASY, "1");
+  private static final List<String> ANSWERS = PROBLEM.answers().stream().map(Value::text).toList();
+
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+
+  private Practice practice() {
+    return lab.viewModel().lessons().practice();
+  }
+
+  private void open() {
+    lab.run(() -> practice().open(Topic.LAMPORT, Difficulty.EASY, "1", 1));
+    untilFocused("#box-1");
+  }
+
+  private void untilFocused(String id) {
+    lab.until(() -> lab.isShown(id) && lab.node(id).equals(lab.stage().getScene().getFocusOwner()));
+  }
+
+  private void enter(List<String> texts) {
+    texts.forEach(text -> lab.robot().write(text).type(KeyCode.ENTER));
+  }
+
+  private String typed(String id) {
+    return lab.onFx(() -> ((TextField) lab.node(id)).getText());
+  }
+
+  @Test
+  void problemIsSolvedByKeyboardAndCountsOnce() {
+    open();
+    assertThat(lab.onFx(() -> lab.node("#box-1").getAccessibleText())).startsWith("a: n");
+
+    enter(ANSWERS);
+
+    untilFocused("#practice-another");
+    lab.run(practice()::check);
+    assertThat(lab.onFx(() -> lab.viewModel().activity().toSettings().solvedProblems()))
+        .containsExactly("lamport easy 1");
+    assertThat(lab.now().operations().value()).as("digits update no node").isZero();
+    lab.robot().type(KeyCode.ENTER);
+    untilFocused("#box-1");
+    assertThat(typed("#box-1")).isEmpty();
+  }
+
+  @Test
+  void earlyCheckMarksTheFirstMistakeWhichIsThenHelp() {
+    open();
+    lab.robot().write(ANSWERS.getFirst()).type(KeyCode.TAB).write("99");
+    var place = lab.onFx(() -> lab.node("#box-2").getBoundsInParent());
+
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.ENTER);
+
+    untilFocused("#box-2:first-mistake");
+    assertThat(lab.isShown("#box-1:right")).isTrue();
+    assertThat(lab.onFx(() -> lab.node("#box-2").getBoundsInParent().getCenterY()))
+        .isEqualTo(place.getCenterY());
+    lab.until(
+        () ->
+            lab.viewModel().announcer().lineProperty().get().contains(lab.text("#practiceDetail")));
+    lab.run(() -> ((TextField) lab.node("#box-2")).clear());
+    enter(ANSWERS.subList(1, ANSWERS.size()));
+    untilFocused("#practice-another");
+    assertThat(lab.onFx(() -> practice().solved(Topic.LAMPORT))).isZero();
+  }
+
+  @Test
+  void lookAtAnotherTopicKeepsWhatWasTyped() {
+    open();
+    lab.robot().write("7");
+
+    lab.run(() -> practice().open(Topic.MERGE));
+    untilFocused("#box-1");
+    assertThat(typed("#box-1")).isEmpty();
+    lab.run(() -> practice().open(Topic.LAMPORT));
+
+    assertThat(typed("#box-1")).isEqualTo("7");
+  }
+
+  @Test
+  void watchingPlaysTheStoryAndKeepsWhatWasTyped() {
+    lab.increment();
+    open();
+    lab.robot().write("7");
+
+    lab.click("#practice-watch");
+    lab.until(() -> lab.viewModel().steps().listProperty().get().steps().size() == ANSWERS.size());
+    lab.robot().type(KeyCode.PAGE_DOWN);
+    lab.until(() -> lab.viewModel().steps().listProperty().get().taken() == 1);
+    assertThat(lab.isShown("#diagram")).isTrue();
+    lab.click("#practice-resume");
+
+    untilFocused("#box-2");
+    assertThat(typed("#box-1")).isEqualTo("7");
+    lab.robot().type(KeyCode.ESCAPE);
+    lab.until(
+        () -> lab.isShown("#node-n1") && !lab.isShown("#diagram") && !lab.isShown("#practice"));
+  }
+
+  @Test
+  void lessonDiagnosesItsAnswerFromTheBoxes(@TempDir Path folder) throws IOException {
+    var lesson =
+        SmallLesson.of(
+            "rule: pn, nodes: 2, topology: mesh, hop: 0 ms",
+            """
+            - say: {en: Look.}
+              labels: lamport
+              do: [manual on, n1+1]
+            - say: {en: When?}
+              labels: boxes
+              do: ["n1>n2"]
+              ask: {form: number, answer: lamport(n2), reveal: {say: {en: So.}}}
+            """);
+    var file = Files.writeString(folder.resolve("small.yaml"), lesson + "show: space-time\n");
+    var lessons = lab.viewModel().lessons();
+    lab.run(() -> lessons.open(file));
+    lab.click("#lessonNext");
+    lab.until(() -> lab.isShown("#box-3"));
+    assertThat(typed("#box-1")).as("shown on the page before").isEqualTo("1");
+
+    lab.run(() -> lab.node("#box-2").requestFocus());
+    enter(List.of("1"));
+    lab.robot().write("2");
+    assertThat(typed(".answer-number")).isEqualTo("2");
+    lab.robot().type(KeyCode.ENTER);
+
+    lab.until(() -> lab.isShown("#lessonDiagnosis") && !lab.isShown("#box-1"));
+    var marking = lab.onFx(() -> lessons.boxes().diagnosis(1).orElseThrow());
+    assertThat(marking.slip()).contains(Slip.SEND_NOT_COUNTED);
+    assertThat(marking.box()).isOne();
+  }
+}
