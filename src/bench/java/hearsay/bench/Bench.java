@@ -36,6 +36,7 @@ final class Bench {
     benchmarks.put("rule", new RuleChecking(venue));
     benchmarks.put("diagram", new DiagramScrolling(venue));
     benchmarks.put("story", new StorySteps());
+    benchmarks.put("practice", new PracticeProblems(venue));
     probes = new ArrayList<>(Window.probes());
     probes.add(new WindowRushProbe());
     probes.add(new DiagramProbe());

@@ -1,16 +1,16 @@
 package hearsay.bench;
 
+import static hearsay.bench.CommandTimes.compare;
+
+import hearsay.bench.CommandTimes.Run;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// How long `rule check` takes on Python files, as whole commands that include their start-up.
 record RuleChecking(Venue venue) implements Benchmark {
-  private static final long LIMIT_MINUTES = 3;
 
   /// An OR-Set with tombstones, given what identifies an add.
   private static final String CART =
@@ -36,8 +36,6 @@ record RuleChecking(Venue venue) implements Benchmark {
 
   /// Breaks the cart whose adds of an item are all alike.
   private static final String STORY = "n1+milk n1-milk n1+milk";
-
-  private record Run(String name, int exitCode, ProcessBuilder command) {}
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {
@@ -96,43 +94,5 @@ record RuleChecking(Venue venue) implements Benchmark {
   private Run check(Path file) {
     var command = venue.program(List.of("rule", "check", file.toString()));
     return new Run("check " + file.getFileName(), 0, command);
-  }
-
-  /// The commands take turns, and the ratio is the median of the rounds' ratios.
-  private List<Figure> compare(Run measured, Run baseline, Effort effort)
-      throws IOException, InterruptedException {
-    var nanos = new long[effort.restarts()];
-    var baselineNanos = new long[nanos.length];
-    var thousandths = new long[nanos.length];
-    for (int round = 0; round < nanos.length; round++) {
-      baselineNanos[round] = time(baseline);
-      nanos[round] = time(measured);
-      thousandths[round] = 1_000 * nanos[round] / baselineNanos[round];
-    }
-    var ratio = Percentiles.of(thousandths).median() / 1e3;
-    return List.of(
-        millis(baseline, baselineNanos),
-        millis(measured, nanos),
-        Figure.of(measured.name() + " / " + baseline.name(), Journalling.OFF, Unit.RATIO, ratio));
-  }
-
-  private static Figure millis(Run run, long[] nanos) {
-    var median = Percentiles.of(nanos).median();
-    return Figure.of(run.name(), Journalling.OFF, Unit.MILLIS, median / 1e6);
-  }
-
-  private long time(Run run) throws IOException, InterruptedException {
-    var command = run.command();
-    long started = System.nanoTime();
-    var process = command.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT).start();
-    try {
-      if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)
-          || process.exitValue() != run.exitCode()) {
-        throw new IOException(run.name() + " did not end with exit code " + run.exitCode());
-      }
-      return System.nanoTime() - started;
-    } finally {
-      process.destroy();
-    }
   }
 }

@@ -22,6 +22,7 @@ import hearsay.cli.window.ExportCommand;
 import hearsay.cli.window.JoinCommand;
 import hearsay.cli.window.LabArguments;
 import hearsay.cli.window.LabCommand;
+import hearsay.cli.window.PracticeCommand;
 import hearsay.cli.window.TourCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,6 +55,7 @@ public final class RootCommand implements Callable<Integer> {
           TourCommand.class,
           ExportCommand.class,
           LessonCommand.class,
+          PracticeCommand.class,
           RuleCommand.class,
           SimulateCommand.class,
           NodeCommand.class,

@@ -4,6 +4,7 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.teach.practice.Difficulty;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
@@ -37,11 +38,16 @@ public final class EnumConverters {
         .registerConverter(Rule.class, EnumConverters::toRule)
         .registerConverter(DeliveryOrder.class, EnumConverters::toOrder)
         .registerConverter(DetailLevel.class, EnumConverters::toLevel)
+        .registerConverter(Difficulty.class, EnumConverters::toDifficulty)
         .registerConverter(InjectedBug.class, EnumConverters::toBug);
   }
 
   private static DeliveryOrder toOrder(String text) {
     return find(text, List.of(DeliveryOrder.values()), DeliveryOrder::keyword);
+  }
+
+  private static Difficulty toDifficulty(String text) {
+    return find(text, List.of(Difficulty.values()), Difficulty::keyword);
   }
 
   private static DetailLevel toLevel(String text) {

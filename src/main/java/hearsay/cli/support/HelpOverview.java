@@ -11,7 +11,6 @@ public final class HelpOverview {
       List.of(
           "hearsay --lesson partition-and-heal --projector",
           "hearsay --nodes 8 --topology ring",
-          "hearsay simulate --rule versioned --minimal",
           "hearsay export demo.hearsay --as gif");
 
   private HelpOverview() {}

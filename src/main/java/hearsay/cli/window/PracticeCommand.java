@@ -1,0 +1,197 @@
+package hearsay.cli.window;
+
+import hearsay.base.text.Printable;
+import hearsay.cli.option.PathConverter;
+import hearsay.cli.option.StoryArgument;
+import hearsay.cli.support.CommandTexts;
+import hearsay.cli.support.ConsoleWriter;
+import hearsay.cli.support.Display;
+import hearsay.cli.support.Usage;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.net.http.Json;
+import hearsay.journal.Bookmark;
+import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.event.Step;
+import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
+import hearsay.teach.lesson.expression.Value;
+import hearsay.teach.practice.Difficulty;
+import hearsay.teach.practice.Handout;
+import hearsay.teach.practice.Problem;
+import hearsay.teach.practice.Topic;
+import hearsay.ui.model.LabOptions;
+import hearsay.ui.model.lesson.Practice;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ArrayNode;
+
+/// `hearsay practice`: opens, prints or writes out generated problems or a teacher's story.
+@Command(name = "practice")
+public final class PracticeCommand implements Callable<Integer> {
+  /// The labels that a student can type.
+  private enum Labels {
+    LAMPORT,
+    VECTOR,
+    VERSION,
+    STATE
+  }
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(arity = "0..1", paramLabel = "TOPIC|FILE.story", descriptionKey = "topic")
+  private @Nullable String subject;
+
+  @Option(names = "--seed", paramLabel = "TEXT")
+  private @Nullable String seed;
+
+  @Option(names = "--difficulty", paramLabel = "easy|medium|hard")
+  private Difficulty difficulty = Difficulty.MEDIUM;
+
+  @Option(names = "--count", paramLabel = "N")
+  private int count = 1;
+
+  @Option(names = "--labels", paramLabel = "LABELS")
+  private Labels labels = Labels.VECTOR;
+
+  @Option(names = "--json")
+  private boolean isJson;
+
+  @Option(names = "--out", paramLabel = "FILE.html")
+  private @Nullable Path out;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var sheets = out == null ? null : new PracticeSheets(spec, out);
+    return subject != null && StoryFile.isStory(subject)
+        ? story(PathConverter.of(spec, subject), sheets)
+        : problems(sheets);
+  }
+
+  private int problems(@Nullable PracticeSheets sheets) throws IOException, InterruptedException {
+    boolean isWindow = !isJson && sheets == null;
+    var topic = subject == null && isWindow ? Topic.LAMPORT : topic();
+    refuse("practice.topic", "--labels");
+    Usage.checkRange(spec, "--count", 1, Problem.MAX_COUNT, count);
+    var first = seed == null ? Problem.randomSeed() : seed;
+    if (first.isBlank()
+        || first.length() > Problem.MAX_SEED_CHARS
+        || first.chars().anyMatch(Character::isISOControl)) {
+      throw Usage.error(spec, "practice.seed", Problem.MAX_SEED_CHARS);
+    }
+    if (isWindow) {
+      return open(practice -> practice.open(topic, difficulty, first, count));
+    }
+    var problems = Problem.series(topic, difficulty, first, count).toList();
+    if (sheets != null) {
+      sheets.write(problems.size(), index -> Handout.of(problems.get(index)), !isJson);
+    }
+    if (isJson) {
+      problems.forEach(this::print);
+    }
+    return ExitCode.OK;
+  }
+
+  private Topic topic() {
+    var known = Stream.of(Topic.values()).map(Topic::keyword).collect(Collectors.joining(", "));
+    var name = Objects.requireNonNullElse(subject, "").strip();
+    var key = subject == null ? "practice.missing" : "practice.unknown";
+    return Topic.parse(name)
+        .orElseThrow(() -> Usage.error(spec, key, Printable.shortened(name), known));
+  }
+
+  private void refuse(String key, String... options) {
+    for (var option : options) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw Usage.error(spec, key, option);
+      }
+    }
+  }
+
+  private int story(Path file, @Nullable PracticeSheets sheets)
+      throws IOException, InterruptedException {
+    refuse("practice.story", "--seed", "--difficulty", "--count");
+    var story = StoryArgument.read(spec, file);
+    Handout handout;
+    try {
+      handout =
+          Handout.of(
+              String.valueOf(file.getFileName()),
+              story.withRule(StoryArgument.rule(spec, story)),
+              EventLabels.valueOf(labels.name()));
+    } catch (StoryException wrong) {
+      throw StoryArgument.error(spec, file, wrong);
+    }
+    if (!story.setup().isManual()
+        || story.entries().stream()
+            .anyMatch(it -> it.command().equals(new Step.SetManual(false)))) {
+      var warning = CommandTexts.get("practice.timing");
+      spec.commandLine().getErr().println(spec.qualifiedName() + ": " + warning);
+    }
+    if (sheets != null) {
+      sheets.write(1, _ -> handout, !isJson);
+    }
+    if (isJson) {
+      print(handout);
+    }
+    return isJson || sheets != null ? ExitCode.OK : open(practice -> practice.open(handout));
+  }
+
+  private int open(Consumer<Practice> show) throws IOException, InterruptedException {
+    if (!Display.isConfigured()) {
+      throw new IOException(CommandTexts.get("practice.display"));
+    }
+    var options =
+        LabOptions.of(LabOptions.Setup.SAVED, LabOptions.Network.LOCAL, LabOptions.Source.BUILT_IN);
+    return new LabLauncher(options, spec.commandLine().getOut(), spec.commandLine().getErr())
+        .run(window -> show.accept(window.viewModel().lessons().practice()));
+  }
+
+  private void print(Problem problem) {
+    var json =
+        Json.object()
+            .put("topic", problem.topic().keyword())
+            .put("difficulty", problem.difficulty().keyword())
+            .put("seed", problem.seed())
+            .put("rule", problem.topic().rule().keyword())
+            .put("story", problem.text());
+    problem.steps().forEach(json.putArray("steps")::add);
+    var boxes = json.putArray("boxes");
+    problem.answers().forEach(answer -> addBox(boxes, boxes.size() + 1, answer));
+    ConsoleWriter.printJson(spec.commandLine().getOut(), json);
+  }
+
+  /// A step of a teacher's story may have several events, or none.
+  private void print(Handout handout) {
+    var steps = handout.session().bookmarks();
+    var json = Json.object().put("rule", handout.session().journal().latest().rule().keyword());
+    steps.stream().map(Bookmark::name).forEach(json.putArray("steps")::add);
+    var boxes = json.putArray("boxes");
+    for (var box : handout.exercise().boxes()) {
+      long earlier = steps.stream().filter(step -> step.position() <= box.position()).count();
+      addBox(boxes, Math.min(earlier + 1, steps.size()), box.answer());
+    }
+    ConsoleWriter.printJson(spec.commandLine().getOut(), json);
+  }
+
+  private static void addBox(ArrayNode boxes, long step, Value answer) {
+    var box = boxes.addObject().put("step", step);
+    switch (answer) {
+      case Value.Vector(var entries) -> entries.forEach(box.putArray("answer")::add);
+      case Value.Cart(var items) ->
+          items.stream().map(Item::keyword).sorted().forEach(box.putArray("answer")::add);
+      case Value number -> box.put("answer", ((Value.Count) number).number());
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package hearsay.cli.window;
+
+import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.OutputExtension;
+import hearsay.cli.support.Display;
+import hearsay.cli.support.ProgressLine;
+import hearsay.cli.support.Usage;
+import hearsay.teach.practice.Handout;
+import hearsay.ui.export.sheet.PracticeSheet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// The two files of `hearsay practice --out`: the problems, and their solutions beside them.
+final class PracticeSheets {
+  interface Source {
+    Handout get(int index) throws IOException;
+  }
+
+  private final CommandSpec spec;
+  private final Path problems;
+  private final Path solutions;
+
+  /// Checks that both files can be written.
+  PracticeSheets(CommandSpec spec, Path problems) throws IOException {
+    var name = Objects.toString(problems.getFileName(), "");
+    if (name.isEmpty() || name.equals("-") || AtomicFile.isStream(problems)) {
+      throw Usage.error(spec, "out.file");
+    }
+    OutputExtension.check(spec, problems, ".html");
+    this.spec = spec;
+    this.problems = problems;
+    solutions = problems.resolveSibling(name.replaceFirst("(?i)(\\.html?)?$", "-solutions$1"));
+    AtomicFile.checkDestination(problems);
+    AtomicFile.checkDestination(solutions);
+  }
+
+  /// @param namesFiles whether to print the paths of the files
+  void write(int count, Source source, boolean namesFiles) throws IOException {
+    Display.useHeadless();
+    var err = spec.commandLine().getErr();
+    var progress = new ProgressLine(err);
+    var questions = new PracticeSheet(false);
+    var answers = new PracticeSheet(true);
+    var warnings = new LinkedHashSet<String>();
+    for (int index = 0; index < count; index++) {
+      var handout = source.get(index);
+      var warning = questions.add(handout);
+      answers.add(handout);
+      // A teacher can shorten only a story of their own.
+      if (!warning.isEmpty() && handout.problem() == null) {
+        warnings.add(warning);
+      }
+      progress.show((index + 1.0) / count);
+    }
+    progress.clear();
+    warnings.forEach(warning -> err.println(spec.qualifiedName() + ": " + warning));
+    write(problems, questions, namesFiles);
+    write(solutions, answers, namesFiles);
+  }
+
+  private void write(Path file, PracticeSheet sheet, boolean namesFile) throws IOException {
+    AtomicFile.write(file, out -> out.write(sheet.html().getBytes(StandardCharsets.UTF_8)));
+    if (namesFile) {
+      spec.commandLine().getOut().println(file.toAbsolutePath());
+    }
+  }
+}
