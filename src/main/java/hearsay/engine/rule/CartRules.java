@@ -17,6 +17,16 @@ public final class CartRules {
   ///
   /// @throws IllegalArgumentException if `rule` is not a built-in rule for carts
   public static MergeRule<String, CartView> of(Rule rule) {
+    return encoded(rule);
+  }
+
+  /// Returns the same rule without the cost of encoding. It accepts only states that it has made.
+  @SuppressWarnings("unchecked") // the caller cannot make a state of another type
+  public static MergeRule<Object, CartView> unencoded(Rule rule) {
+    return (MergeRule<Object, CartView>) encoded(rule).rule;
+  }
+
+  private static Encoded<?> encoded(Rule rule) {
     return switch (rule) {
       case LWW -> new Encoded<>(new LastWriterWins(), new LastWriterWinsCodec());
       case SIBLINGS -> new Encoded<>(new Siblings(), new SiblingsCodec());

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The vector D of the operation-based counter, after an arrival and all that it releases.
 record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<DeliveryBuffer.Result> {
-  /// A problem may leave one operation in a buffer for this many events.
-  private static final int EVENTS_PER_LEFTOVER = 8;
+  /// An easy problem leaves no operation in a buffer, a medium one up to one, and a hard one two.
+  private static final int EVENTS_PER_LEFTOVER = 7;
 
   @Override
   public Result start() {
@@ -144,9 +144,21 @@ record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<Delive
     return List.of(Operation.of(1));
   }
 
+  /// Until an operation has had to wait, a second delivery of a message only delays the point.
   @Override
   public boolean isIdle(Move<Result> move, List<Move<Result>> earlier) {
-    return move.firstArrival().isPresent();
+    if (!move.event().receives()) {
+      return false;
+    }
+    boolean isFiller =
+        !isHolding(move)
+            && earlier.stream().noneMatch(BufferSolver::isHolding)
+            && earlier.stream().anyMatch(it -> it.event().source() == move.event().source());
+    return isFiller || move.firstArrival().isPresent();
+  }
+
+  private static boolean isHolding(Move<Result> move) {
+    return !move.after().buffer().buffered().isEmpty();
   }
 
   /// Under causal order, the released operation must be one that was next from its sender.
@@ -172,6 +184,6 @@ record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<Delive
         }
       }
     }
-    return hasRelease && held.size() <= moves.size() / EVENTS_PER_LEFTOVER;
+    return hasRelease && held.size() <= (moves.size() - 1) / EVENTS_PER_LEFTOVER;
   }
 }

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A node with a cart.
 ///
-/// @param payload the state under a built-in rule
+/// @param state the state under a built-in rule
 /// @param version how many updates the node has applied from each node
 /// @param updates those updates
-record CartNode(String payload, Set<Item> items, PnCounter version, Set<Past> updates) {
+record CartNode(Object state, Set<Item> items, PnCounter version, Set<Past> updates) {
   /// An update, with its node's version right after it.
   record Past(Event event, Operation.OnCart operation, PnCounter version) {
     boolean hasSeen(Past other) {
@@ -27,15 +27,15 @@ record CartNode(String payload, Set<Item> items, PnCounter version, Set<Past> up
     }
   }
 
-  static CartNode empty(MergeRule<String, CartView> rule) {
+  static CartNode empty(MergeRule<Object, CartView> rule) {
     return new CartNode(rule.empty(), Set.of(), PnCounter.empty(), Set.of());
   }
 
   CartNode next(
-      MergeRule<String, CartView> rule, Vectors nodes, Event event, @Nullable CartNode message) {
+      MergeRule<Object, CartView> rule, Vectors nodes, Event event, @Nullable CartNode message) {
     var seen = new HashSet<>(updates);
     if (message != null) {
-      var merged = rule.merge(payload, message.payload);
+      var merged = rule.merge(state, message.state);
       seen.addAll(message.updates);
       return new CartNode(merged, rule.value(merged).items(), version.merge(message.version), seen);
     }
@@ -45,7 +45,7 @@ record CartNode(String payload, Set<Item> items, PnCounter version, Set<Past> up
     var replica = nodes.replica(event.node());
     var raised = version.plus(replica, 1, 0);
     var update = new Update(operation, replica, raised.tally(replica).increments(), 0);
-    var applied = rule.apply(payload, update);
+    var applied = rule.apply(state, update);
     seen.add(new Past(event, operation, raised));
     return new CartNode(applied, rule.value(applied).items(), raised, seen);
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The items of an OR-Set.
 record OrSetSolver(Vectors nodes) implements Solver<CartNode> {
-  private static final MergeRule<String, CartView> RULE = CartRules.of(Rule.OR_SET);
+  private static final MergeRule<Object, CartView> RULE = CartRules.unencoded(Rule.OR_SET);
 
   /// From this many events, a problem also has a remove that takes effect on another node.
   private static final int EVENTS_FOR_BOTH = 8;

@@ -11,7 +11,11 @@ import java.util.stream.IntStream;
 /// The nodes of a problem, and the arithmetic of vectors with one entry for each.
 ///
 /// @param titles what the diagram calls the nodes
-record Vectors(List<String> titles) {
+record Vectors(List<String> titles, List<ActorId> replicas) {
+  Vectors(List<String> titles) {
+    this(titles, IntStream.range(0, titles.size()).mapToObj(i -> new ActorId("" + i, 0)).toList());
+  }
+
   static Vectors of(int nodes) {
     return new Vectors(IntStream.rangeClosed(1, nodes).mapToObj(n -> "n" + n).toList());
   }
@@ -25,7 +29,7 @@ record Vectors(List<String> titles) {
   }
 
   ActorId replica(int node) {
-    return new ActorId(Integer.toString(node), 0);
+    return replicas.get(node);
   }
 
   /// Returns a version vector's entries in the order of the nodes.

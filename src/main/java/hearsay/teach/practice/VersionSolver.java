@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The version vectors of carts.
 record VersionSolver(Vectors nodes) implements Solver<CartNode> {
-  private static final MergeRule<String, CartView> RULE = CartRules.of(Rule.SIBLINGS);
+  private static final MergeRule<Object, CartView> RULE = CartRules.unencoded(Rule.SIBLINGS);
 
   @Override
   public CartNode start() {
