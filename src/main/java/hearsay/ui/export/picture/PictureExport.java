@@ -145,8 +145,9 @@ public final class PictureExport {
 
   /// A diagram as an SVG document.
   ///
+  /// @param width in pixels
   /// @param warning why it will not print well; empty if it will
-  public record Figure(String svg, String warning) {}
+  public record Figure(String svg, double width, String warning) {}
 
   /// Draws a whole run as a diagram of its own size, without a caption or bookmarks. Must not run
   /// on the JavaFX thread.
@@ -159,8 +160,11 @@ public final class PictureExport {
     var notes = new ArrayList<String>();
     try {
       FxThread.start();
-      var svg = FxThread.get(() -> SvgScene.document(scene(plain, View.DIAGRAM, options, notes)));
-      return new Figure(svg, notes.getFirst());
+      return FxThread.get(
+          () -> {
+            var scene = scene(plain, View.DIAGRAM, options, notes);
+            return new Figure(SvgScene.document(scene), scene.getWidth(), notes.getFirst());
+          });
     } catch (FxThread.Failure e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -17,14 +17,21 @@ public final class PracticeSheet {
   private static final String STYLE =
       """
       @page { margin: 15mm; }
-      body { font: 11pt/1.35 Inter, Helvetica, Arial, sans-serif; max-width: 180mm; margin: auto; }
+      @page wide { size: landscape; }
+      @media screen { body { max-width: 250mm; } }
+      body { font: 11pt/1.35 Inter, Helvetica, Arial, sans-serif; margin: auto; }
       h1 { font-size: 16pt; margin: 0 0 2mm; }
       h2 { font-size: 12pt; margin: 0; overflow-wrap: anywhere; }
       p { margin: 1.5mm 0; }
       section { break-inside: avoid; padding-top: 6mm; }
       svg { display: block; zoom: 0.7; max-width: 100%; height: auto; max-height: 270mm; }
+      .wide { page: wide; }
+      .wide svg { max-height: 180mm; }
       .rules, code { font-size: 9.5pt; color: #333; }
       """;
+
+  /// The width in pixels beyond which a figure's text would be under 6 pt on an upright page.
+  private static final double WIDE = 1_700;
 
   private final boolean isSolution;
   private final StringBuilder sections = new StringBuilder();
@@ -42,7 +49,10 @@ public final class PracticeSheet {
     var figure =
         PictureExport.figure(handout.session(), Labelling.of(exercise.labels(), !isSolution));
     var problem = handout.problem();
-    sections.append("<section>\n");
+    sections.append(figure.width() > WIDE ? "<section class=\"wide\">\n" : "<section>\n");
+    if (count == 0) { // outside the section, it would get a page of its own before a wide one
+      append("<h1>%s</h1>", title());
+    }
     append("<h2>%s</h2>", TEXTS.get("problem", ++count, handout.title()));
     append("<p>%s</p>", exercise.task());
     append("<p class=\"rules\">%s</p>", exercise.rules());
@@ -58,8 +68,11 @@ public final class PracticeSheet {
     sections.append(element.replace("%s", SvgSurface.escaped(text))).append('\n');
   }
 
+  private String title() {
+    return TEXTS.get(isSolution ? "solutions" : "problems");
+  }
+
   public String html() {
-    var title = SvgSurface.escaped(TEXTS.get(isSolution ? "solutions" : "problems"));
     return """
     <!DOCTYPE html>
     <html lang="%s">
@@ -71,10 +84,9 @@ public final class PracticeSheet {
     %s</style>
     </head>
     <body>
-    <h1>%s</h1>
     %s</body>
     </html>
     """
-        .formatted(Language.current().getLanguage(), title, STYLE, title, sections);
+        .formatted(Language.current().getLanguage(), SvgSurface.escaped(title()), STYLE, sections);
   }
 }

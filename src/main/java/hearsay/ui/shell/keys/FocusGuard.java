@@ -38,7 +38,7 @@ public final class FocusGuard {
   /// focused control is disabled or hidden.
   private void moved(@Nullable Node before, @Nullable Node now) {
     if (now != null
-        && !isInLessonPane(now)
+        && !managesOwnFocus(now)
         && (before == null || before.isDisabled() || !Visibility.isShowing(before))) {
       graph.requestFocus();
     }
@@ -60,7 +60,7 @@ public final class FocusGuard {
     if (scene.getFocusOwner() instanceof MenuButton menu
         && menu.equals(hidden.getTarget())
         && !menu.isFocusVisible()
-        && !isInLessonPane(menu)) {
+        && !managesOwnFocus(menu)) {
       graph.requestFocus();
     }
   }
@@ -73,14 +73,14 @@ public final class FocusGuard {
         && scene.getFocusOwner() instanceof ButtonBase button
         && !button.isFocusVisible()
         && !isWithin(button, graph)
-        && !isInLessonPane(button)) {
+        && !managesOwnFocus(button)) {
       graph.requestFocus();
       key.consume();
     }
   }
 
   /// Whether the node is in the lesson pane or in practice, which manage their own focus.
-  private static boolean isInLessonPane(Node node) {
+  private static boolean managesOwnFocus(Node node) {
     return Stream.iterate(node, each -> each != null, Node::getParent)
         .anyMatch(
             each ->
