@@ -248,9 +248,10 @@ public final class NodeCard extends Region {
   }
 
   void enlargeChanges(boolean isEnlarged) {
-    if (isEnlarged == enlarged.isEmpty()) {
+    var next = isEnlarged ? Set.copyOf(lookupAll(":changed")) : Set.<Node>of();
+    if (!next.equals(enlarged)) {
       scaleEnlarged(1);
-      enlarged = isEnlarged ? lookupAll(":changed") : Set.of();
+      enlarged = next;
       scaleEnlarged(1.25);
     }
   }
