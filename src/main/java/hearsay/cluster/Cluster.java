@@ -204,10 +204,11 @@ public final class Cluster implements Engine {
     if (moment.trackedRequests() != null && settings.supportsQuorums()) {
       membership.enableQuorums();
       client.inherit(journal, moment);
-      manual.settleAll();
     } else {
       moment.requests().waiting().forEach(request -> requests.resume(request, null).timeOut());
     }
+    // A node on a thread of its own must know its peers before a message arrives, or it ignores it.
+    manual.settleAll();
     if (!moment.isPaused()) {
       clock.resume(() -> {});
     }

@@ -51,10 +51,14 @@ class LiveRuleTest {
       assertThat(Cluster.obstacle(moment, cluster.settings().withRule(other.live())))
           .contains(Wording.CLUSTER.text("resume.custom", moment.ruleName()));
       assertThat(Cluster.obstacle(moment, cluster.settings())).isEmpty();
-      try (var resumed = Cluster.resume(cluster.journal(), moment.position(), cluster.settings())) {
-        resumed.manual().play(new Step.Deliver("m1", "n2"));
+      // Each time, the message races with the new node's peer list, and must never win.
+      for (int i = 0; i < 50; i++) {
+        try (var resumed =
+            Cluster.resume(cluster.journal(), moment.position(), cluster.settings())) {
+          resumed.manual().play(new Step.Deliver("m1", "n2"));
 
-        assertThat(((CustomCounterState) resumed.state("n2")).text()).isEqualTo("['n1']");
+          assertThat(((CustomCounterState) resumed.state("n2")).text()).isEqualTo("['n1']");
+        }
       }
     }
   }
