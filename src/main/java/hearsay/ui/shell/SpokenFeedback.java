@@ -10,6 +10,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -82,11 +83,19 @@ public final class SpokenFeedback {
 
   /// Returns the accessible name of the control or of its label; empty if there is none.
   static String name(Node node) {
-    var own = attribute(node, AccessibleAttribute.TEXT);
+    var own = text(node);
     return own.isBlank()
             && node.queryAccessibleAttribute(AccessibleAttribute.LABELED_BY) instanceof Node label
-        ? attribute(label, AccessibleAttribute.TEXT)
+        ? text(label)
         : own;
+  }
+
+  /// JavaFX asks a control's skin for its text, and a new control has none until the next pulse.
+  private static String text(Node node) {
+    var text = attribute(node, AccessibleAttribute.TEXT);
+    return text.isBlank() && node instanceof Labeled control
+        ? Objects.requireNonNullElse(control.getText(), "")
+        : text;
   }
 
   private static String attribute(Node node, AccessibleAttribute attribute) {

@@ -49,6 +49,7 @@ class HeardWindowTest {
       lab.run(() -> look(lab.stage().getScene().getRoot(), tab, nameless));
     }
     lab.run(lab.viewModel().lessons()::toggle);
+    lab.until(() -> lab.isShown(".lesson-unit"));
     lab.run(() -> look(lab.stage().getScene().getRoot(), "lessons", nameless));
     lab.robot().type(KeyCode.F1);
     lab.run(() -> look(lab.stage().getScene().getRoot(), "help", nameless));
@@ -134,6 +135,9 @@ class HeardWindowTest {
   private static void look(Node node, String where, TreeSet<String> nameless) {
     if (!node.isVisible()) {
       return;
+    }
+    if (node.getParent() == null) {
+      node.applyCss(); // a new control has its parts only once it has a skin
     }
     if (node.isFocusTraversable()) {
       var role = node.queryAccessibleAttribute(AccessibleAttribute.ROLE);
