@@ -62,4 +62,22 @@ class LiveRuleTest {
       }
     }
   }
+
+  /// A restarted node with a rule file learns its peers on its own thread, while the move arrives.
+  @Test
+  void aMoveRightAfterARestartIsNotLost(@TempDir Path folder) throws IOException {
+    try (var program = Programs.start(Programs.write(folder, WRITERS));
+        var cluster =
+            Cluster.start(ClusterSettings.of(2).withRule(program.live()).withManual(true))) {
+      cluster.operate("n1", Operation.of(1)).join();
+      for (int i = 0; i < 600; i++) {
+        var message = cluster.manual().send("n1");
+        cluster.crash("n2");
+        cluster.restart("n2");
+        cluster.manual().play(new Step.Deliver(message, "n2"));
+
+        assertThat(((CustomCounterState) cluster.state("n2")).text()).isEqualTo("['n1']");
+      }
+    }
+  }
 }
