@@ -104,7 +104,7 @@ public final class PracticePane extends BorderPane {
   private void pressed(KeyEvent key) {
     if (key.getCode() == KeyCode.ESCAPE) {
       practice.close();
-    } else if (key.getCode() == KeyCode.ENTER && key.isShortcutDown()) {
+    } else if (key.getCode() == KeyCode.ENTER && (key.isShortcutDown() || key.isControlDown())) {
       practice.check();
     } else if (key.getCode() == KeyCode.ENTER && key.getTarget() instanceof ButtonBase button) {
       button.fire();
