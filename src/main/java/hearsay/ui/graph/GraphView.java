@@ -8,9 +8,8 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.discovery.ServerView;
-import hearsay.ui.graph.flight.MessageHit;
+import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.group.HullPane;
 import hearsay.ui.graph.layout.Camera;
@@ -123,8 +122,6 @@ public final class GraphView extends Region {
         new LinkGestures(
             model.links(),
             model.lessons().answer(),
-            selectionState,
-            appearance,
             linkMenu,
             messageMenu,
             this,
@@ -361,7 +358,6 @@ public final class GraphView extends Region {
     var landing = messages.paint(now, links.frame(), highlights, taken);
     nodes.cards.enlargeChanges(
         model.appearance().reducedMotionProperty().get() ? Set.of() : landing);
-    linkGestures.dotsMoved();
   }
 
   private double outputScale() {
@@ -390,18 +386,13 @@ public final class GraphView extends Region {
     }
 
     @Override
-    public Optional<MessageHit> dotNear(Point point, boolean isCutting) {
-      return messages.near(point, links.frame(), now, isCutting);
+    public MessageHits messages() {
+      return messages.hits(links.frame(), now);
     }
 
     @Override
-    public boolean isReadOnly() {
-      return !model.gate().canAct();
-    }
-
-    @Override
-    public boolean isStill() {
-      return !now.isLive() || now.snapshot().isPaused();
+    public String obstacle() {
+      return model.gate().obstacleProperty().get();
     }
 
     @Override

@@ -4,7 +4,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.ui.control.MouseClicks;
-import hearsay.ui.graph.flight.MessageHit;
+import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.GesturePane;
@@ -17,10 +17,6 @@ import hearsay.ui.graph.navigate.ViewportGestures;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.lesson.LessonAnswer;
-import hearsay.ui.model.selection.Selection;
-import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.DetailLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +32,8 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
-/// Mouse handling for messages and links, including dragging a line (the knife) across links to cut
-/// them. At the lecture detail level, clicking a link cuts it; at other levels, a click inspects
-/// the link and a scissors button cuts it. Links cannot be cut while the graph shows a past state.
+/// Mouse handling for links. A click cuts or heals a link, whatever is moving on it, and dragging a
+/// line (the knife) cuts all links that it crosses. Everything else is in the context menu.
 final class LinkGestures {
   interface HitTester {
     LinkFrame links();
@@ -46,44 +41,24 @@ final class LinkGestures {
     /// The links that a drag along `knife` would cut, including those that are not drawn.
     Set<Link> crossed(Segment knife);
 
-    /// The message that a click at this point would select, if any.
-    ///
-    /// @param isCutting whether a click that misses the message would cut a link; see
-    ///   [hearsay.ui.graph.flight.MessageHits#near]
-    Optional<MessageHit> dotNear(Point point, boolean isCutting);
+    MessageHits messages();
 
-    boolean isReadOnly();
-
-    boolean isStill();
+    /// Why no link can be changed at the moment shown; empty if one can.
+    String obstacle();
 
     boolean isPopoverOpen();
 
     void clickBackground();
   }
 
-  private sealed interface Target {
-    Target NOTHING = new Nothing();
-
-    record Nothing() implements Target {}
-
-    record Dot(MessageHit dot) implements Target {}
-
-    record LinkHit(LinkLine line, ClickAction action) implements Target {}
-  }
-
-  private enum ClickAction {
-    CUT,
-    INSPECT,
-    ANSWER
-  }
-
   /// The distance, in pixels, that the mouse must move for a click to become a drag.
   private static final double DRAG_THRESHOLD = 6;
 
+  /// The same distance after a press on a link. A hurried click is often made while still moving.
+  private static final double LINK_DRAG_THRESHOLD = 20;
+
   private final LinkCommands links;
   private final LessonAnswer answer;
-  private final SelectionState selectionState;
-  private final Appearance appearance;
   private final LinkMenu linkMenu;
   private final MessageMenu messageMenu;
   private final Node surface;
@@ -93,14 +68,12 @@ final class LinkGestures {
   private final ViewportGestures viewportGestures;
   private @Nullable Point pressed;
 
-  /// The target under the mouse when the button was pressed. It is saved because a message may move
-  /// away before the button is released.
-  private Target pressedOn = Target.NOTHING;
+  /// The link that was under the mouse when the button was pressed.
+  private @Nullable LinkLine pressedOn;
 
   /// The mouse position over the graph's background; null while the mouse is elsewhere.
   private @Nullable Point hovering;
 
-  private boolean isOnDot;
   private boolean isCutting;
   private @Nullable ContextMenu menu;
   private Supplier<List<MenuItem>> backgroundItems = List::of;
@@ -108,8 +81,6 @@ final class LinkGestures {
   LinkGestures(
       LinkCommands links,
       LessonAnswer answer,
-      SelectionState selectionState,
-      Appearance appearance,
       LinkMenu linkMenu,
       MessageMenu messageMenu,
       Node surface,
@@ -119,8 +90,6 @@ final class LinkGestures {
       ViewportGestures viewportGestures) {
     this.links = links;
     this.answer = answer;
-    this.selectionState = selectionState;
-    this.appearance = appearance;
     this.linkMenu = linkMenu;
     this.messageMenu = messageMenu;
     this.surface = surface;
@@ -158,69 +127,37 @@ final class LinkGestures {
     }
   }
 
-  private Target target(Point mouse) {
-    if (isLinkAskedFor()) {
-      return linkTarget(mouse, ClickAction.ANSWER);
-    }
+  /// The link that a click at this point means. A message's badge counts as part of its link,
+  /// except where it passes over another one.
+  private Optional<LinkLine> target(Point mouse) {
     // In a large cluster, a click meant to close the popover would almost always hit a link.
-    if (hitTester.isPopoverOpen()) {
-      return Target.NOTHING;
+    if (hitTester.isPopoverOpen() && !isLinkAskedFor()) {
+      return Optional.empty();
     }
-    var handled = feedback.handle().at(mouse);
-    // The handle lies on the path of messages, so a click aimed at a message can land on it.
-    var dot = hitTester.dotNear(mouse, isLecture() || handled != null);
-    if (dot.isPresent()) {
-      return new Target.Dot(dot.get());
-    }
-    if (handled != null) {
-      // The link may have been cut since the handle appeared.
-      var same =
-          hitTester.links().lines().stream().filter(line -> line.pair().equals(handled.pair()));
-      return new Target.LinkHit(same.findAny().orElse(handled), ClickAction.CUT);
-    }
-    return linkTarget(
-        mouse, isLecture() && !hitTester.isReadOnly() ? ClickAction.CUT : ClickAction.INSPECT);
-  }
-
-  private Target linkTarget(Point mouse, ClickAction action) {
-    return LinkHits.at(hitTester.links(), mouse)
-        .<Target>map(line -> new Target.LinkHit(line, action))
-        .orElse(Target.NOTHING);
+    return LinkHits.at(hitTester.links(), mouse).or(() -> hitTester.messages().linkOfBadge(mouse));
   }
 
   private boolean isLinkAskedFor() {
     return answer.isAskedFor(Form.LINK);
   }
 
-  private boolean isLecture() {
-    return appearance.levelProperty().get() == DetailLevel.LECTURE;
-  }
-
   private void hover(Point mouse) {
     hovering = mouse;
-    var target = target(mouse);
-    isOnDot = target instanceof Target.Dot;
-    surface.setCursor(target instanceof Target.Nothing ? viewportGestures.cursor() : Cursor.HAND);
-    switch (target) {
-      case Target.Nothing _ -> feedback.clear();
-      case Target.Dot(var dot) ->
-          feedback.showHover(
-              dot.at(), dot.radius(), LinkTooltips.onMessage(dot.frame().link()), mouse);
-      case Target.LinkHit(var line, var action) -> {
-        var direction = line.leavingNearer(mouse);
-        var text =
-            switch (action) {
-              case CUT -> onCut(line, direction);
-              case INSPECT -> LinkTooltips.onInspect(direction);
-              case ANSWER -> NodeNames.undirected(line.pair());
-            };
-        var hasHandle = action != ClickAction.ANSWER && !isLecture() && !hitTester.isReadOnly();
-        feedback.showHover(line, hasHandle, text, mouse);
-      }
+    var line = target(mouse).orElse(null);
+    surface.setCursor(line == null ? viewportGestures.cursor() : Cursor.HAND);
+    if (line == null) {
+      feedback.clear();
+    } else if (isLinkAskedFor()) {
+      feedback.showHover(line, NodeNames.undirected(line.pair()), mouse);
+    } else {
+      feedback.showHover(line, onCut(line, line.leavingNearer(mouse)), mouse);
     }
   }
 
   private String onCut(LinkLine line, Link direction) {
+    if (!hitTester.obstacle().isEmpty()) {
+      return hitTester.obstacle();
+    }
     var refusal = links.cutRefusal();
     if (refusal.isEmpty()) {
       return LinkTooltips.onCut(line, direction);
@@ -232,16 +169,6 @@ final class LinkGestures {
   /// Repeats the hit test after the links have changed under a stationary mouse.
   void linksChanged() {
     if (hovering != null && !isCutting && !viewportGestures.isPanning()) {
-      hover(hovering);
-    }
-  }
-
-  /// Repeats the hit test after messages have moved under a stationary mouse.
-  void dotsMoved() {
-    if (hovering != null
-        && !isCutting
-        && !viewportGestures.isPanning()
-        && (isOnDot || hitTester.dotNear(hovering, isLecture()).isPresent())) {
       hover(hovering);
     }
   }
@@ -259,7 +186,7 @@ final class LinkGestures {
     }
     if (MouseClicks.isPrimary(event) || event.getButton() == MouseButton.MIDDLE) {
       pressed = at(event);
-      pressedOn = target(at(event));
+      pressedOn = target(at(event)).orElse(null);
       isCutting = false;
       surface.requestFocus();
     }
@@ -271,7 +198,7 @@ final class LinkGestures {
       return;
     }
     var mouse = at(event);
-    var isDrag = from.distance(mouse) > DRAG_THRESHOLD;
+    var isDrag = from.distance(mouse) > (pressedOn == null ? DRAG_THRESHOLD : LINK_DRAG_THRESHOLD);
     var isMiddle = event.getButton() == MouseButton.MIDDLE;
     if (!isMiddle && answers.isLassoing(isDrag)) {
       feedback.clear();
@@ -321,22 +248,15 @@ final class LinkGestures {
     }
   }
 
-  private void click(Target target, Point mouse, boolean isShiftDown) {
-    switch (target) {
-      case Target.Nothing _ -> hitTester.clickBackground();
-      case Target.Dot(var dot) -> selectionState.showDetails(dot.frame());
-      case Target.LinkHit(var line, var action) -> {
-        var direction = line.leavingNearer(mouse);
-        if (action == ClickAction.ANSWER) {
-          answer.choose(line.pair());
-        } else if (isShiftDown && !hitTester.isReadOnly()) {
-          links.toggleDirection(direction);
-        } else if (action == ClickAction.CUT) {
-          links.toggle(line.pair());
-        } else {
-          selectionState.showDetails(new Selection.Direction(direction));
-        }
-      }
+  private void click(@Nullable LinkLine line, Point mouse, boolean isShiftDown) {
+    if (line == null) {
+      hitTester.clickBackground();
+    } else if (isLinkAskedFor()) {
+      answer.choose(line.pair());
+    } else if (isShiftDown) {
+      links.toggleDirection(line.leavingNearer(mouse));
+    } else {
+      links.toggle(line.pair());
     }
   }
 
@@ -362,15 +282,12 @@ final class LinkGestures {
     }
     var mouse = new Point(event.getX(), event.getY());
     var items = new ArrayList<MenuItem>();
-    // Routine messages pass all the time, so they have a menu only while they stand still.
-    hitTester
-        .dotNear(mouse, !hitTester.isStill())
-        .ifPresent(dot -> items.addAll(messageMenu.items(dot.frame().key())));
+    hitTester.messages().near(mouse).map(messageMenu::items).ifPresent(items::addAll);
     var isOnMessage = !items.isEmpty();
     // A passing message must not take away the menu that the user aimed for.
     var others =
         LinkHits.at(hitTester.links(), mouse)
-            .map(line -> linkMenu.items(line.pair()))
+            .map(line -> linkMenu.items(line.leavingNearer(mouse)))
             .orElseGet(backgroundItems);
     if (isOnMessage && !others.isEmpty()) {
       items.add(new SeparatorMenuItem());

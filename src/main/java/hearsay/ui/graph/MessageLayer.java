@@ -9,12 +9,10 @@ import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.flight.MessageEffects;
-import hearsay.ui.graph.flight.MessageHit;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.flight.MessageLabels;
 import hearsay.ui.graph.flight.MessagePainter;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
@@ -22,7 +20,6 @@ import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,7 +34,6 @@ final class MessageLayer {
   private final Supplier<ShownMessages> filter;
   private final MessageLabels labels = new MessageLabels();
   private final MessageEffects effects = new MessageEffects();
-  private final MessageHits recent = new MessageHits();
   private CardPlan plan = CardPlan.EMPTY;
   private Palette palette = Palette.of(false);
   private ShownMessages shown = ShownMessages.ALL;
@@ -112,7 +108,6 @@ final class MessageLayer {
               surface, flights, visible, showsActiveLinks, highlights, clusterNanos, wallNanos);
           waiting.paint(surface, palette, highlights.frame(), wallNanos);
         });
-    recent.show(flights, now);
     server.updateCaption(wallNanos);
     labels.show(
         flights, visible, links.walls(), taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
@@ -122,7 +117,7 @@ final class MessageLayer {
         .collect(Collectors.toSet());
   }
 
-  Optional<MessageHit> near(Point point, LinkFrame links, ShownMoment now, boolean isCutting) {
-    return recent.near(point, links, painter, now, isCutting);
+  MessageHits hits(LinkFrame links, ShownMoment now) {
+    return new MessageHits(flights, links, painter, now);
   }
 }

@@ -12,14 +12,13 @@ record InspectorOpener(PaneChoice panes, Appearance appearance, OpenQuestion que
     selection.setInspector(this::open);
   }
 
-  private void open(boolean replacesTab) {
-    var isOpen = panes.allowed().get() && panes.rightVisible().get();
-    if (question.isSetupHidden() || (isOpen && !replacesTab)) {
+  private void open(int tab) {
+    if (question.isSetupHidden()) {
       return;
     }
     if (!panes.allowed().get()) {
       appearance.levelProperty().set(DetailLevel.EXPLORE);
     }
-    panes.showRightTab(0);
+    panes.showRightTab(tab);
   }
 }

@@ -6,14 +6,15 @@ import static hearsay.base.text.Wording.GRAPH;
 import static hearsay.base.text.Wording.INSPECTOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.Comparator;
@@ -39,7 +40,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SelectionOnScreenTest {
   private static final long SLOW_HOP_NANOS = 2_000_000_000L;
   private static final Link LINK = new Link("n1", "n2");
-  private static final Link ACROSS = new Link("n2", "n5");
 
   @RegisterExtension
   private final LabOnScreen lab =
@@ -47,11 +47,11 @@ class SelectionOnScreenTest {
           new ClusterSettings(5, Rule.PN, Topology.MESH, SLOW_HOP_NANOS, 1), DetailLevel.EXPLORE);
 
   @Test
-  void aClickOnADotSelectsItsFrameAndTheInspectorShowsItsBytes() {
+  void inspectingAMessageShowsItsBytes() {
     lab.until(() -> lab.isShown("#inspectorPane"));
     var flight = clickedNewsHalfway();
 
-    lab.click(place(flight));
+    inspectMessageAt(place(flight));
 
     lab.until(() -> selection() instanceof Selection.Frame);
     var selected = (Selection.Frame) selection();
@@ -63,48 +63,6 @@ class SelectionOnScreenTest {
     assertThat(inspected())
         .anyMatch(text -> text.matches(INSPECTOR.pattern("wire.due", ANY)))
         .contains(INSPECTOR.text("parts"));
-  }
-
-  @Test
-  void aClickOnALinkAsksAndTheScissorsBesideItCut() {
-    lab.until(() -> lab.isShown("#inspectorPane"));
-    lab.untilSnapshot(now -> now.flights().isEmpty());
-    lab.run(() -> lab.viewModel().pace().togglePause());
-
-    lab.click(lab.middle(ACROSS));
-
-    lab.until(() -> selection() instanceof Selection.Direction);
-    assertThat(((Selection.Direction) selection()).link().undirected()).isEqualTo(ACROSS);
-    lab.until(() -> inspected().contains(INSPECTOR.text("latency")));
-    assertThat(lab.severed()).isEmpty();
-
-    lab.robot().moveTo(lab.middle(ACROSS));
-    lab.until(() -> lab.isShown("#link-handle"));
-    lab.click("#link-handle");
-
-    lab.until(() -> lab.severed().equals(Set.of(ACROSS, ACROSS.reversed())));
-  }
-
-  @Test
-  void scissorsMakeWayForNewsThatComesBy() {
-    lab.until(() -> lab.isShown("#inspectorPane"));
-    lab.untilSnapshot(now -> now.flights().isEmpty());
-    lab.viewModel().cluster().time().pause();
-    var link = Segment.between(card("n1"), card("n2"));
-    var ahead = link.at(0.4);
-    lab.robot().moveTo(ahead.x(), ahead.y());
-    lab.until(() -> lab.isShown("#link-handle"));
-    lab.robot().moveTo("#link-handle");
-    var handle = lab.robot().point("#link-handle").query();
-    var there = link.nearestFraction(new Point(handle.getX(), handle.getY()));
-
-    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
-    pauseHalfway(flight -> lab.now().wouldChangeReceiver(flight) && fraction(flight) >= there);
-    lab.until(() -> !lab.isShown("#link-handle"));
-    lab.robot().clickOn(MouseButton.PRIMARY);
-
-    lab.until(() -> selection() instanceof Selection.Frame);
-    assertThat(lab.severed()).isEmpty();
   }
 
   @Test
@@ -169,14 +127,13 @@ class SelectionOnScreenTest {
   }
 
   @Test
-  void aClickBesideAMovingDotMeansTheDot() {
+  void aRightClickBesideADotMeansTheDot() {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
-    // Beside a dot that teaches nothing, the click would mean the link.
     var flight = clickedNewsHalfway();
     var dot = place(flight);
     var other = lab.center(flight.link().from());
 
-    lab.click(dot.add(other.subtract(dot).normalize().multiply(25)));
+    inspectMessageAt(dot.add(other.subtract(dot).normalize().multiply(25)));
 
     lab.until(() -> selection() instanceof Selection.Frame);
     assertThat(((Selection.Frame) selection()).link()).isEqualTo(flight.link());
@@ -229,6 +186,13 @@ class SelectionOnScreenTest {
 
     lab.until(() -> lab.viewModel().selection().selectedNodeProperty().get().equals("n3"));
     lab.until(() -> inspected().contains("n3"));
+  }
+
+  private void inspectMessageAt(Point2D point) {
+    var text = Texts.of(MessageMenu.class).get("inspect");
+    lab.robot().clickOn(point, MouseButton.SECONDARY);
+    lab.until(() -> menuItem(text).isPresent());
+    lab.robot().clickOn(lab.onFx(() -> menuItem(text).orElseThrow()));
   }
 
   private Selection selection() {

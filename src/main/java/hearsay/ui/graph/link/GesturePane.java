@@ -6,19 +6,17 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.style.Styles;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
-import javafx.scene.shape.Circle;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Shape;
 import org.jspecify.annotations.Nullable;
 
-/// An overlay that previews mouse actions. It shows the hovered link or message and a tooltip.
-/// While the user drags across links to cut them, it shows the drag line and the affected links.
+/// An overlay that previews mouse actions. It shows the hovered link and a tooltip. While the user
+/// drags across links to cut them, it shows the drag line and the affected links.
 public final class GesturePane extends Pane {
   private static final Texts TEXTS = Texts.of(GesturePane.class);
 
@@ -26,8 +24,6 @@ public final class GesturePane extends Pane {
   private static final double MAX_OPAQUE_CROSSED = 300;
 
   private final Line hovered = Styles.styled(new Line(), "hovered-link");
-  private final Circle dot = Styles.styled(new Circle(), "hovered-dot");
-  private final LinkHandle handle = new LinkHandle();
   private final Pane crossed = new Pane();
   private final Line knife = Styles.styled(new Line(), "knife");
   private final Label tip = Styles.styled(new Label(), "tip");
@@ -39,7 +35,7 @@ public final class GesturePane extends Pane {
     tip.setId("graph-tip");
     crossed.setMouseTransparent(true);
     crossed.setManaged(false);
-    getChildren().addAll(hovered, dot, knife, handle, tip);
+    getChildren().addAll(hovered, knife, tip);
     clear();
   }
 
@@ -50,13 +46,11 @@ public final class GesturePane extends Pane {
 
   public void clear() {
     showOnly(null);
-    handle.hide();
     tip.setVisible(false);
   }
 
   private void showOnly(@Nullable Shape shape) {
     hovered.setVisible(hovered.equals(shape));
-    dot.setVisible(dot.equals(shape));
     knife.setVisible(knife.equals(shape));
     crossed.getChildren().clear();
   }
@@ -66,34 +60,14 @@ public final class GesturePane extends Pane {
     return crossed;
   }
 
-  public LinkHandle handle() {
-    return handle;
-  }
-
-  /// Highlights a hovered link, optionally with the handle that cuts or heals it.
-  public void showHover(LinkLine line, boolean hasHandle, String text, Point mouse) {
+  public void showHover(LinkLine line, String text, Point mouse) {
     showOnly(hovered);
     place(hovered, line.segment());
-    if (hasHandle) {
-      handle.show(line, mouse);
-    } else {
-      handle.hide();
-    }
-    showTooltip(text, mouse);
-  }
-
-  public void showHover(Point at, double radius, String text, Point mouse) {
-    showOnly(dot);
-    handle.hideTemporarily(mouse);
-    dot.setCenterX(at.x());
-    dot.setCenterY(at.y());
-    dot.setRadius(radius);
     showTooltip(text, mouse);
   }
 
   public void showKnife(Segment stroke, LinkFrame frame, Set<Link> pairs) {
     showOnly(knife);
-    handle.hide();
     place(knife, stroke);
     for (var line : frame.lines()) {
       if (pairs.contains(line.pair())) {
@@ -159,13 +133,9 @@ public final class GesturePane extends Pane {
       tip.applyCss();
       tip.autosize();
     }
-    var obstacles = new ArrayList<>(cards);
     var anchor = Box.around(mouse, 28, 36);
-    if (handle.isVisible()) {
-      obstacles.add(handle.box());
-    }
     var area = new Box(0, 0, getWidth(), getHeight());
-    var box = TooltipPlacement.beside(anchor, tip.getWidth(), tip.getHeight(), area, obstacles);
+    var box = TooltipPlacement.beside(anchor, tip.getWidth(), tip.getHeight(), area, cards);
     tip.relocate(box.x(), box.y());
   }
 

@@ -51,6 +51,7 @@ public final class LinkMenu {
   public List<MenuItem> items(Link link) {
     var both = isSevered(link) && isSevered(link.reversed());
     var pair = NodeNames.undirected(link);
+    var direction = new Selection.Direction(link);
     var items = new ArrayList<MenuItem>();
     items.add(toggle(both, both ? "link.heal" : "link.cut", pair, () -> links.toggle(link)));
     if (engine.can(Capability.FAULTS)) {
@@ -67,8 +68,10 @@ public final class LinkMenu {
         restore.setDisable(!faultGate.refusal().isEmpty());
         items.add(restore);
       }
+      var edit = item(TEXTS.get("link.faults"), () -> selection.editFaults(direction));
+      edit.setDisable(!faultGate.refusal().isEmpty());
+      items.add(edit);
     }
-    var direction = new Selection.Direction(link);
     items.add(item(TEXTS.get("link.inspect", pair), () -> selection.inspect(direction)));
     return items;
   }

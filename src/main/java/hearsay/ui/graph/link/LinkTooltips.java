@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 
-/// Tooltips that describe what a click on a link or message will do.
+/// Tooltips that describe what a click on a link will do.
 public final class LinkTooltips {
   private static final Texts TEXTS = Texts.of(LinkTooltips.class);
 
@@ -26,13 +26,5 @@ public final class LinkTooltips {
 
   public static String onHeal(LinkLine line) {
     return TEXTS.get("click.heal", NodeNames.undirected(line.pair()));
-  }
-
-  public static String onMessage(Link link) {
-    return TEXTS.get("click.frame", link);
-  }
-
-  public static String onInspect(Link direction) {
-    return TEXTS.get("click.ask", direction);
   }
 }

@@ -10,8 +10,9 @@ import hearsay.journal.analysis.RumourQuery;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import java.util.function.Consumer;
+import hearsay.ui.model.settings.PaneChoice;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -63,7 +64,7 @@ public final class SelectionState {
   private @Nullable HighlightQuery<?> activeQuery;
 
   private Journal lastJournal;
-  private Consumer<Boolean> inspector = _ -> {};
+  private IntConsumer inspector = _ -> {};
 
   /// Creates an empty selection.
   ///
@@ -108,17 +109,17 @@ public final class SelectionState {
   /// Selects something and shows it in the inspector, whichever panes were open.
   public void inspect(Selection wanted) {
     selection.set(wanted);
-    inspector.accept(true);
+    inspector.accept(PaneChoice.INSPECTOR_TAB);
   }
 
-  /// Like [#inspect], but keeps another open tab of the right pane, which also uses the selection.
-  public void showDetails(Selection wanted) {
-    selection.set(wanted);
-    inspector.accept(false);
+  /// Selects a link and shows the controls for its faults.
+  public void editFaults(Selection.Direction link) {
+    selection.set(link);
+    inspector.accept(PaneChoice.FAULTS_TAB);
   }
 
-  /// Sets the action that opens the inspector. Its argument says whether to replace another tab.
-  public void setInspector(Consumer<Boolean> open) {
+  /// Sets the action that opens a tab of the right pane.
+  public void setInspector(IntConsumer open) {
     inspector = open;
   }
 

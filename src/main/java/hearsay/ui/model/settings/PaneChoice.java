@@ -18,6 +18,9 @@ import javafx.beans.property.SimpleObjectProperty;
 /// Visibility and preferred sizes of the right and bottom panes. The Lecture level has no panes.
 /// Application thread only.
 public final class PaneChoice {
+  public static final int INSPECTOR_TAB = 0;
+  public static final int FAULTS_TAB = 1;
+
   private final ReadOnlyObjectProperty<DetailLevel> level;
   private final BooleanProperty right = new SimpleBooleanProperty();
   private final BooleanProperty bottom = new SimpleBooleanProperty();

@@ -64,13 +64,12 @@ class LinkMenuTest {
   }
 
   @Test
-  void aClickOnALinkKeepsAnotherOpenTab() throws IOException {
+  void editingFaultsOpensTheirTabForTheLink() throws IOException {
     try (var lab = new PulsedLab()) {
-      lab.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
-      lab.model().panes().showRightTab(1);
+      choose(lab, GRAPH.text("link.faults"));
 
-      lab.model().selection().showDetails(new Selection.Direction(LINK));
-
+      assertThat(lab.model().selection().selectionProperty().get())
+          .isEqualTo(new Selection.Direction(LINK));
       assertThat(lab.model().panes().rightTabProperty().get()).isOne();
     }
   }
