@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ class OptionAliasTest {
     "check-node 127.0.0.1:1 --timeout 2s, --timeout, PT2S",
     "check-node 127.0.0.1:1 --patience 2s, --timeout, PT2S",
   })
+  @Tag("long")
   void acceptsStandardNamesAndAliases(String line, String option, String expected) {
     var commands = RootCommand.commandLine().parseArgs(line.split(" ")).asCommandLineList();
     Object value = commands.getLast().getCommandSpec().findOption(option).getValue();
@@ -29,6 +31,7 @@ class OptionAliasTest {
   }
 
   @Test
+  @Tag("long")
   void bothSpellingsGiveTheSameResult() {
     assertThat(output("simulate --minimal --rule versioned --json"))
         .contains("\"steps\"")

@@ -91,6 +91,7 @@ class ClusterDiscoveryTest {
   }
 
   @Test
+  @Tag("long")
   void gossipGoesOnWhileTheServerIsDownAndHeartbeatsFillItAgain() throws IOException {
     start(3, new DiscoveryChoice.Embedded(0));
     awaitRegistered(3);
@@ -234,6 +235,7 @@ class ClusterDiscoveryTest {
   }
 
   @Test
+  @Tag("long")
   void aClusterThatClosesLeavesAServerElsewhere() throws IOException {
     try (var server = elsewhere()) {
       start(3, new DiscoveryChoice.External(server.url()));

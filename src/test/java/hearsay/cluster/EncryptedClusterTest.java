@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class EncryptedClusterTest {
   @TempDir private Path directory;
 
@@ -69,7 +70,6 @@ class EncryptedClusterTest {
   }
 
   @Test
-  @Tag("long")
   void aGuestComesWithACertificate() throws Exception {
     var identity = new TestAuthority(directory).identity("lab7");
     try (var cluster = Cluster.start(settings(Rule.VERSIONED, identity))) {

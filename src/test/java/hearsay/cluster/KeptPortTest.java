@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two labs on one machine, of which one looks for ports while the other has given some up.
@@ -29,6 +30,7 @@ class KeptPortTest {
   }
 
   @Test
+  @Tag("long")
   void aCrashedNodeComesBackAlthoughAnotherLabStartedMeanwhile() throws IOException {
     int port = portOf(cluster, "n2");
     cluster.crash("n2");
@@ -52,6 +54,7 @@ class KeptPortTest {
   }
 
   @Test
+  @Tag("long")
   void aPortIsKeptNoLongerThanItsNodeCanComeBack() throws IOException {
     cluster.nodes().forEach(cluster::crash);
 

@@ -60,6 +60,7 @@ class OperationClusterTest {
   }
 
   @Test
+  @Tag("long")
   void operationsReachEveryNodeOfARingUpToTheLimit() throws Exception {
     try (var cluster = start(DeliveryOrder.CAUSAL, 5)) {
       cluster.setTopology(Topology.RING);

@@ -39,12 +39,14 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Resuming a random manual run before any step, and taking the remaining steps, gives the same
 /// run. `-Dresumes=100` tries that many seeds for each setup.
+@Tag("long")
 class ResumePropertyTest {
   private static final int SEEDS = Integer.getInteger("resumes", 2);
   private static final int STEPS = 45;

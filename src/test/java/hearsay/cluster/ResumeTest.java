@@ -302,6 +302,7 @@ class ResumeTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "OR_SET", "OPERATIONS_FIFO", "OPERATIONS_CAUSAL"})
+  @Tag("long")
   void anAutomaticRunConvergesFromTheMiddleOfItsGossip(Rule rule) throws IOException {
     var source = started(4, rule);
     long begin = source.journal().end();

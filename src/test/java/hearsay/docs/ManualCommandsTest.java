@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class ManualCommandsTest {
 
   @ParameterizedTest
   @MethodSource("cheapExamples")
+  @Tag("long")
   void cheapExamplesRun(String command) throws IOException {
     Files.copy(Path.of("assets/pictures/partition.hearsay"), directory.resolve("run.hearsay"));
     var output = new StringWriter();

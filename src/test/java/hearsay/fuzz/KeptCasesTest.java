@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class KeptCasesTest {
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void examplesAreTaken(Readers reader) throws Exception {
     for (var example : reader.reader().examples()) {
       assertThat(reader.reader().accepts(example)).as("%d bytes", example.length).isTrue();

@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A hundred nodes in a process that may open only so many files.
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class FewFilesTest {
   @Test
-  @Tag("long")
   void aMeshInWhichAllTellAllGetsAlongWithTheFilesThatItAskedFor() throws IOException {
     assertThat(said("rewire", 7_500)).containsExactly("done: mesh of 100");
   }
@@ -32,7 +32,6 @@ class FewFilesTest {
   }
 
   @Test
-  @Tag("long")
   void twinsAreRefusedTogetherThoughEitherAloneWouldFitAndCanStartOver() throws IOException {
     assertThat(said("twins", 1_024))
         .containsExactly(

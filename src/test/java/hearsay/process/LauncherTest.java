@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -117,6 +118,7 @@ class LauncherTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node", "simulate", "simulate --dissemination", "simulate --open", "lab"})
+  @Tag("long")
   void aLanguageChangesNothingOfHowJavaIsSetUp(String job) throws Exception {
     assertThat(options("--lang de " + job)).isEqualTo(options(job));
     assertThat(options("--lang=de " + job)).isEqualTo(options(job));

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What a process finds around it where nobody sits before it: no locale, and output that nobody
 /// reads.
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class SurroundingsTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -34,7 +35,6 @@ class SurroundingsTest {
   @TempDir private Path directory;
 
   @Test
-  @Tag("long")
   void aNodeWhoseOutputNobodyReadsServesAndStopsWhenItIsTold() throws Exception {
     var pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes and their discovery server as processes that know each other by certificates.
+@Tag("long")
 class TlsProcessesTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String TOKEN = "a-token-that-nobody-may-see";
@@ -76,7 +77,6 @@ class TlsProcessesTest {
   }
 
   @Test
-  @Tag("long")
   void membersFindAndHearEachOtherAStrangerChangesNothingAndNoSecretIsSaid() throws Exception {
     var authority = new TestAuthority(directory);
     var files = List.of(authority.files("a"), authority.files("b"), authority.files("c"));

@@ -29,10 +29,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /// Copies random runs as stories, and plays them on new clusters.
+@Tag("long")
 class StoryCopyPropertyTest {
   private static final int SEEDS = Integer.getInteger("seeds", 4);
   private static final int STEPS = 40;

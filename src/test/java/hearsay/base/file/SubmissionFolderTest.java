@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class SubmissionFolderTest {
   }
 
   @Test
+  @Tag("long")
   void whatIsNotReadIsListedWithItsReason() throws IOException {
     var deep = "g/".repeat(SubmissionFolder.MAX_DEPTH + 1);
     var large = "#".repeat(UnpackedZips.MAX_ENTRY_BYTES + 1);

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class LessonCheckCommandTest {
   }
 
   @Test
+  @Tag("long")
   void newLessonIsRightAndComesOutAsItSays() {
     assertThat(run("lesson", "new", file("two-clicks.yaml"))).isZero();
 

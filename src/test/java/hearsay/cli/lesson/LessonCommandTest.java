@@ -67,6 +67,7 @@ class LessonCommandTest {
   }
 
   @Test
+  @Tag("long")
   void everyLessonOfTheProgramIsListed() {
     var exitCode = run("lesson", "list");
 
@@ -99,6 +100,7 @@ class LessonCommandTest {
   }
 
   @Test
+  @Tag("long")
   void claimThatDoesNotHoldIsNamedAndTheCommandFails() throws IOException {
     var exitCode = run("lesson", "run", lesson("7"), "--json");
 
@@ -128,6 +130,7 @@ class LessonCommandTest {
   }
 
   @Test
+  @Tag("long")
   void recordedSessionBecomesALessonThatRuns() throws IOException {
     var session = directory.resolve("done.hearsay");
     var file = directory.resolve("done.yaml").toString();

@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class PlayStoryTest {
           operations-arrival / nodes 2; n1+1; hold n1->n2; n2+10             / 11 10
           operations-arrival / nodes 2; n1+1; drop n1->n2; n1+10             / 11 10
           """)
+  @Tag("long")
   void automaticStoryEndsWithItsValues(String rule, String story, String values) {
     var nodes = json("rule", "play", rule, "manual off; " + story, "--json").get("nodes");
 
@@ -126,6 +128,7 @@ class PlayStoryTest {
   }
 
   @Test
+  @Tag("long")
   void recordingOfAStoryHasABookmarkForEachStep() throws Exception {
     var saved = directory.resolve("demo.hearsay");
 

@@ -20,6 +20,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void reportsGuideAStudent() throws IOException {
     var cart = directory.resolve("cart.py");
     assertThat(rule("new", cart, "--type", "cart")).isZero();
@@ -89,6 +91,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void newWritesTheJavaExample() {
     var file = directory.resolve("Mine.java");
 
@@ -120,6 +123,7 @@ class RuleFileCommandTest {
           counter ; n1+1 n1>n2 n1>n2      ; {"n1":1,"n2":2}
           cart    ; n1+milk n2+eggs n1>n2 ; {"n1":["milk"],"n2":["milk"]}
           """)
+  @Tag("long")
   void plainJavaTemplateRunsWithoutACommand(String type, String story, String values) {
     var file = directory.resolve("my " + type + ".java");
     assertThat(rule("new", file, "--plain", "--type", type)).isZero();
@@ -182,6 +186,7 @@ class RuleFileCommandTest {
 
   @ParameterizedTest
   @CsvSource({"check, --json", "play, n1+1"})
+  @Tag("long")
   void fileThatCannotBeLoadedExitsWithTwo(String command, String argument) throws IOException {
     assertThat(rule(command, file("broken.py", "TYPE = 'counter'\ndef (:"), argument)).isEqualTo(2);
 
@@ -189,6 +194,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void folderGivesARowForEachFileWhateverTheOthersDo() throws IOException {
     file("zoe/rule.py", SHOWS_ZERO);
     file("anna, b/rule.py", "def (:");
@@ -227,6 +233,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void commandGetsTheFileAndIsKeptInTheSuggestion() throws IOException {
     var program =
         file(

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +178,7 @@ class RuleFolderTest {
   }
 
   @Test
+  @Tag("long")
   void namesThatCannotBeUnpackedStillTellStudentsApart() throws IOException {
     var rule = PN_COUNTER + "import shown\ndef value(s): return shown.VALUE\n";
     var zip =
@@ -207,6 +209,7 @@ class RuleFolderTest {
   }
 
   @Test
+  @Tag("long")
   void zippedRulesUseTheirOwnHelpersAndReachTheExcelTable() throws IOException {
     var rule = PN_COUNTER + "import shown\ndef value(s): return shown.VALUE\n";
     var zip =

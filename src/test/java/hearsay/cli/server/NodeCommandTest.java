@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class NodeCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aDataDirectoryThatCanNotBeUsedIsOneLineAndExitCodeOne() throws IOException {
     var file = Files.writeString(directory.resolve("file"), "not a directory");
 

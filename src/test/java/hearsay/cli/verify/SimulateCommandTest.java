@@ -65,6 +65,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void massFailuresAreWrittenAsATable() throws IOException {
     var file = directory.resolve("killed.csv");
 
@@ -113,6 +114,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aProgramIsToldHowRealNodesEnd() {
     run("--mistake sums --real --json");
 
@@ -160,6 +162,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aProgramIsToldAllInOneLine() {
     int code = run("--schedules 20 --nodes 2..4 --json");
 
@@ -287,6 +290,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aLawThatBreaksOnlyAfterLongWaitingIsMarkedWithinTheRecording()
       throws IOException, SessionException {
     var session = saved("--seed 25 --mistake silence");

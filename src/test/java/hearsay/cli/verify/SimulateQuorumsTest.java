@@ -8,6 +8,7 @@ import hearsay.cli.RootCommand;
 import hearsay.engine.net.http.Json;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class SimulateQuorumsTest {
   }
 
   @Test
+  @Tag("long")
   void reportsTheQuorumCoverageTargets() {
     assertThat(run("--schedules 10 --nodes 3 --json")).isZero();
 

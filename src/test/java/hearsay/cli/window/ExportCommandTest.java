@@ -72,6 +72,7 @@ class ExportCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aTraceOfAnotherProgramIsDrawnWithItsNameAndMomentUnlessTheyAreUnwanted() throws IOException {
     var trace =
         Files.writeString(
@@ -243,6 +244,7 @@ class ExportCommandTest {
 
   @ParameterizedTest
   @CsvSource({"tuor, tour", "lesson lsit, list", "node --lisen=x, --listen", "--ndoes 3, --nodes"})
+  @Tag("long")
   void aSlipOfTheHandIsAnsweredWithWhatWasMeant(String line, String meant) {
     assertThat(run(line.split(" "))).isEqualTo(2);
     assertThat(err.toString()).contains(CLI.text("meant", "", meant));

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class ExportLabelsTest {
   }
 
   @Test
+  @Tag("long")
   void thePictureOfAStoryHasNoBookmarksOverItsSteps() throws IOException {
     var story = Files.writeString(directory.resolve("demo.story"), "manual off; n1+1; n2+1");
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class FigureExportTest {
   }
 
   @Test
+  @Tag("long")
   void aFigureThatWillNotPrintWellSaysSo() throws IOException {
     var wide = Files.writeString(directory.resolve("wide.story"), "n5+1 " + "n1>n2 ".repeat(19));
     var tooWide = SPACETIME.text("picture.wide", "#").split("#", -1)[0];
@@ -81,6 +83,7 @@ class FigureExportTest {
   }
 
   @Test
+  @Tag("long")
   void aFigureIsCroppedUnlessItHasASizeAndScaleMultipliesItsPixels() throws IOException {
     var natural = size("");
 
@@ -113,6 +116,7 @@ class FigureExportTest {
   }
 
   @Test
+  @Tag("long")
   void aPlainGraphHasNoLegend() throws IOException {
     var story = Files.writeString(directory.resolve("run.story"), "nodes 3; manual off; n1+1");
     var plain = all(">([^<]+)</text>", svg(story, "--plain"));

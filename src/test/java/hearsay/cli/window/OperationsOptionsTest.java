@@ -16,6 +16,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class OperationsOptionsTest {
         "--class",
         "--kiosk"
       })
+  @Tag("long")
   void optionForStatesIsRefusedHoweverTheRuleIsChosen(String option) throws IOException {
     var name = option.replaceFirst("=.*", "");
 

@@ -11,6 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterClockTest {
@@ -167,6 +168,7 @@ class ClusterClockTest {
   }
 
   @Test
+  @Tag("long")
   void aChangeOfPaceMovesTasksUnderWay() {
     clock.setPace(new Pace(5 * SECOND));
     at(clock.nowNanos() + SECOND, "would take two minutes");

@@ -68,6 +68,7 @@ class ProcessClusterTest {
   }
 
   @Test
+  @Tag("long")
   void crashedNodeIsGoneForGoodAndComesBackAsSomebodyElse() throws IOException {
     var before = cluster.journal().latest().node("n2").orElseThrow();
 

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,7 @@ class ActorIdTest {
   }
 
   @Test
+  @Tag("long")
   void actorsAreOrderedAndFoundAsTheBytesOfTheirNamesAreHoweverTheyBegin() {
     var parts = List.of("a", "\0", "é", "\uFFFF", "😀", "1234567");
     var byBytes =

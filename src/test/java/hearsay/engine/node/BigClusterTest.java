@@ -161,6 +161,7 @@ class BigClusterTest {
   /// nobody is and probes and strangers must find out.
   @ParameterizedTest(name = "links are announced: {0}")
   @ValueSource(booleans = {true, false})
+  @Tag("long")
   void halvesWhoseViewsFellApartMeetAgain(boolean isAnnounced) {
     var cluster = new SimulatedCluster(Rule.PN, 60, 5);
     cluster.announcesOpenedLinks = isAnnounced;

@@ -22,6 +22,7 @@ import hearsay.engine.rule.CartRules;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -168,6 +169,7 @@ class CartReplicationTest {
 
   @ParameterizedTest
   @FieldSource("hearsay.engine.crdt.Rule#CARTS")
+  @Tag("long")
   void stateStopsGrowingAtTheSizeLimit(Rule rule) {
     var node = Nodes.node(rule, 2);
     var reason = Detail.NONE;

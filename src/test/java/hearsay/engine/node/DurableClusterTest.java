@@ -9,11 +9,13 @@ import hearsay.engine.crdt.Tally;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whole clusters of nodes with logs, killed at random moments. That nobody ever holds more of an
 /// actor than its own disk does is checked after every step, by [SimulatedCluster].
+@Tag("long")
 class DurableClusterTest {
   private static final long SECOND = 1_000 * MILLIS;
 

@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whatever legal frames bring, a node says only what others can read: as many actors as a state
 /// may have, with the longest names and the largest totals, in any order of events.
+@Tag("long")
 class EveryEffectFitsTest {
   private static final int EVENTS = Integer.getInteger("hearsay.events", 12);
 

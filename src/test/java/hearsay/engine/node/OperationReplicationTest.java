@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -142,6 +143,7 @@ class OperationReplicationTest {
 
   @ParameterizedTest
   @EnumSource(names = {"FIFO", "CAUSAL"})
+  @Tag("long")
   void orderedNodesApplyEachOperationOnceAndConverge(DeliveryOrder order) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var world = new World(order, seed).runWithFaults();
@@ -163,6 +165,7 @@ class OperationReplicationTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void onlyCausalOrderNeverDeliversAnEffectBeforeItsCause(DeliveryOrder order) {
     var violating =
         LongStream.rangeClosed(1, SEEDS)
@@ -197,6 +200,7 @@ class OperationReplicationTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void updateAtTheLimitIsRefusedWithTheReason(DeliveryOrder order) {
     var world = new World(order, 1);
     IntStream.range(0, StampedOperation.MAX_OPERATIONS).forEach(_ -> world.update(0));

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +104,7 @@ class PeerViewTest {
 
   /// 8 of 100 peers in 2,000 views: each is expected in 160, give or take 12.
   @Test
+  @Tag("long")
   void isAFairSampleHoweverPeersCome() {
     var seen = new HashMap<Object, Integer>();
     for (int run = 0; run < 2_000; run++) {

@@ -9,6 +9,7 @@ import hearsay.engine.crdt.Tally;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ class PnConvergenceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+  @Tag("long")
   void whateverHappenedAHealedClusterEndsAtTheAcknowledgedTotal(long seed) {
     var random = new Random(seed);
     var cluster = new SimulatedCluster(Rule.PN, 2 + random.nextInt(9), seed);

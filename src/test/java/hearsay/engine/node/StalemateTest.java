@@ -15,9 +15,11 @@ import hearsay.engine.protocol.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two full nodes that took different actors: they differ for good.
+@Tag("long")
 class StalemateTest {
   private static final ActorId SHARED = new ActorId("shared", 1);
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,6 +74,7 @@ class FrameDecoderTest {
   }
 
   @Test
+  @Tag("long")
   void garbageBehindAValidHeaderBreaksARuleOrIsAFrame() {
     var random = new Random(2);
     var header = Arrays.copyOf(Codec.encode(FRAME), 16);

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes that keep a log.
@@ -227,6 +228,7 @@ class LoggedNodeTest {
   }
 
   @Test
+  @Tag("long")
   void aDiskThatHangsDoesNotHangTheCrash() {
     var runner = start(PnCounter.empty());
     var unanswered = beginToHang(runner);
@@ -283,6 +285,7 @@ class LoggedNodeTest {
   }
 
   @Test
+  @Tag("long")
   void whatIsHeardIsWrittenAfterAWhileThoughNobodyAsksForIt() {
     start(PnCounter.empty());
 

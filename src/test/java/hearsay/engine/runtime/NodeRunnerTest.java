@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NodeRunnerTest {
@@ -124,6 +125,7 @@ class NodeRunnerTest {
   }
 
   @Test
+  @Tag("long")
   void operationsOfManyCallersAreAllAppliedByTheCore() throws InterruptedException {
     var runner = start(Rule.PN);
     var callers = new ArrayList<Thread>();
@@ -301,6 +303,7 @@ class NodeRunnerTest {
   }
 
   @Test
+  @Tag("long")
   void whoReadsDoesNotWaitForALongStep() throws Exception {
     var runner = start(Rule.PN);
     var before = runner.peers();

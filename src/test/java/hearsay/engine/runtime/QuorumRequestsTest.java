@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests one of two replicas. The other replica never answers.
@@ -71,6 +72,7 @@ class QuorumRequestsTest {
   }
 
   @Test
+  @Tag("long")
   void refusesAWriteBeyondTheLimitWithoutApplyingIt() {
     var reads =
         Stream.generate(() -> node.read(ALL, TIMEOUT_NANOS))

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class DashboardTest {
   }
 
   @Test
+  @Tag("long")
   void whoHasAllThatAPeerHadIsNotBehindAndWhoHearsNobodyIs() throws Exception {
     var one = start(List.of(), null);
     var other = start(List.of(one.runner().settings().address()), null);

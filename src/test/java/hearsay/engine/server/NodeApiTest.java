@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -216,6 +217,7 @@ class NodeApiTest {
   }
 
   @Test
+  @Tag("long")
   void healthIsToldWhileADiskHangsAndEveryoneWaits() throws Exception {
     serve(Rule.PN);
     disk.hang = new CountDownLatch(1);

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PatientOutputTest {
@@ -52,6 +53,7 @@ class PatientOutputTest {
   }
 
   @Test
+  @Tag("long")
   void anEndWaitsForNobodyForEver() {
     var never = new CountDownLatch(1);
     var patient = new NonBlockingOutput(slow(never));

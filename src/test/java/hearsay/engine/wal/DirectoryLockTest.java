@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ class DirectoryLockTest {
   }
 
   @Test
+  @Tag("long")
   void anotherProcessKeepsTheDirectoryUntilItDies() throws IOException, InterruptedException {
     var source = Files.writeString(directory.resolve("Holder.java"), HOLDER);
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

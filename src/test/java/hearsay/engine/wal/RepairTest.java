@@ -16,6 +16,7 @@ import hearsay.engine.crdt.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,6 +143,7 @@ class RepairTest {
   }
 
   @Test
+  @Tag("long")
   void aRepairThatWasCutShortAnywhereIsFinishedByTheNext() throws IOException {
     var disk = new FaultyDisk();
     for (int bytes = 0; bytes < 5_000; bytes += 61) {

@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -124,6 +125,7 @@ class WriteAheadLogTest {
   }
 
   @Test
+  @Tag("long")
   void diskUseStaysBoundedOverManyAppends() throws IOException {
     var log = begun(small(directory), new FaultyDisk());
     long most = 0;

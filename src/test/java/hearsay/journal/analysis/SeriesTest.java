@@ -66,6 +66,7 @@ class SeriesTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {4, 5, 6})
+  @Tag("long")
   void portionsDoNotMatter(long seed) {
     var journal = Journals.random(Rule.PN, seed, 4_000).spread(37);
     var series = new TimeSeries();
@@ -97,6 +98,7 @@ class SeriesTest {
   }
 
   @Test
+  @Tag("long")
   void whatAJournalForgotIsMissingAndTheRestIsRight() {
     var story = Journals.random(Rule.PN, 8, 6_000);
     var journal = Journals.of(story, 2_048);

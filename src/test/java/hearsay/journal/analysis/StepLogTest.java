@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,7 @@ class StepLogTest {
     "LWW, true, 5",
     "OPERATIONS_CAUSAL, true, 6"
   })
+  @Tag("long")
   void inferredStepsOfARandomRunAreTheJournalledOnes(Rule rule, boolean isManual, long seed)
       throws IOException {
     var random = new Random(seed);
@@ -333,6 +335,7 @@ class StepLogTest {
 
   @ParameterizedTest
   @MethodSource("releasedRecordings")
+  @Tag("long")
   void stepsOfAReleasedRecordingAreInOrderAndHoldEveryUpdate(Path file) throws Exception {
     var journal = SessionFile.read(file, _ -> {}).journal();
     var steps = StepLog.of(journal);

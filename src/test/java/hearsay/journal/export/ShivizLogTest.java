@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +107,7 @@ class ShivizLogTest {
 
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({"5", "6", "7"})
+  @Tag("long")
   void soDoesTheLogOfAnyWindow(long seed) throws IOException {
     var journal = TextFormatTest.journal(RandomStory.of(Rule.PN, seed, 1_000));
     var random = new Random(seed);

@@ -136,6 +136,7 @@ public class TextFormatTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
+  @Tag("long")
   void everyEventIsAnObjectOnALineThatNeedsNoOther(Rule rule) throws IOException {
     var journal = journal(RandomStory.of(rule, 5, 1_000));
     long from = 100;

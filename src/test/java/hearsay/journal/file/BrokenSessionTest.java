@@ -106,6 +106,7 @@ class BrokenSessionTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,5", "VERSIONED,6"})
+  @Tag("long")
   void aFileThatWasCutOffAnywhereIsRefused(Rule rule, long seed) throws Exception {
     var session = session(rule, seed);
     var random = new Random(seed);
@@ -123,6 +124,7 @@ class BrokenSessionTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,7", "PN,8", "VERSIONED,9", "VERSIONED,10"})
+  @Tag("long")
   void linesThatWereMovedDroppedOrRepeatedAreNoticed(Rule rule, long seed) throws Exception {
     var lines = SessionFixtures.lines(session(rule, seed));
     var random = new Random(seed);
@@ -326,6 +328,7 @@ class BrokenSessionTest {
   }
 
   @Test
+  @Tag("long")
   void aLineWithoutAnEndIsRefusedBeforeItFillsTheMemory() throws Exception {
     var bomb = packed(List.of(), 200 << 20, line -> "a".repeat(1 << 20));
 
@@ -354,6 +357,7 @@ class BrokenSessionTest {
 
   /// 200 states of 1,000 entries take 5 MB; their text, and as many names, take far more.
   @Test
+  @Tag("long")
   void wholeStatesCostTheirTextOnlyWhereTheyNameNewActors() throws Exception {
     assertThat(new SessionReader(wholeStates(state -> 0), 8 << 20).read().journal().end()).isZero();
 

@@ -13,6 +13,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class CartRecordingTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LWW", "SIBLINGS", "OR_SET"})
+  @Tag("long")
   void cartsAreReadBackWithAndWithoutABaseSnapshot(Rule rule) throws Exception {
     var run = run(rule);
     var whole = run.journal();

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CustomRuleRecordingTest {
   @ParameterizedTest
   @EnumSource(names = {"CUSTOM_COUNTER", "CUSTOM_CART"})
+  @Tag("long")
   void runIsReadBackAsVersionEightWithAndWithoutABaseSnapshot(Rule rule) throws Exception {
     var run = CustomJournal.sample(rule);
     var whole = run.journal();

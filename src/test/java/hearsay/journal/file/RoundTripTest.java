@@ -114,6 +114,7 @@ class RoundTripTest {
   }
 
   @Test
+  @Tag("long")
   void aFileOfTheFirstVersionIsReadThoughItHadRoomForTheVerdict() throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(Rule.PN, 7, 4_500).entries(), 1_000);
     var lines =
@@ -135,6 +136,7 @@ class RoundTripTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
+  @Tag("long")
   void whatARealClusterDidIsReadBack(Rule rule) throws Exception {
     var settings = new ClusterSettings(4, rule, Topology.MESH, 0, 1);
     try (var cluster = Cluster.start(settings)) {
@@ -250,6 +252,7 @@ class RoundTripTest {
   }
 
   @Test
+  @Tag("long")
   void aJournalThatGoesOnAndForgetsMeanwhileIsCopiedWithoutGaps() throws Exception {
     var journal = new Journal(System::nanoTime, 2_000);
     var writer =

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class SessionFileTest {
           SessionFixtures.journal(RandomStory.of(Rule.PN, 1, 3_000).entries(), 100_000));
 
   @Test
+  @Tag("long")
   void aFileIsWrittenAndReadWithProgressFromZeroToOne() throws Exception {
     var file = directory.resolve("lesson.hearsay");
     var writing = new ArrayList<Double>();

@@ -15,6 +15,7 @@ import hearsay.journal.event.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,6 +112,7 @@ class StepRecordingTest {
   }
 
   @Test
+  @Tag("long")
   void stepOnThousandsOfLinksIsSavedAndRead() throws Exception {
     List<String> nodes = IntStream.rangeClosed(1, 200).mapToObj(i -> "n" + i).toList();
     var cut = new Step.Cut(Topology.MESH.links(nodes, 1));

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class OwnExportTest {
           or-set     / n1+milk>m1 m1>n2 n2-milk>m2; drop m2 to n1
           operations / n1+10>m1 m1>n2 n1-1>m2 n2-2>m3 m3>n3 m2>n3 m1>n3 m1>n3
           """)
+  @Tag("long")
   void aWholeRunHasTheLabelsAndNamesOfItsRecording(String rule, String story) throws Exception {
     var journal = Stories.record(Rule.parse(rule).orElseThrow(), story).journal();
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +162,7 @@ class TraceFormatsTest {
   }
 
   @Test
+  @Tag("long")
   void cutOrOverlongLineCostsOnlyItself() throws Exception {
     int limit = TraceReader.MAX_LINE_MEBIBYTES;
     var session =
@@ -240,6 +242,7 @@ class TraceFormatsTest {
   }
 
   @Test
+  @Tag("long")
   void inferredMessagesDoNotCountAsWrittenEvents() throws Exception {
     var clocks = new MessageInference();
     for (long i = 1; i <= 50_001; i++) {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,7 @@ class TraceReaderTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
+  @Tag("long")
   void aSessionsShivizLogTellsTheSameOrderWhenItIsOpenedAgain(Rule rule, long seed)
       throws Exception {
     var session =
@@ -235,6 +237,7 @@ class TraceReaderTest {
   }
 
   @Test
+  @Tag("long")
   void anExpressionThatCantBeUsedIsRefusedWithItsLine() {
     assertThatThrownBy(() -> read("(?<host>a)(?<clock>b", "", "ab"))
         .isInstanceOf(SessionException.class)

@@ -12,6 +12,7 @@ import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ class ExpectedCartTest {
   /// The OR-Set always shows the expected cart, and shares no code with it.
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
+  @Tag("long")
   void matchesTheOrSetThroughLateMessagesAndRestarts(long seed) {
     var random = new Random(seed);
     var run = new CartJournal(Rule.OR_SET, "n1", "n2", "n3");

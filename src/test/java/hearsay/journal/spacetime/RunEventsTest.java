@@ -49,6 +49,7 @@ class RunEventsTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("few")
+  @Tag("long")
   void everyUserOfTheEventsAgreesWithTheOracle(Rule rule, long seed) throws Exception {
     var oracle = new StoryOracle(rule, seed);
     var session = Stories.record(rule, oracle.story());

@@ -47,6 +47,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -67,6 +68,7 @@ class AnomaliesTest {
 
   @ParameterizedTest
   @MethodSource("rules")
+  @Tag("long")
   void messageBarLessonsAndCommandLineAgreeWithTheOracle(Rule rule) throws Exception {
     for (int seed = 0; seed < STORIES; seed++) {
       var steps = randomStory(rule, new Random(seed)).steps();

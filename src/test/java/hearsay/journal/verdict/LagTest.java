@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +58,7 @@ class LagTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "CUSTOM.*")
+  @Tag("long")
   void agreesWithTheVerdictInRandomStories(Rule rule) throws Exception {
     for (int seed = 1; seed <= 3; seed++) {
       var story = randomStory(rule, new Random(seed));
@@ -66,6 +68,7 @@ class LagTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
+  @Tag("long")
   void agreesWithTheVerdictUnderRandomFaults(Rule rule) {
     for (long seed = 1; seed <= 10; seed++) {
       check(RandomStory.of(rule, seed, 300).entries(), "seed " + seed);

@@ -9,6 +9,7 @@ import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,6 +19,7 @@ class VerdictPropertyTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
+  @Tag("long")
   void itIsConvergedJustWhenAllRunningNodesSayWhatWasAcknowledged(Rule rule) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var snapshot = ClusterSnapshot.EMPTY;

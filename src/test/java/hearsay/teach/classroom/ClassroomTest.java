@@ -72,6 +72,7 @@ class ClassroomTest {
   }
 
   @Test
+  @Tag("long")
   void classIsFullAndClosedAndHasRoomAgainWhenSomebodyLeaves() throws Exception {
     var classroom = classroom(1);
     var ada = join(classroom, "Ada");
@@ -107,6 +108,7 @@ class ClassroomTest {
   }
 
   @Test
+  @Tag("long")
   void codeOfAnotherClassOpensNoDoor() throws Exception {
     var classroom = classroom(5);
     var code = ClassCode.parse(classroom.code());
@@ -120,6 +122,7 @@ class ClassroomTest {
   }
 
   @Test
+  @Tag("long")
   void laptopThatReachesNobodyIsToldOfNetworksThatKeepLaptopsApart() throws Exception {
     var code = ClassCode.parse(classroom(1).code());
     closeAll();

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ class MarkingTest {
     "FIFO, TOO_EARLY HELD BUFFER_NOT_SEARCHED RECEIVE_COUNTED",
     "CAUSAL, TOO_EARLY HELD BUFFER_NOT_SEARCHED RECEIVE_COUNTED"
   })
+  @Tag("long")
   void slipIsFoundAtItsBoxAndNeverGetsAWrongName(Topic topic, String names) {
     var slips = Stream.of(names.split(" ", -1)).map(Slip::valueOf).toList();
     var named = new HashSet<Slip>();

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class ProblemTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void thousandSeedsGiveDifferentProblemsAboutTheirTopic(Topic topic) {
     var problems = problems(topic, Difficulty.MEDIUM, 1_000).toList();
 
@@ -32,6 +34,7 @@ class ProblemTest {
 
   @ParameterizedTest
   @CsvSource({"EASY, 6, 7", "HARD, 15, 16"})
+  @Tag("long")
   void otherDifficultiesChangeOnlyTheSize(Difficulty difficulty, int least, int most) {
     for (var topic : Topic.values()) {
       problems(topic, difficulty, 50)
@@ -60,6 +63,7 @@ class ProblemTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void answersEqualWhatRealNodesShow(Topic topic) throws IOException {
     for (var difficulty : Difficulty.values()) {
       for (var problem : problems(topic, difficulty, 2).toList()) {

@@ -21,6 +21,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -90,6 +91,7 @@ class ChartOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void aClickGoesToItsMomentAndTheWholeHistoryStays(FxRobot robot) {
     // The chart's left end is some milliseconds wide: the operation must lie beyond them.
     var begun = model.timeline().journal().read(0, 1).getFirst().wallMillis();

@@ -7,9 +7,11 @@ import java.util.List;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("long")
 class TooltipsTest {
   @RegisterExtension final LabOnScreen lab = new LabOnScreen();
 

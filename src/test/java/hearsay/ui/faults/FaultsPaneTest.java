@@ -22,6 +22,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -72,6 +73,7 @@ class FaultsPaneTest {
   }
 
   @Test
+  @Tag("long")
   void whatIsTypedIsPreviewedAndApplied(FxRobot robot) {
     robot.interact(
         () -> {
@@ -95,6 +97,7 @@ class FaultsPaneTest {
   }
 
   @Test
+  @Tag("long")
   void aWrongNumberIsSaidBesideItsField(FxRobot robot) {
     robot.interact(
         () -> {

@@ -112,6 +112,7 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void hoverSaysWhatAClickWillDo() {
     showArchitecture();
 
@@ -121,6 +122,7 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void serverIsReachedByArrowAndPressedByEnter() {
     showArchitecture();
     onFx(
@@ -160,6 +162,7 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
+  @Tag("long")
   void crashedNodeSaysWhatItWillComeBackWithAndCanBeRestarted() {
     onFx(
         () -> {

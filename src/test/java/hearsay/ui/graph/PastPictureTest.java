@@ -35,6 +35,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 /// pulses the lab itself, so that a picture belongs to exactly one [ShownMoment]; the scene is in
 /// no window, whose bitmaps of cards might be a pulse old in a picture.
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class PastPictureTest {
   private static final long AFTERGLOW_MILLIS = 2_500;
   private static final long HOP_NANOS = 500_000_000;
@@ -60,7 +61,6 @@ class PastPictureTest {
   }
 
   @Test
-  @Tag("long")
   void replayEqualsWhatWasSeenUnderPartZero() throws IOException {
     open(Rule.VERSIONED, new DiscoveryChoice.Embedded(0));
 
@@ -68,7 +68,6 @@ class PastPictureTest {
   }
 
   @Test
-  @Tag("long")
   void seekingToAPausedMomentShowsThePictureThatWasThere() throws IOException {
     // Heartbeats to a server go on in a pause.
     open(Rule.PN, new DiscoveryChoice.None());

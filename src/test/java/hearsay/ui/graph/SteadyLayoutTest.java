@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 
 /// Nothing on a real graph moves when the mode changes.
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class SteadyLayoutTest {
   private static final String CARDS = ".card";
   private static final String MESSAGES = ".waiting-message";

@@ -18,6 +18,7 @@ import java.util.Objects;
 import javafx.scene.Scene;
 import javafx.scene.image.PixelFormat;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 
 /// The window skips the frames that the view model does not ask for. This test draws them anyway.
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class StillPictureTest {
   private static final long HOP_NANOS = 100_000_000;
   private static final int WIDTH = 640;

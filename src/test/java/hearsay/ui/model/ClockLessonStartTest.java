@@ -9,6 +9,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.settings.LabSettings;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class ClockLessonStartTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lamport-clocks", "vector-clocks"})
+  @Tag("long")
   void theNodesDoNotGossipBeforeTheFirstPage(String id) throws IOException {
     try (var lab = new PulsedLab()) {
       var lessons = lab.model().lessons();

@@ -18,6 +18,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The discovery server as the view model shows it and lets it be stopped and started.
@@ -50,6 +51,7 @@ class DiscoveryInTheLabTest {
   }
 
   @Test
+  @Tag("long")
   void aStoppedServerCanBeStartedFromItsCaptionAndFillsAgain() throws IOException {
     lab = new PulsedLab(settings(new DiscoveryChoice.Embedded(0)));
     lab.until(() -> registered() == 3);

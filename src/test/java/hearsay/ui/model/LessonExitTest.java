@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -68,6 +69,7 @@ class LessonExitTest {
 
   @ParameterizedTest
   @MethodSource("routes")
+  @Tag("long")
   void leavingRestoresThePreviousSetup(Consumer<LessonDriver> route) throws IOException {
     try (var user = new LessonDriver("same-version")) {
       route.accept(user);

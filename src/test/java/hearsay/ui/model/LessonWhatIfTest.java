@@ -11,6 +11,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.vote.ClassVote;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ class LessonWhatIfTest {
   /// With 20 more updates on the smaller side, that side has the highest version and wins.
   @ParameterizedTest
   @CsvSource({"1, value(every) > 20 and lost > 0", "3, truths = 2"})
+  @Tag("long")
   void whatIfGetsTheStudentsExtraUpdates(int option, String expected) throws IOException {
     try (var user = new LessonDriver("partition-and-heal")) {
       user.skipTo(3);

@@ -10,9 +10,11 @@ import hearsay.ui.model.lesson.Lessons;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class StudentVariantTest {
   @Test
   void seedReachesTheRecordingAndTheLessonList(@TempDir Path directory) throws Exception {

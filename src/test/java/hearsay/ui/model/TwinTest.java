@@ -86,6 +86,7 @@ class TwinTest {
   }
 
   @Test
+  @Tag("long")
   void aTwinThatHasEndedLeavesItsJournalToTheCollector() {
     var journal = new WeakReference<>(star.cluster().journal());
     star = null;
@@ -249,6 +250,7 @@ class TwinTest {
   }
 
   @Test
+  @Tag("long")
   void inThePastBothShowTheSameTimeThoughNothingHappenedInOneThen() {
     var times = new long[2];
     ring.pulses().add(shown -> times[0] = shown.wallNanos());

@@ -10,10 +10,12 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Views that come and go while the window stays open must leave no listener behind.
+@Tag("long")
 class ClosedViewsTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
   private final ClosedViews views = new ClosedViews();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Checks the whole action list, so that a new command is covered without a new test.
+@Tag("long")
 class EveryActionTest {
   /// Commands whose name says that they end the partition.
   private static final Set<String> ENDING =
@@ -42,7 +43,6 @@ class EveryActionTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
-  @Tag("long")
   void noCommandEndsAPartitionOrAWaitingWriteUnlessBackRestoresThem() {
     var cluster = prepare();
     var titles = List.copyOf(lab.onFx(this::commands).keySet());

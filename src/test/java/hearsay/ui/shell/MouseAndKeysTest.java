@@ -18,6 +18,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.PickResult;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -37,6 +38,7 @@ class MouseAndKeysTest {
   }
 
   @Test
+  @Tag("long")
   void enterAfterAClickWithCtrlFiresInsteadOfArmingAgain() {
     clickWithCtrl("#plus-n2");
     lab.until(() -> lab.text("#badge-n2").equals(GRAPH.text("armed", "+1")));
@@ -48,6 +50,7 @@ class MouseAndKeysTest {
 
   /// Its button is disabled then, and "Start over" comes next in the bar.
   @Test
+  @Tag("long")
   void enterDoesNothingBeforeAnybodyChoseAButton() {
     lab.robot().type(KeyCode.ENTER);
 
@@ -55,6 +58,7 @@ class MouseAndKeysTest {
   }
 
   @Test
+  @Tag("long")
   void arrowKeysLeadFromTheBarToACardAndFromCardToCard() {
     lab.run(() -> lab.node("#commands").requestFocus());
 
@@ -66,6 +70,7 @@ class MouseAndKeysTest {
   }
 
   @Test
+  @Tag("long")
   void enterAfterHealingAllLinksChangesNothing() {
     lab.click("#plus-n2");
     lab.until(() -> lab.values().stream().allMatch(value -> value == 1));
@@ -115,6 +120,7 @@ class MouseAndKeysTest {
   }
 
   @Test
+  @Tag("long")
   void anOpenMenuKeepsTheKeysForItself() {
     lab.robot().clickOn(lab.middle(new Link("n1", "n2")), MouseButton.SECONDARY);
     lab.until(MouseAndKeysTest::isMenuOpen);
@@ -135,6 +141,7 @@ class MouseAndKeysTest {
   }
 
   @Test
+  @Tag("long")
   void menuOfAnIsolatedNodeOffersToHealItAndNoFurtherCut() {
     lab.run(() -> lab.viewModel().links().isolate("n2"));
     lab.until(() -> lab.severed().size() == 8);
@@ -168,6 +175,7 @@ class MouseAndKeysTest {
   }
 
   @Test
+  @Tag("long")
   void escapePutsTheKnifeAwayWithoutACut() {
     var middle = lab.middle(new Link("n1", "n2"));
     var robot = lab.robot();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Where several things want the same place or key, the one that can be used now has it.
+@Tag("long")
 class OneAtATimeTest {
   @RegisterExtension
   private final LabOnScreen lab =
@@ -37,7 +38,6 @@ class OneAtATimeTest {
   }
 
   @Test
-  @Tag("long")
   void aTabOpensAndClosesEvenWithLargeText() {
     lab.run(
         () -> {
@@ -70,7 +70,6 @@ class OneAtATimeTest {
   }
 
   @Test
-  @Tag("long")
   void theSheetOfKeysFitsWindowsOfAnyHeight() {
     for (var height : List.of(600, 690, 780)) {
       lab.run(

@@ -17,11 +17,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Released files can hold queries and row orders, which the window can no longer create.
+@Tag("long")
 class ReleasedFilesOnScreenTest {
   private static final Path RELEASE = Path.of("src/test/resources/hearsay/released/a7cb4132");
 

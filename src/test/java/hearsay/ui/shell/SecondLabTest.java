@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class SecondLabTest {
   }
 
   @Test
+  @Tag("long")
   void bothRememberInTheSameFileAndItStaysWhole() throws IOException {
     var file = new SettingsFile(directory.resolve("settings.json"));
     second.appearance().reducedMotionProperty().set(true);

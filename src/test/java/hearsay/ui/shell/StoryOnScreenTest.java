@@ -16,10 +16,12 @@ import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Pane;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Makes a run by hand from the first screen, and then takes back, copies and replays it.
+@Tag("long")
 class StoryOnScreenTest {
   private static final List<String> STEPS = List.of("n1+1>m1", "m1>n2", "n2-1>m2", "m2>n3");
 

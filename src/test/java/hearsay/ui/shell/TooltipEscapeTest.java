@@ -5,9 +5,11 @@ import hearsay.ui.model.settings.DetailLevel;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("long")
 class TooltipEscapeTest {
   @RegisterExtension
   private final LabOnScreen lab = new LabOnScreen(ClusterSettings.of(3), DetailLevel.LECTURE);

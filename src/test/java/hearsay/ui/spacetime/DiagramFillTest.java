@@ -10,6 +10,7 @@ import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.layout.Labelling;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +51,7 @@ class DiagramFillTest {
     Figures.NINE_MESSAGES + ", NONE",
     Figures.NINE_MESSAGES + ", VECTOR"
   })
+  @Tag("long")
   void aStepBackMovesNoEventThatStaysInView(String story, EventLabels labels) throws Exception {
     var index = DiagramReader.readAll(Figures.record(Rule.PN, story).journal(), Long.MAX_VALUE);
     for (var size : SIZES) {

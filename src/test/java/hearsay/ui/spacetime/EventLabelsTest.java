@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ class EventLabelsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void countingAsTheRunGrowsAndIsTrimmedGivesTheTimesOfCountingItAtOnce(FrameFilter filter) {
     var trimmed = new DiagramLoad(4, 2_048, 5);
     var whole = new DiagramLoad(4, 100_000, 5);

@@ -8,10 +8,12 @@ import hearsay.teach.practice.Handout;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks that the layout copes with generated problems, which never consult it.
+@Tag("long")
 class ExerciseLayoutTest {
   private static final int PROBLEMS = Integer.getInteger("problems", 4);
 

@@ -40,6 +40,7 @@ class LabelPlacementTest {
 
   @ParameterizedTest
   @MethodSource("rules")
+  @Tag("long")
   void everyLabelOfARandomStoryHasAClearPlace(Rule rule) throws Exception {
     check(rule, rules().indexOf(rule));
   }

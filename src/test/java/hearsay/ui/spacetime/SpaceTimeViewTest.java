@@ -42,6 +42,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -227,6 +228,7 @@ class SpaceTimeViewTest {
   }
 
   @Test
+  @Tag("long")
   void aClickAndAClickWithShiftMeasureFromAnOperationToWhoHeardOfIt() {
     click();
     robot.clickOn(operation());

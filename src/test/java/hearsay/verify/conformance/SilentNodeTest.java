@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class SilentNodeTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
+  @Tag("long")
   void stopsEarlyAndSaysWhyOnce(Rule rule) throws Exception {
     try (var node = new ServerSocket(0, 500, LOOPBACK)) {
       var reason = TEXTS.get("silent", address(node));

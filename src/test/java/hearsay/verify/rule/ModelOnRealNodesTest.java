@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ class ModelOnRealNodesTest {
 
   @ParameterizedTest
   @FieldSource("hearsay.engine.crdt.Rule#BUILT_IN")
+  @Tag("long")
   void randomStoryGivesTheSameStatesOnRealNodesAndInTheModel(Rule rule) throws Exception {
     for (long seed = 1; seed <= 4; seed++) {
       var story = randomStory(rule, seed);

@@ -10,6 +10,7 @@ import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +37,7 @@ class CounterexampleTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @Tag("long")
   void aDemonstrationGoesOnUntilItShowsWhatComesOfTheMistake(InjectedBug mistake) {
     var found = Counterexample.find(mistake).orElseThrow();
 

@@ -51,6 +51,7 @@ class ShrinkerTest {
 
   @ParameterizedTest
   @CsvSource({"2010, EARLY_ACK, 1", "2048, AMNESIA, 2"})
+  @Tag("long")
   void neitherLuckNorNodesThatOnlyComeKeepAClusterLarge(long seed, InjectedBug mistake, int nodes) {
     var failing = Schedule.generate(seed, new Schedule.Constraints(0, 0, null, mistake));
 

@@ -80,6 +80,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("long")
   void aCornerCountsOnlyWhereTheJournalShowsIt() {
     var shownBy =
         Map.of(

@@ -123,6 +123,7 @@ class DiscoveryClientTest {
   }
 
   @Test
+  @Tag("long")
   void serverRestartedEmptyKnowsAllAgainWithinTwoHeartbeats(TestReporter reporter)
       throws IOException {
     var nodes = 50;
@@ -178,6 +179,7 @@ class DiscoveryClientTest {
         "{\"ttlMillis\":1e99}",
         "{\"ttlMillis\":5.5}"
       })
+  @Tag("long")
   void registrationThatMakesNoSenseIsReportedAndTriedAgain(String answer) throws IOException {
     var heard = new RecordingListener();
     try (var server = ScriptedServer.saying("200 OK", answer)) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// How a node leaves the discovery server's list.
@@ -96,6 +97,7 @@ class DiscoveryFarewellTest {
   }
 
   @Test
+  @Tag("long")
   void abandoningLetsTheRegistrationLapse() throws IOException {
     var heard = new RecordingListener();
     try (var server = server()) {
@@ -112,6 +114,7 @@ class DiscoveryFarewellTest {
   }
 
   @Test
+  @Tag("long")
   void closingDoesNotWaitLongForASilentServer() throws Exception {
     var never = new CountDownLatch(1);
     var asked = new CountDownLatch(1);

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
@@ -19,6 +20,7 @@ class HttpServiceLifeTest extends RunningService {
   /// More slow clients than there is room for, of every kind: whoever asks a whole question gets an
   /// answer all the while.
   @Test
+  @Tag("long")
   void slowClientsMakeRoomForQuickOnes() throws IOException {
     var count = Integer.getInteger("hearsay.http.slow", 300);
     var half = List.of("", "GET", "POST /name HTTP/1.1\r\nHos", halfBody(), unread());
@@ -125,6 +127,7 @@ class HttpServiceLifeTest extends RunningService {
   }
 
   @Test
+  @Tag("long")
   void keepAliveRequestsAreAnsweredWithoutDelay(TestReporter reporter) throws Exception {
     var count = Integer.getInteger("hearsay.http.requests", 500);
     var body = "{\"name\":\"n1\"}";

@@ -26,6 +26,7 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,7 @@ class HttpsTest {
   }
 
   @Test
+  @Tag("long")
   void aCallerGoesOnWithANewCertificateAndANewAuthority() throws Exception {
     var served = authority.files("a");
     var called = authority.files("b");

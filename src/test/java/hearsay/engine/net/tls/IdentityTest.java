@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,7 @@ class IdentityTest {
   /// Keys that other tools make.
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "Ed25519", "EC"})
+  @Tag("long")
   void aKeyOfEachKindIsRead(String algorithm) throws IOException, GeneralSecurityException {
     var key = KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate();
     var text = Base64.getMimeEncoder().encodeToString(key.getEncoded());

@@ -14,6 +14,7 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class OpenSslKeysTest {
         "ecparam -genkey -name secp521r1",
         "genpkey -algorithm RSA-PSS"
       })
+  @Tag("long")
   void acceptsCommonKeyFormats(String generate) throws Exception {
     assertThat(Identity.open(issue(generate, "serverAuth,clientAuth")).names().name())
         .isEqualTo("node");

@@ -11,6 +11,7 @@ import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -150,6 +151,7 @@ class FaultsAtWorkTest extends WatchedFaults {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5})
+  @Tag("long")
   void settlesEveryFrameAndEveryCopyOnce(long seed) {
     var rough = new LinkFaults(false, 1_000, 50_000, 0.3, 0.3, 0.3);
     var random = new SplittableRandom(seed);

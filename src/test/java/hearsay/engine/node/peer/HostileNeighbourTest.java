@@ -238,6 +238,7 @@ class HostileNeighbourTest {
 
   /// Each of thirty shows that it reads, and asks for the whole state again and again.
   @Test
+  @Tag("long")
   void howeverManyClaimedNamesAskTheyAreToldOnlySoManyEntriesASecondTogether() {
     var core = rich(5_000);
     var everything = new Message.Request(null, null, PnCounter.empty());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// How a node came to know its peers, and what that means for them.
@@ -71,6 +72,7 @@ class ProvenanceTest {
   /// More than a table has places, before anybody else is known, and twice, as if the first had
   /// lapsed.
   @Test
+  @Tag("long")
   void strangersOnAListKeepNobodyOutOfTheTableOrTheNews() {
     core.step(new Event.PeersListed(strangers(1_000)), 0);
     core.step(new Event.PeersLearned(List.of(address(2))), 0);

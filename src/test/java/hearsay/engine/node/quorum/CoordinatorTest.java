@@ -21,6 +21,7 @@ import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class CoordinatorTest {
   }
 
   @Test
+  @Tag("long")
   void pendingWritesAreBatchedAndBounded() {
     long last = 0;
     for (int i = 0; i < Coordinator.MAX_PENDING; i++) {

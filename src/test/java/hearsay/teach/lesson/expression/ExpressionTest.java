@@ -10,6 +10,7 @@ import hearsay.story.syntax.SyntaxException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -210,6 +211,7 @@ class ExpressionTest {
   }
 
   @Test
+  @Tag("long")
   void whateverIsReadHasAnAnswerAndWhateverIsNotHasAColumn() {
     long seed = System.nanoTime();
     var random = new Random(seed);

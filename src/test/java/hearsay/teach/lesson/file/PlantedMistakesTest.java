@@ -3,6 +3,7 @@ package hearsay.teach.lesson.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Approvals;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each of the mistakes that authors make, planted into a good lesson, is found in its line.
@@ -75,6 +76,7 @@ class PlantedMistakesTest {
   };
 
   @Test
+  @Tag("long")
   void aPlantedMistakeIsFoundInItsLine() {
     var report = new StringBuilder();
     for (var row : MISTAKES) {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Mistakes that only a cluster can find.
+@Tag("long")
 class PlayCheckTest {
   /// One variant is enough here.
   private static final String GOOD = GoodLesson.TEXT.replace("more: [2, 3]", "more: [2]");
@@ -31,7 +32,6 @@ class PlayCheckTest {
   };
 
   @Test
-  @Tag("long")
   void aPlantedMistakeShowsWhenTheLessonIsPlayed() {
     var report = new StringBuilder();
     for (var row : RUN_MISTAKES) {

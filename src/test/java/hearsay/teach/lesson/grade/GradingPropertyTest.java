@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Grades generated classes whose names, `Seed:` lines and folder layouts are random.
+@Tag("long")
 class GradingPropertyTest {
   private static final int CLASSES = 40;
   private static final int STUDENTS = 6;

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,6 +146,7 @@ class HomeworkTest {
   }
 
   @Test
+  @Tag("long")
   void nobodyIsMarkedByALessonThatFailsItself() throws IOException {
     Files.writeString(directory.resolve("anna.txt"), "2: n1");
     var broken = LESSON.replace("total > {many}", "total < 0");

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A lesson whose marks can differ from its released version needs an entry in [RevisedLessons].
+@Tag("long")
 class ReleasedCourseTest {
   private static final Path RELEASED = Path.of("src/test/resources/hearsay/released");
 

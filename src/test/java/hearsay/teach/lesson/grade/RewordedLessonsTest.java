@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.lesson.file.LessonLibrary;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class RewordedLessonsTest {
   /// Enough seeds to draw every variant of these lessons.
   private static final int SEEDS = 80;

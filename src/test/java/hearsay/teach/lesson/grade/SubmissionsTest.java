@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class SubmissionsTest {
           anna.txt>2: 7;form.txt>Seed:|2:;log.txt>Name: anna|2:07;r.txt>1. Open it @ anna=MET
           a.txt>Seed: `anna`.|2: 7;b.txt>**Seed:** --seed bob  (mine)|2: 5 @ a=MET;b=MET
           """)
+  @Tag("long")
   void eachStudentGetsOneRowAndTheirOwnVariant(String files, String expected) throws IOException {
     for (var file : files.split(";", -1)) {
       write(file.substring(0, file.indexOf('>')), file.substring(file.indexOf('>') + 1));

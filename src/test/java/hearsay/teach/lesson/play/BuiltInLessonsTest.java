@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every lesson that comes with the program keeps its word, on real clusters. They are played
 /// several at a time, as most of a run is waiting.
+@Tag("long")
 class BuiltInLessonsTest {
   /// More of them: `-Dlesson.seeds=20`.
   private static final int SEEDS = Integer.getInteger("lesson.seeds", 2);
@@ -71,7 +72,6 @@ class BuiltInLessonsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
-  @Tag("long")
   void whatIsNotEnoughMeetsNoGoal(String id) throws IOException {
     var lesson = read(id, 1);
     for (var page = 0; page < lesson.pages().size(); page++) {
@@ -118,7 +118,6 @@ class BuiltInLessonsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
-  @Tag("long")
   void claimFailsInTheWorldThatIsSaidToBreakIt(String id) throws Exception {
     var played = PLAYED.get(id);
     assertThat(played.wrongs()).isNotEmpty();
@@ -132,7 +131,6 @@ class BuiltInLessonsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
-  @Tag("long")
   void everyOptionIsRightInSomeWorld(String id) throws Exception {
     var played = PLAYED.get(id);
     for (var page = 0; page < played.lesson().pages().size(); page++) {

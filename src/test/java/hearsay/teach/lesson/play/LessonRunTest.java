@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,6 +67,7 @@ class LessonRunTest {
   }
 
   @Test
+  @Tag("long")
   void newsThatStandStillInAPauseAreNotWaitedFor() throws IOException {
     var report =
         LessonRun.play(
@@ -90,6 +92,7 @@ class LessonRunTest {
   }
 
   @Test
+  @Tag("long")
   void whatCannotComeIsNotedAndNotWaitedForLong() throws IOException {
     var report = LessonRun.play(cutAndHeal(), 1);
 
@@ -106,6 +109,7 @@ class LessonRunTest {
   /// Half as long as a page is waited for at most.
   @Test
   @Timeout(30)
+  @Tag("long")
   void newsThatHardlyEverArriveAreNotWaitedForOnceAllClaimsHold() throws IOException {
     var heard = new Lesson.Claim("counted", LocalizedText.NONE, Expression.parse("value(n1) = 1"));
     var deaf =

@@ -9,11 +9,13 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clocks run in real time, so a slow network or a long discussion only widens the gaps between
 /// timestamps.
+@Tag("long")
 class LessonSpeedTest {
   private static final long GAP_MILLIS = Duration.ofMinutes(90).toMillis();
 

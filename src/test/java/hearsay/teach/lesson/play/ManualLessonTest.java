@@ -19,6 +19,7 @@ import hearsay.ui.model.SmallLesson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class ManualLessonTest {
         "back-in-time",
         "break-fifo"
       })
+  @Tag("long")
   void challengePassesTheFullCheck(String id) {
     assertThat(LessonCheck.of(Path.of("assets", "lessons", id + ".yaml"), true)).isEmpty();
   }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class RecordedCartTest {
   }
 
   @Test
+  @Tag("long")
   void recordingBecomesALessonThatPassesItsCheck(@TempDir Path folder) throws IOException {
     var file = folder.resolve("clock.yaml");
     try (var story = wrongClock()) {

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.story.Stories;
 import hearsay.teach.vote.Phone;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ class BufferPageTest {
 
   @ParameterizedTest
   @CsvSource({"m1>n3, true", "n3:restart, false"})
+  @Tag("long")
   void operationWaitsOnItsCardUntilItIsDeliveredOrTheNodeRestarts(
       String end, String isDelivered, @TempDir Path directory) throws Exception {
     var browser = Phone.browser();

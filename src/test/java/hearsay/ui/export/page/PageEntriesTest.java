@@ -11,9 +11,11 @@ import hearsay.ui.model.format.PointInTime;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class PageEntriesTest {
   private static final String TEXTS =
       "[...%s.querySelectorAll('%s text')].map(it => it.textContent).join(' ')";

@@ -99,6 +99,7 @@ class PageExportTest {
   }
 
   @Test
+  @Tag("long")
   void thePageKeepsTheWindowsClockThroughSilencesAndShowsLargeAndNegativeValues() throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
@@ -148,6 +149,7 @@ class PageExportTest {
   }
 
   @Test
+  @Tag("long")
   void whatIsSentInAPauseIsNotSeenBeforeItsClick() throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");

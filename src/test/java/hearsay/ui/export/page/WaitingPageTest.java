@@ -11,9 +11,11 @@ import hearsay.teach.vote.Phone;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class WaitingPageTest {
   @Test
   void aMessageStandsOnItsLinkUntilItIsDelivered(@TempDir Path directory, @TempDir Path profile)

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class CustomPictureTest {
   }
 
   @Test
+  @Tag("long")
   void cartsShowTheirStatesAndCorrection(@TempDir Path folder) throws IOException {
     var world = CustomWorld.growingCart(3).play("n1+milk n1+eggs n1-milk");
 

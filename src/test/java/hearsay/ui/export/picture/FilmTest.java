@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class FilmTest {
   @ParameterizedTest
   @EnumSource
-  @Tag("long")
   void changesThatAreMillisecondsApartEachHaveTheirPictures(View view) throws IOException {
     var story = Story.of(Rule.PN).happens(new JournalEvent.PaceChanged(0, 1)).start("n1");
     var journal = story.click("n1", 1).crash("n1").start("n1").spread(1);

@@ -173,6 +173,7 @@ class PictureExportTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void gifPlaysForEverAndStopsAtTheEnd(View view) throws IOException {
     var file = write(Format.GIF, view, options(400, 300));
 
@@ -196,6 +197,7 @@ class PictureExportTest {
   /// Its chunks, by the specification: as many pictures as it says, their parts numbered without
   /// gaps, and right checksums.
   @Test
+  @Tag("long")
   void apngIsAPngWithTheWholeFilm() throws IOException {
     var file = write(Format.APNG, View.GRAPH, options(400, 300));
 
@@ -266,6 +268,7 @@ class PictureExportTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void gifMovesFromPictureToPicture(View view) throws IOException {
     var file = write(Format.GIF, view, options(400, 300));
 

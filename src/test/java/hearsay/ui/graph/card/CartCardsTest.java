@@ -28,6 +28,7 @@ import javafx.scene.control.Label;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -74,6 +75,7 @@ class CartCardsTest {
   }
 
   @Test
+  @Tag("long")
   void clickOnAnItemAddsOrRemovesIt(FxRobot robot) {
     until(model, () -> view.lookup("#item-eggs-n1") != null);
 
@@ -107,6 +109,7 @@ class CartCardsTest {
   }
 
   @Test
+  @Tag("long")
   void aButtonInThePastContinuesTheRunFromThere() {
     press("add-eggs-n1");
     until(model, () -> button("remove-eggs-n3").isVisible());

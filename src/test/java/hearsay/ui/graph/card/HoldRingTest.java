@@ -6,9 +6,11 @@ import hearsay.ui.shell.LabOnScreen;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("long")
 class HoldRingTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

@@ -6,9 +6,11 @@ import hearsay.ui.shell.LabOnScreen;
 import java.util.List;
 import javafx.animation.AnimationTimer;
 import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("long")
 class LongPressTest {
   @RegisterExtension final LabOnScreen lab = new LabOnScreen();
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +41,7 @@ class ServerLayoutTest {
 
   @ParameterizedTest
   @MethodSource("areas")
+  @Tag("long")
   void serverOverlapsNoCardAtAnySizeAndAnyNumberOfNodes(Box area) {
     for (var text : List.of(DESK, LECTURE, PROJECTOR, ZOOMED)) {
       for (var count = 1; count <= 60; count += count < 12 ? 1 : 4) {

@@ -126,6 +126,7 @@ class HullLayoutTest {
   }
 
   @Test
+  @Tag("long")
   void bothSidesOfACrowdThatFillsTheAreaHaveTheirNames() {
     var world = GraphWorld.of(Topology.RANDOM, 400);
     var left = Set.copyOf(world.names.subList(0, 200));
@@ -218,6 +219,7 @@ class HullLayoutTest {
   }
 
   @Test
+  @Tag("long")
   void sidesOfDiscsThatLeaveNoRoomForWordsHaveTheirTitles() {
     var titles = new HashSet<String>();
     for (var height = 260; height <= 420; height += 20) {
@@ -231,6 +233,7 @@ class HullLayoutTest {
   }
 
   @Test
+  @Tag("long")
   void wordsOfASideKeepOffTheWall() {
     for (var width = 1_100; width <= 1_900; width += 50) {
       var sides = twoSidesOfSixty(20, width, 560);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ class CardLayoutTest {
 
   @ParameterizedTest
   @MethodSource("areas")
+  @Tag("long")
   void cardsNeverOverlapWhateverTheTopology(Area area) {
     for (var text : List.of(LECTURE, DESK, PROJECTOR)) {
       for (var topology : List.of("mesh", "ring", "line", "star", "grid", "random")) {
@@ -204,6 +206,7 @@ class CardLayoutTest {
 
   @ParameterizedTest
   @CsvSource({"30,ring", "150,ring", "1000,ring", "150,line", "1000,line"})
+  @Tag("long")
   void neighboursOfARingAndALineLieSideBySide(int count, String topology) {
     var boxes =
         List.copyOf(plan(new Area(1280, 560), count, topology, Map.of(), LECTURE).boxes().values());
@@ -249,6 +252,7 @@ class CardLayoutTest {
 
   @ParameterizedTest
   @CsvSource({"4, 340", "5, 340", "6, 400"})
+  @Tag("long")
   void noLinkAmongAFewCardsRunsBehindAnother(int count, int lowest) {
     for (var text : List.of(LECTURE, DESK)) {
       for (var width = 936; width <= 1920; width += 140) {

@@ -15,6 +15,7 @@ import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ class SeatingTest {
 
   @ParameterizedTest
   @ValueSource(ints = {30, 60, 150, 1000})
+  @Tag("long")
   void linkedNodesLieNearEachOther(int count) {
     var world = GraphWorld.of(Topology.RANDOM, count);
     var links = world.snapshot().links().keySet();
@@ -46,6 +48,7 @@ class SeatingTest {
 
   @ParameterizedTest
   @ValueSource(ints = {30, 60, 150})
+  @Tag("long")
   void sidesThatCanNotHearEachOtherStandApartWhoeverIsOnThem(int count) {
     var world = GraphWorld.mesh(count);
     Predicate<String> isEven = node -> Integer.parseInt(node.substring(1)) % 2 == 0;

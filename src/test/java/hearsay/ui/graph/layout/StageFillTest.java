@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The rules by which two to twelve cards fill the stage.
+@Tag("long")
 class StageFillTest {
   private static final TextSize LECTURE = TextSize.of(DetailLevel.LECTURE, false, 1);
 

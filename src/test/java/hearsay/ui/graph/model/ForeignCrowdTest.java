@@ -18,6 +18,7 @@ import hearsay.ui.graph.link.LinkState;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class ForeignCrowdTest {
     "1280, 620, false",
     "1920, 880, true"
   })
+  @Tag("long")
   void strangersNeverMakeOurCardsSmaller(double width, double height, boolean isProjector) {
     var text = TextSize.of(DetailLevel.LECTURE, isProjector, 1);
     var world = GraphWorld.mesh(5).foreign(FIRST_PORT);

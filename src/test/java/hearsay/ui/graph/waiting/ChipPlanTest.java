@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,7 @@ class ChipPlanTest {
   }
 
   @Test
+  @Tag("long")
   void theActionBarOfEachOfTwelveMessagesCoversNothing() throws IOException {
     var journal = afterSends(5, Rule.PN, "n1", "n1", "n3");
     for (var stage : Stages.WHOLE) {
@@ -93,6 +95,7 @@ class ChipPlanTest {
   /// Every moment is planned from the journal alone, as after a step back or in a recording.
   @ParameterizedTest
   @CsvSource({"2, OR_SET, 1", "3, VERSIONED, 2", "3, LWW, 3", "5, PN, 4", "8, PN, 5", "12, LWW, 6"})
+  @Tag("long")
   void noMessageMovesOrIsCoveredWhileOthersComeAndGo(int nodes, Rule rule, long seed)
       throws IOException {
     var journal = afterRandomSteps(nodes, rule, seed);

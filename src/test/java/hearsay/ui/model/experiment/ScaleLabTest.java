@@ -21,6 +21,7 @@ class ScaleLabTest {
   }
 
   @Test
+  @Tag("long")
   void pointsComeInOrderAndThenItRests() {
     lab.start(100);
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,6 +153,7 @@ class TimelineTest {
   }
 
   @Test
+  @Tag("long")
   void aMomentThatIsForgottenGivesWayToTheBeginningOfWhatIsKept() {
     timeline.seek(5);
     lab.pulse();
@@ -298,6 +300,7 @@ class TimelineTest {
   }
 
   @Test
+  @Tag("long")
   void anotherEngineSaysThatItCannotContinueFromThePast(@TempDir Path directory)
       throws IOException {
     lab.model().engine().begin(TinyEngine.in(directory), ClusterSettings.of(2));

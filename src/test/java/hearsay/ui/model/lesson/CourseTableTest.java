@@ -8,9 +8,11 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Ties the table in `docs/teaching.md` to the course.
+@Tag("long")
 class CourseTableTest {
   private final LessonLibrary library = LessonLibrary.open();
 

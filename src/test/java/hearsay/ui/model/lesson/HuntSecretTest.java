@@ -11,6 +11,7 @@ import hearsay.ui.model.steps.Steps;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class HuntSecretTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"dead-link", "deaf-node", "mute-node", "which-rule"})
+  @Tag("long")
   void theListIsEmptyAlsoWhileTheLessonIsHidden(String id) throws IOException {
     try (var user = new LessonDriver(id)) {
       user.skipTo(0);

@@ -21,6 +21,7 @@ class LessonRemarksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {TIMEOUT, "last-ticket", "never-forgets"})
+  @Tag("long")
   void harmIsNamedAtTheEndButNotWhenRewoundToTheFirstPage(String id) throws IOException {
     try (var driver = new LessonDriver(id)) {
       var lesson = driver.view().lesson();
@@ -54,6 +55,7 @@ class LessonRemarksTest {
   }
 
   @Test
+  @Tag("long")
   void statusIsHiddenUntilTheAnswerAndTheHarmFollowsTheRun() throws IOException {
     try (var driver = new LessonDriver(TIMEOUT)) {
       var question = driver.model.question();

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -293,6 +294,7 @@ class LessonsTest {
   }
 
   @Test
+  @Tag("long")
   void whoeverWasWrongSeesTheWorldInWhichThatWouldBeRight() throws IOException {
     answerWrongly();
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// Plays random cart stories with late messages, wrong clocks, partitions and crashes through the
 /// status bar.
+@Tag("long")
 class CartStatusPropertyTest {
   private static final int RUNS = Integer.getInteger("schedules", 60);
   private static final int STEPS = 40;
@@ -43,7 +44,6 @@ class CartStatusPropertyTest {
   }
 
   @Test
-  @Tag("long")
   void everyKindOfClaimHoldsInManyRuns() {
     checkSeeds(RUNS);
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /// Plays random stories with late messages, partitions and crashes on right and wrong custom rules
 /// through the status bar, "Why?" and speech.
+@Tag("long")
 class CustomStatusPropertyTest {
   private static final int RUNS = Integer.getInteger("schedules", 8);
   private static final int STEPS = 30;
@@ -48,7 +49,6 @@ class CustomStatusPropertyTest {
   }
 
   @Test
-  @Tag("long")
   void aRightRuleIsNeverBlamedInManyRuns() {
     checkAll(rightRules(), RUNS);
 
@@ -68,7 +68,6 @@ class CustomStatusPropertyTest {
   }
 
   @Test
-  @Tag("long")
   void everyKindOfDefectIsTheHeadlineInManyRuns() {
     checkAll(wrongRules(), RUNS);
 

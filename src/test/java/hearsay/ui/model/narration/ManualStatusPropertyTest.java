@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 
 /// Makes random manual moves on real nodes, and checks the message bar and "Why?" against a model
 /// of those moves.
+@Tag("long")
 class ManualStatusPropertyTest {
   private static final int RUNS = Integer.getInteger("schedules", 8);
   private static final int MOVES = 40;
@@ -69,7 +70,6 @@ class ManualStatusPropertyTest {
   }
 
   @Test
-  @Tag("long")
   void everyKindOfClaimHoldsInManyRuns() throws IOException {
     checkSeeds(RUNS);
 

@@ -101,6 +101,7 @@ class OperationStatusTest {
     "n1+1>m1 n1+2>m2 m2>n2 m1>n2 m1>n2, Repeated, Discarded, Discarded",
     "n1+1>m1 n1+1>m2 m1>n3, Received, Received, Received"
   })
+  @Tag("long")
   void headlineNamesWhatTheLastStepDid(String story, String arrival, String fifo, String causal)
       throws Exception {
     var headlines = new ArrayList<String>();

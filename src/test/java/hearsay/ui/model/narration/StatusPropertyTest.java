@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Plays simulated runs with quorums, crashes and partitions through the status bar.
+@Tag("long")
 class StatusPropertyTest {
   private static final int RUNS = Integer.getInteger("schedules", 24);
   private static final int SEEK_EVERY = 97;
@@ -35,7 +36,6 @@ class StatusPropertyTest {
   }
 
   @Test
-  @Tag("long")
   void everyKindOfClaimHoldsInManyRuns() {
     playSeeds(RUNS);
 

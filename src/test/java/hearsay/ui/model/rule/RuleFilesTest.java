@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class RuleFilesTest {
   }
 
   @Test
+  @Tag("long")
   void savingChecksAgainAndOnlyARestartOrAStoryRunsTheNewVersion() throws IOException {
     var spoken = new ArrayList<String>();
     model.announcer().lineProperty().subscribe(line -> spoken.add(line));
@@ -114,6 +116,7 @@ class RuleFilesTest {
   }
 
   @Test
+  @Tag("long")
   void brokenOrDeletedFileLeavesTheClusterRunning() throws IOException {
     var before = model.cluster();
     open("def apply(:");
@@ -138,6 +141,7 @@ class RuleFilesTest {
   }
 
   @Test
+  @Tag("long")
   void storyIsNotPlayedOnAVersionSavedAfterItsCheck() throws IOException {
     open(MAXIMUM);
     awaitStory("n1-1 n1>n2");
@@ -154,6 +158,7 @@ class RuleFilesTest {
   }
 
   @Test
+  @Tag("long")
   void storyPlaysBesideABuiltInRuleAndIsUndoneOnBoth() throws IOException {
     open(HUNDREDS);
     awaitStory("n1+1");
@@ -236,6 +241,7 @@ class RuleFilesTest {
   }
 
   @Test
+  @Tag("long")
   void startOverReplacesARunnerThatHasExited() throws IOException {
     open("def apply(state, op): return state + 1 if op.kind == 'increment' else os._exit(3)");
     model.operations().operate("n1", -1);

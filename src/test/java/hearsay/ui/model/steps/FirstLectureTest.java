@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Presents the stories of `docs/first-lecture.md` in one window, and compares what the nodes show
@@ -77,6 +78,7 @@ class FirstLectureTest {
   }
 
   @Test
+  @Tag("long")
   void majorityConfirmsItsWriteAndTheMinorityTimesOut() {
     open("5-majority.story");
 

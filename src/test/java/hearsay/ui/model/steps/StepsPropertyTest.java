@@ -23,12 +23,14 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Drives the window's model with random actions, Back and Next in every mode.
+@Tag("long")
 class StepsPropertyTest {
   private static final int PRESSES = 24;
   private static final int SEEDS = 4;

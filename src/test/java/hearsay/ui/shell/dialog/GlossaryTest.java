@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GlossaryTest {
   @Test
+  @Tag("long")
   void findsEveryTermInEveryLanguageWhateverTheCaseAndHyphenation() {
     var before = Language.current();
     try {

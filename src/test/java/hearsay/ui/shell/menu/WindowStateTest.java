@@ -7,11 +7,13 @@ import hearsay.ui.shell.LabOnScreen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Menus, cards and the title reflect what the window really shows.
+@Tag("long")
 class WindowStateTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

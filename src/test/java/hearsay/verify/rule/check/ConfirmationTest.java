@@ -146,6 +146,7 @@ class ConfirmationTest {
 
   @ParameterizedTest
   @MethodSource("wrongRules")
+  @Tag("long")
   void wrongRuleIsBrokenEvenIfItsCopiesDiffer(String witness, String source) throws Exception {
     assertThat(((Broken) check(folder, source)).witness().story()).hasToString(witness);
   }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The property and the hint follow from the witness. An empty key stands for no hint.
+@Tag("long")
 class HintsTest {
   private static final String OWN_ID = with(PYTHON_COUNTER, "# update", "s.me = op.node");
   private static final String TAG = "(op.node, op.number)";
@@ -102,7 +103,6 @@ class HintsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("mistakesInRandomStories")
-  @Tag("long")
   void ruleThatUsesTheNodeIsToldWhichIdsItConfuses(String key, String source) throws Exception {
     hintNamesWhatTheRuleDoesWrong(key, MEANING, source);
   }

@@ -201,6 +201,7 @@ class RuleCheckTest {
   }
 
   @Test
+  @Tag("long")
   void wrongValueThatANewProcessDoesNotShowIsNoWitness() throws Exception {
     var source =
         """
@@ -222,6 +223,7 @@ class RuleCheckTest {
   }
 
   @Test
+  @Tag("long")
   void modelGivesTheExpectedValues() throws Exception {
     var doubled = G_COUNTER + "def value(s): return 2 * sum(s.values())";
 
@@ -231,6 +233,7 @@ class RuleCheckTest {
   }
 
   @Test
+  @Tag("long")
   void failingModelBlamesNoRule() {
     assertThatThrownBy(() -> like(PN_COUNTER + "def merge(a, b): return 1 / 0", PN_COUNTER))
         .isInstanceOf(ModelException.class)
@@ -250,6 +253,7 @@ class RuleCheckTest {
   }
 
   @Test
+  @Tag("long")
   void stateThatIsEqualButBehavesDifferentlyIsTriedToo() throws Exception {
     var functions =
         """
@@ -264,6 +268,7 @@ class RuleCheckTest {
 
   /// No story of two steps merges two nodes' updates, so only the commutative law does.
   @Test
+  @Tag("long")
   void exitDuringALawIsTracedToTheStoryThatNeededTheMerge() throws Exception {
     var merge =
         """
@@ -285,6 +290,7 @@ class RuleCheckTest {
   }
 
   @Test
+  @Tag("long")
   void failureAtStepTwoMakesNoCallForStepThree() throws Exception {
     var apply =
         """
@@ -299,6 +305,7 @@ class RuleCheckTest {
   }
 
   @Test
+  @Tag("long")
   void slowRuleIsStoppedAtTheOverallLimit() throws Exception {
     var rule = file(PN_COUNTER + "import time\ndef merge(a, b): time.sleep(600)");
 

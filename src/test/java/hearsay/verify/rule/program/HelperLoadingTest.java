@@ -47,6 +47,7 @@ class HelperLoadingTest {
   }
 
   @Test
+  @Tag("long")
   void javaProjectSpansPackages() throws IOException {
     write("src/module-info.java", "module shop { requires absent; }");
     write("src/shop/package-info.java", "@Absent package shop;");

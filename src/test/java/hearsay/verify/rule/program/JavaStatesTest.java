@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// One child JVM serves these tests. The name of the updating node chooses what `apply` returns,
 /// and `merge` changes the first part of its first argument.
+@Tag("long")
 class JavaStatesTest {
   private static final String RULE =
       """

@@ -10,6 +10,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Step;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class LiveRuleTest {
   }
 
   @Test
+  @Tag("long")
   void onlyTheProgramThatMadeTheStatesContinuesThem(@TempDir Path folder) throws IOException {
     var file = Programs.write(folder, WRITERS);
     try (var program = Programs.start(file);
@@ -65,6 +67,7 @@ class LiveRuleTest {
 
   /// A restarted node with a rule file learns its peers on its own thread, while the move arrives.
   @Test
+  @Tag("long")
   void aMoveRightAfterARestartIsNotLost(@TempDir Path folder) throws IOException {
     try (var program = Programs.start(Programs.write(folder, WRITERS));
         var cluster =

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A hand-written equality counts even if it overlooks nothing in the first thousands of states.
+@Tag("long")
 class OwnEqualityTest {
   private static final String PYTHON =
       """
@@ -96,7 +97,6 @@ class OwnEqualityTest {
   }
 
   @Test
-  @Tag("long")
   void ruleThatNeedsItsEqualityOnlyInLongStoriesPasses() throws Exception {
     var check = new RuleCheck(Property.ALL, Duration.ofMinutes(10));
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -288,6 +289,7 @@ class PythonStatesTest {
   }
 
   @Test
+  @Tag("long")
   void counterGetsPositiveAmountsAndMustReturnAnInteger(@TempDir Path folder) throws IOException {
     var rule =
         """

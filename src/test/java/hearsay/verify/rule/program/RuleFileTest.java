@@ -24,6 +24,7 @@ class RuleFileTest {
 
   @ParameterizedTest
   @CsvSource({"UTF-8, true", "UTF-16LE, true", "ISO-8859-1, false"})
+  @Tag("long")
   void fileLoadsAsPeopleSaveIt(String encoding, boolean hasMark) throws IOException {
     var code =
         """
@@ -89,6 +90,7 @@ class RuleFileTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
+  @Tag("long")
   void searchSkipsProgramsThatAreNotPython() throws InterruptedException {
     var absent = folder.resolve("absent").toString();
 
@@ -101,6 +103,7 @@ class RuleFileTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
+  @Tag("long")
   void wrapperMayPrintBeforePythonStartsAndItsComplaintIsQuoted() throws IOException {
     var file = Programs.write(folder, "");
     var wrapper = folder.resolve("wrapper");
@@ -116,6 +119,7 @@ class RuleFileTest {
   }
 
   @Test
+  @Tag("long")
   void helperModulePrintsItsAttributesAndIsNamedInErrors() throws IOException {
     Files.writeString(
         folder.resolve("tally.py"),

@@ -60,6 +60,7 @@ class RuleProcessTest {
   }
 
   @Test
+  @Tag("long")
   void loopInsideABuiltInFunctionIsStoppedDuringLoading() throws IOException {
     var file = Programs.write(folder, "import itertools\nsum(itertools.count())");
 
@@ -71,6 +72,7 @@ class RuleProcessTest {
   }
 
   @Test
+  @Tag("long")
   void crashNamesItsLine() throws IOException {
     try (var program =
         Programs.start(Programs.write(folder, "import os\ndef empty(): os.abort()"))) {
@@ -83,6 +85,7 @@ class RuleProcessTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("long")
   void memoryIsLimited() throws IOException {
     try (var program = Programs.start(Programs.write(folder, "def empty(): bytes(2 << 30)"))) {
       var fault = faultOf(program::empty);
@@ -118,6 +121,7 @@ class RuleProcessTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("long")
   void closingEndsTheWaitingCallAndEveryProcess() throws Exception {
     var program = Programs.start(Programs.write(folder, SPINNER + "empty = spin"));
     var call = new FutureTask<RuleFault>(() -> faultOf(program::empty));
@@ -134,6 +138,7 @@ class RuleProcessTest {
   /// A Python script stands in for Hearsay, because it starts much faster than a JVM.
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("long")
   void killingTheParentEndsEveryProcess() throws Exception {
     var parent =
         new ProcessBuilder(

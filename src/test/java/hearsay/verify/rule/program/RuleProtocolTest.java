@@ -108,6 +108,7 @@ class RuleProtocolTest {
   }
 
   @Test
+  @Tag("long")
   void batchLargerThanThePipesIsAnsweredInOrder() throws IOException {
     try (var program = Programs.start(Programs.write(folder, ""))) {
       var empty = program.empty();

@@ -76,6 +76,7 @@ class TlsTransportTest extends TransportContract {
   }
 
   @Test
+  @Tag("long")
   void carriesLargeFramesWhole() throws Exception {
     var one = node();
     var other = node();
@@ -212,6 +213,7 @@ class TlsTransportTest extends TransportContract {
   }
 
   @Test
+  @Tag("long")
   void anExpiredNodeIsRefused() throws Exception {
     var soon = Instant.now().plusSeconds(2);
     var late = node(Identity.open(authority.files(soon.minusSeconds(60), soon, "lab")));
