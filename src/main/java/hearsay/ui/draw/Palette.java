@@ -84,9 +84,9 @@ public record Palette(
     return (isDark() ? HOPS_DARK : HOPS_LIGHT)[hop];
   }
 
-  /// The colour of the stripes on a node that is behind.
+  /// The fill of a node that is behind.
   public int behind() {
-    return isDark() ? 0xFF66520F : 0xFFF2CB57;
+    return isDark() ? 0xFF504214 : 0xFFFAE6A8;
   }
 
   public int cutText() {

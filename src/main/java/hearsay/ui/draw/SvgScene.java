@@ -10,7 +10,6 @@ import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.layout.CornerRadii;
 import javafx.scene.layout.Region;
-import javafx.scene.paint.LinearGradient;
 import javafx.scene.shape.Arc;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polygon;
@@ -86,10 +85,7 @@ public final class SvgScene {
   private void region(Region region, double x, double y) {
     if (region.getBackground() != null) {
       for (var fill : region.getBackground().getFills()) {
-        if (fill.getFill() instanceof LinearGradient stripes) {
-          var id = svg.gradient(stripes, x, y);
-          outline(region, x, y, fill.getInsets(), 0, fill.getRadii()).fillWith(id).end();
-        } else if (Argb.of(fill.getFill()) != 0) {
+        if (Argb.of(fill.getFill()) != 0) {
           outline(region, x, y, fill.getInsets(), 0, fill.getRadii())
               .paint("fill", Argb.of(fill.getFill()))
               .end();

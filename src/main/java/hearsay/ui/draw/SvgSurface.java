@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import javafx.scene.paint.LinearGradient;
 
 /// A [Surface] that writes SVG 1.1 without scripts or style sheets. Text is escaped, and numbers
 /// are independent of the locale. Not thread-safe.
@@ -235,26 +234,6 @@ public final class SvgSurface implements Surface {
     }
     attribute(attribute, "#%06X".formatted(argb & 0xFFFFFF));
     return alpha == 255 ? this : number(attribute + "-opacity", alpha / 255.0);
-  }
-
-  /// Defines a repeating gradient whose coordinates are pixels from (x, y), and returns its ID.
-  String gradient(LinearGradient gradient, double x, double y) {
-    var id = "gradient" + out.length();
-    out.append("<linearGradient gradientUnits=\"userSpaceOnUse\" spreadMethod=\"repeat\"");
-    attribute("id", id);
-    number("x1", x + gradient.getStartX()).number("y1", y + gradient.getStartY());
-    number("x2", x + gradient.getEndX()).number("y2", y + gradient.getEndY());
-    out.append(">\n");
-    for (var stop : gradient.getStops()) {
-      out.append("<stop");
-      number("offset", stop.getOffset()).paint("stop-color", Argb.of(stop.getColor())).end();
-    }
-    out.append("</linearGradient>\n");
-    return id;
-  }
-
-  SvgSurface fillWith(String gradient) {
-    return attribute("fill", "url(#" + gradient + ")");
   }
 
   private SvgSurface number(String attribute, double value) {

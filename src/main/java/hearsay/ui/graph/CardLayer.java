@@ -27,7 +27,9 @@ import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.collections.MapChangeListener;
+import javafx.scene.Node;
 
 /// The nodes of the graph: their cards, name tags, popover and marks for lesson answers. JavaFX
 /// thread only.
@@ -119,6 +121,13 @@ final class CardLayer {
     }
     lag = lag.snapshot() == snapshot ? lag : Lag.of(snapshot);
     return lag;
+  }
+
+  /// Styles the cards that have changed during a layout pass, which comes after the CSS pass.
+  void styleChanges() {
+    Stream.concat(cards.getChildren().stream(), popover.getChildren().stream())
+        .filter(child -> child instanceof NodeCard card && card.isNeedsLayout())
+        .forEach(Node::applyCss);
   }
 
   /// Updates the cards, and returns whether they are shown as converged.

@@ -265,6 +265,7 @@ public final class GraphView extends Region {
       pane.resizeRelocate(0, 0, getWidth(), getHeight());
     }
     relayout();
+    nodes.styleChanges();
     paintMessages();
   }
 
@@ -355,9 +356,7 @@ public final class GraphView extends Region {
         Stream.of(sides.labelBounds(), server.taken(), waiting.boxes())
             .<Box>flatMap(Collection::stream)
             .toList();
-    var landing = messages.paint(now, links.frame(), highlights, taken);
-    nodes.cards.enlargeChanges(
-        model.appearance().reducedMotionProperty().get() ? Set.of() : landing);
+    messages.paint(now, links.frame(), highlights, taken);
   }
 
   private double outputScale() {

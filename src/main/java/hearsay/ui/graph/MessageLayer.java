@@ -20,9 +20,7 @@ import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// The animated layer of the graph: moving and waiting messages, their outcomes and their labels.
 /// JavaFX thread only.
@@ -89,9 +87,7 @@ final class MessageLayer {
   }
 
   /// Paints one frame. The labels of messages avoid the boxes in `taken`.
-  ///
-  /// @return the nodes on whose cards an entry is landing
-  Set<String> paint(ShownMoment now, LinkFrame links, Highlights highlights, List<Box> taken) {
+  void paint(ShownMoment now, LinkFrame links, Highlights highlights, List<Box> taken) {
     if (!shown.equals(filter.get())) {
       updateFlights(now.snapshot());
     }
@@ -111,10 +107,6 @@ final class MessageLayer {
     server.updateCaption(wallNanos);
     labels.show(
         flights, visible, links.walls(), taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
-    return visible.stream()
-        .filter(effect -> effect.isLanding(wallNanos))
-        .map(effect -> effect.link().to())
-        .collect(Collectors.toSet());
   }
 
   MessageHits hits(LinkFrame links, ShownMoment now) {

@@ -79,7 +79,7 @@ class PredictionOnScreenTest {
     lab.run(() -> ((TextField) lab.node(".answer-number")).setText("7"));
     lab.run(() -> lab.viewModel().lessons().commit());
 
-    lab.until(() -> lab.isShown("#node-n2:behind") && lab.isShown("#behind-n2"));
+    lab.until(() -> lab.isShown("#node-n2:behind") && lab.isShown("#badge-n2"));
     assertThat(lab.isShown("#node-n1:behind")).isFalse();
   }
 

@@ -25,7 +25,8 @@ class QuorumsOnScreenTest {
     lab.untilSnapshot(now -> now.groups().size() == 2);
     lab.click("#plus-n1");
     lab.until(() -> lab.values().getFirst() == 1);
-    lab.click("#read-n5");
+    assertThat(lab.isShown("#read-n5")).isFalse();
+    lab.choose("#card-menu-n5", TEXTS.get("read.node", "n5"));
     awaitStatus("n5", "read.stale", 0);
 
     lab.choose(

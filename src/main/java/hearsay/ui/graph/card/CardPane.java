@@ -7,7 +7,6 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.layout.Camera;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardPlan;
-import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.settings.Appearance;
 import java.util.ArrayList;
@@ -113,13 +112,6 @@ public final class CardPane extends Pane {
     this.isAgreed = isAgreed;
     cards.keySet().retainAll(plan.boxes().keySet());
     show();
-  }
-
-  /// Enlarges the changed entries on the cards of these nodes, and on no others. Smaller cards are
-  /// too many to draw twice more for each arrival, and their halo is enough.
-  public void enlargeChanges(Set<String> nodes) {
-    var isFull = plan.metrics().size() == CardSize.FULL;
-    cards.forEach((name, card) -> card.enlargeChanges(isFull && nodes.contains(name)));
   }
 
   public void fade(double opacity) {

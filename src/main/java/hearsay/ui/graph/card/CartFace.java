@@ -24,7 +24,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /// The full or small card of a cart: a header, the items, and what the rule decides by. In place of
@@ -55,6 +54,7 @@ final class CartFace implements CardFace {
   private final HBox header = Styles.styled(new HBox(), "header");
   private final HBox down = Styles.styled(new HBox(restart, recovery), "cart-down");
   private final List<ItemTile> tiles;
+  private final PortLabel port;
   private final BasisRows basis;
   private final StateRow printed;
 
@@ -62,6 +62,7 @@ final class CartFace implements CardFace {
 
   CartFace(OperationCommands operations, NodeCommands nodes, String node) {
     tiles = Stream.of(Item.values()).map(item -> new ItemTile(operations, node, item)).toList();
+    port = new PortLabel(node);
     basis = new BasisRows(node);
     printed = new StateRow(node);
     printed.setManaged(false);
@@ -78,9 +79,7 @@ final class CartFace implements CardFace {
     Tooltips.install(
         basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
 
-    var space = new Region();
-    HBox.setHgrow(space, Priority.ALWAYS);
-    header.getChildren().addAll(name, state, space, clock, new CardMenuButton(node));
+    header.getChildren().addAll(name, state, port, clock, new CardMenuButton(node));
     for (var row : List.of(header, down)) {
       row.setAlignment(Pos.CENTER_LEFT);
       row.setManaged(false);
@@ -102,6 +101,7 @@ final class CartFace implements CardFace {
     var cart = requireNonNull(content.cart());
     details = content.sentences();
     name.setText(model.shortTitle(NAME_CHARACTERS));
+    port.show(metrics.size() == CardSize.FULL ? model.port() : 0);
     state.setText(model.statusText());
     clock.setText(cart.time().isEmpty() ? cart.clock() : cart.time());
     Styles.toggle(clock, "wrong", !cart.clock().isEmpty());

@@ -2,7 +2,6 @@ package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
-import hearsay.journal.description.Description.Kind;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -23,7 +22,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// A full-size card with name, version, value, buttons and entries. In place of the − and +
+/// A full-size card with name, version, port, value, buttons and entries. In place of the − and +
 /// buttons, a crashed node shows what it will recover, and an external node shows its status.
 final class FullFace implements CardFace {
   private static final Texts TEXTS = Texts.of(FullFace.class);
@@ -40,6 +39,7 @@ final class FullFace implements CardFace {
   private final Label name = Styles.styled(new Label(), "name", "name-chip");
   private final Label state = Styles.styled(new Label(), "node-state");
   private final Label version = Styles.styled(new Label(), "version");
+  private final PortLabel port;
   private final CardMenuButton menu;
   private final StateRow entries;
   private final ValueLabel value;
@@ -56,6 +56,7 @@ final class FullFace implements CardFace {
 
   FullFace(OperationCommands operations, NodeCommands nodes, String node) {
     this.nodes = nodes;
+    port = new PortLabel(node);
     menu = new CardMenuButton(node);
     entries = new StateRow(node);
     value = new ValueLabel(node);
@@ -95,19 +96,19 @@ final class FullFace implements CardFace {
     HBox.setHgrow(recovery, Priority.ALWAYS);
     switch (lifecycle) {
       case RUNNING -> {
-        header.getChildren().setAll(name, version, space(), read, menu);
+        header.getChildren().setAll(name, version, port, read, menu);
         body.getChildren().setAll(minus, value, plus);
       }
       case CRASHED, FAILED -> {
-        header.getChildren().setAll(name, version, state, space(), menu);
+        header.getChildren().setAll(name, version, state, port, menu);
         body.getChildren().setAll(value, recovery);
       }
       case TRACED -> {
-        header.getChildren().setAll(name, space(), menu);
+        header.getChildren().setAll(name, port, menu);
         body.getChildren().setAll(value);
       }
       case FOREIGN -> {
-        header.getChildren().setAll(name, space(), menu);
+        header.getChildren().setAll(name, port, menu);
         body.getChildren().setAll(state, value, version);
       }
     }
@@ -118,12 +119,6 @@ final class FullFace implements CardFace {
     restart.setVisible(false);
     Visibility.detachWhileHidden(foot.getChildren());
     return foot;
-  }
-
-  private static Region space() {
-    var space = new Region();
-    HBox.setHgrow(space, Priority.ALWAYS);
-    return space;
   }
 
   @Override
@@ -145,6 +140,7 @@ final class FullFace implements CardFace {
     version.setMinWidth(isLong ? 0 : Region.USE_PREF_SIZE);
     var hasRoom = metrics.fit() == CardFit.ROOMY && model.title().length() <= "n99".length();
     Visibility.set(version, !model.isDown() || (!isLong && hasRoom));
+    port.show(model.port());
     value.show(model.value());
     recovery.setText(model.recoveryText());
     var rowEm =
@@ -165,9 +161,7 @@ final class FullFace implements CardFace {
     minus.setDisable(model.isReadOnly());
     plus.setDisable(model.isReadOnly());
     read.setDisable(model.isReadOnly());
-    Visibility.set(
-        read,
-        nodes.canRead() && !model.content().has(Kind.DELIVERED) && hasRoomForRead(model, metrics));
+    Visibility.set(read, nodes.canRead() && model.hasQuorums() && hasRoomForRead(model, metrics));
   }
 
   private static boolean hasRoomForRead(CardModel model, CardMetrics metrics) {

@@ -21,7 +21,6 @@ import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -29,7 +28,6 @@ import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -49,25 +47,26 @@ public final class NodeCard extends Region {
 
   private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
 
+  // The font sizes of the labels on the edges, in em.
+  private static final double LOUD_FONT = 1.25;
+  private static final double QUIET_FONT = 0.85;
+
   private final ObservableValue<ClusterSnapshot> snapshots;
   private final OperationCommands operations;
   private final NodeCommands nodes;
   private final SelectionState selectionState;
   private final String name;
   private final Runnable open;
-  private final Label line = Styles.styled(new Label(), "happening");
-  private final CardBadges badges;
+  private final EdgeLabel line;
+  private final EdgeLabel badge;
   private final Region timer = Styles.styled(new Region(), "timer");
   private final Region timeLeft = Styles.styled(new Region(), "time-left");
   private final Region highlight = Styles.styled(new Region(), "light");
-  private final Label highlightBadge = Styles.styled(new Label(), "light-badge");
+  private final EdgeLabel highlightBadge;
   private @Nullable CardFace face;
   private @Nullable BufferBox buffer;
   private @Nullable CardModel shown;
   private @Nullable CardMetrics metrics;
-
-  private Set<Node> enlarged = Set.of();
-  private boolean needsCss = true;
 
   /// The locale in which the card's content was built, used to detect a language change.
   private @Nullable Locale locale;
@@ -96,15 +95,15 @@ public final class NodeCard extends Region {
     setAccessibleRole(AccessibleRole.PARENT);
     Styles.keepAsBitmapInWindow(this);
     setManaged(false);
-    line.setId("happening-" + name);
+    line = new EdgeLabel("happening", "happening-" + name);
     timeLeft.setId("time-left-" + name);
-    badges = new CardBadges(name);
-    highlightBadge.setId("light-" + name);
-    for (var decoration : List.of(line, badges, timer, timeLeft, highlight, highlightBadge)) {
+    badge = new EdgeLabel("badge", "badge-" + name);
+    highlightBadge = new EdgeLabel("light-badge", "light-" + name);
+    for (var decoration : List.of(line, badge, timer, timeLeft, highlight, highlightBadge)) {
       decoration.setManaged(false);
       decoration.setMouseTransparent(true);
     }
-    getChildren().addAll(highlight, timer, timeLeft, line, badges, highlightBadge);
+    getChildren().addAll(highlight, timer, timeLeft, line, badge, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
   }
 
@@ -134,13 +133,8 @@ public final class NodeCard extends Region {
     }
     if (!size.equals(metrics)) {
       setStyle(Styles.fontSize(size.em()));
-      needsCss = true;
     }
     showBuffer(next, size, isSameLanguage && size.equals(metrics));
-    needsCss |=
-        shown == null
-            || !shown.content().equals(next.content())
-            || !shown.slices().equals(next.slices());
     shown = next;
     metrics = size;
     locale = language;
@@ -181,7 +175,6 @@ public final class NodeCard extends Region {
       getChildren().remove(face.node());
     }
     face = next;
-    needsCss = true;
     getChildren().addFirst(next.node());
   }
 
@@ -196,7 +189,6 @@ public final class NodeCard extends Region {
         getChildren().addFirst(buffer);
       }
       buffer.show(content, size);
-      needsCss = true;
     }
   }
 
@@ -221,13 +213,19 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "armed", next.armed() != null);
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
     StateCell.colour(this, Replicas.colour(next.isExternal() ? next.title() : next.name()));
-    var isDot = size.size() == CardSize.DOT;
-    badges.show(next, size.size());
-    showHighlight(next.highlight(), isDot);
-    showLine(next, size.size());
+    var badgeFont =
+        switch (size.size()) {
+          case FULL -> next.harmText().isEmpty() ? QUIET_FONT : LOUD_FONT;
+          case SMALL -> QUIET_FONT;
+          case DOT -> 0.75;
+        };
+    badge.show(next.badgeText(size.size()), badgeFont, size);
+    showHighlight(next.highlight(), size);
+    showLine(next, size);
   }
 
-  private void showLine(CardModel next, CardSize size) {
+  private void showLine(CardModel next, CardMetrics card) {
+    var size = card.size();
     var isDot = size == CardSize.DOT;
     var kind = next.lineKind();
     var hasLine =
@@ -241,29 +239,16 @@ public final class NodeCard extends Region {
     Styles.toggle(line, "request", kind.isRequest());
     Styles.toggle(line, "request-confirmed", kind == CardModel.LineKind.CONFIRMED);
     Styles.toggle(line, "request-warning", kind == CardModel.LineKind.WARNING);
-    line.setText(hasLine ? next.line() : "");
-    line.setVisible(!line.getText().isEmpty() && !highlightBadge.isVisible());
+    var font = kind == CardModel.LineKind.WARNING ? LOUD_FONT : kind.isRequest() ? 1 : 0.9;
+    line.show(
+        hasLine && !highlightBadge.isVisible() ? next.line() : "",
+        size == CardSize.FULL ? font : QUIET_FONT,
+        card);
     timer.setVisible(line.isVisible() && next.timeLeft() > 0);
     timeLeft.setVisible(timer.isVisible());
   }
 
-  void enlargeChanges(boolean isEnlarged) {
-    var next = isEnlarged ? Set.copyOf(lookupAll(":changed")) : Set.<Node>of();
-    if (!next.equals(enlarged)) {
-      scaleEnlarged(1);
-      enlarged = next;
-      scaleEnlarged(1.25);
-    }
-  }
-
-  private void scaleEnlarged(double factor) {
-    for (var entry : enlarged) {
-      entry.setScaleX(factor);
-      entry.setScaleY(factor);
-    }
-  }
-
-  private void showHighlight(CardHighlight lit, boolean isDot) {
+  private void showHighlight(CardHighlight lit, CardMetrics card) {
     var hasReceived = lit.kind() == CardHighlight.Kind.RECEIVED;
     for (var hop = 0; hop <= CardHighlight.LAST_HOP_COLOUR; hop++) {
       Styles.toggle(this, "hop-" + hop, hasReceived && lit.hopColour() == hop);
@@ -271,8 +256,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "aside", lit.kind() == CardHighlight.Kind.DIMMED);
     Styles.toggle(this, "unheard", lit.kind() == CardHighlight.Kind.NOT_RECEIVED);
     highlight.setVisible(hasReceived || lit.kind() == CardHighlight.Kind.INVOLVED);
-    highlightBadge.setText(lit.text());
-    highlightBadge.setVisible(!lit.text().isEmpty() && !isDot);
+    highlightBadge.show(card.size() == CardSize.DOT ? "" : lit.text(), 1, card);
   }
 
   /// Selects the node and focuses its main button, or the card itself if there is no button.
@@ -298,23 +282,14 @@ public final class NodeCard extends Region {
     var em = metrics.em();
     var below = buffer == null ? 0 : Math.rint(metrics.bufferHeight());
     face.node().resizeRelocate(0, 0, getWidth(), getHeight() - below);
-    // Children added since the last CSS pass need styles; text changes alone do not.
-    if (needsCss || line.isVisible() || badges.isVisible() || highlightBadge.isVisible()) {
-      applyCss();
-      needsCss = false;
-    }
-    if (badges.isVisible()) {
-      center(badges, 0, 0.68);
-    }
+    badge.center(getWidth(), 0, 0.72);
+    line.center(getWidth(), getHeight(), 0.2);
     if (line.isVisible()) {
-      center(line, getHeight(), 0.2);
       layOutTimer(shown.timeLeft(), em);
     }
     var edge = 0.28 * em;
     highlight.resizeRelocate(-edge, -edge, getWidth() + 2 * edge, getHeight() + 2 * edge);
-    if (highlightBadge.isVisible()) {
-      center(highlightBadge, getHeight(), 0.2);
-    }
+    highlightBadge.center(getWidth(), getHeight(), 0.2);
   }
 
   /// Places the bar of a waiting request just below its line.
@@ -325,16 +300,5 @@ public final class NodeCard extends Region {
     var height = Math.rint(0.5 * em);
     timer.resizeRelocate(x, y, width, height);
     timeLeft.resizeRelocate(x, y, Math.rint(fraction * width), height);
-  }
-
-  /// Centres a badge on the card's top or bottom edge. The badge is snapped to whole pixels,
-  /// because JavaFX renders fractional edges slightly differently each time.
-  private void center(Region onEdge, double edge, double above) {
-    var maxWidth = onEdge.equals(line) ? 1.25 * getWidth() : Double.MAX_VALUE;
-    onEdge.resize(
-        Math.ceil(Math.min(maxWidth, onEdge.prefWidth(-1))), Math.ceil(onEdge.prefHeight(-1)));
-    onEdge.relocate(
-        (double) Math.round((getWidth() - onEdge.getWidth()) / 2),
-        (double) Math.round(edge - onEdge.getHeight() * above));
   }
 }

@@ -35,7 +35,7 @@ final class EffectPainter {
     this.palette = palette;
     this.dots = dots;
     this.corner = corner(metrics);
-    this.halo = 0.75 * metrics.em();
+    this.halo = 0.32 * metrics.em();
     this.cardSize = metrics.size();
     this.isMotionReduced = isMotionReduced;
   }
@@ -80,7 +80,7 @@ final class EffectPainter {
           card.grown(halo / 2 - 1),
           corner + halo / 2,
           halo,
-          Argb.faded(argb, 0.8 * opacity));
+          Argb.faded(argb, 0.6 * opacity));
     }
   }
 

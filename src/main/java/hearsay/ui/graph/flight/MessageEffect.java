@@ -47,12 +47,6 @@ public record MessageEffect(
     return Math.max(0, Math.min(1, (double) (realNanos - startNanos) / kind.durationNanos));
   }
 
-  /// Whether the receiver's changed entries are enlarged. They are not at first, because history
-  /// can stop there, and they have only one other size, because each costs a new image of the card.
-  public boolean isLanding(long realNanos) {
-    return kind == Kind.APPLIED && age(realNanos) > 0.1 && age(realNanos) < 0.5;
-  }
-
   boolean isOver(long realNanos) {
     return realNanos - startNanos >= kind.durationNanos;
   }

@@ -85,7 +85,7 @@ public final class CardContents {
         buffered.map(all -> all.buffer(node).buffered().size()).orElse(0));
   }
 
-  /// Returns "2 behind", or an empty string unless the node is behind. A disc has no number.
+  /// Returns "lacks 2 updates", or an empty string unless the node is behind. A disc has no number.
   public String behindText(NodeSnapshot node) {
     if (!marks.lag().isBehind(node.name())) {
       return "";

@@ -19,14 +19,16 @@ import org.jspecify.annotations.Nullable;
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
 /// @param value the number, or the items of a cart
 /// @param version for example "v5"; empty for a cart, or if the state is unknown
+/// @param port the TCP port on which the node listens; 0 if it is down or external
 /// @param slices the updates that this node has and another running node lacks
-/// @param behindText for example "2 behind"; empty unless the node lacks an available update
+/// @param behindText for example "lacks 2 updates"; empty unless the node is behind
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
 /// @param timeLeft the fraction of its timeout that a waiting request has left; otherwise 0
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
+/// @param hasQuorums whether reads or writes wait for other nodes
 /// @param armed the queued update, if any
 /// @param lost the node's lost updates, without those that were never confirmed
 /// @param isReadOnly whether no step can be taken, which disables the buttons
@@ -36,6 +38,7 @@ public record CardModel(
     CardTitles titles,
     String value,
     String version,
+    int port,
     CardContent content,
     List<Slice> slices,
     String behindText,
@@ -47,6 +50,7 @@ public record CardModel(
     int group,
     NodeSnapshot.Lifecycle lifecycle,
     boolean isPaused,
+    boolean hasQuorums,
     @Nullable Operation armed,
     Tally lost,
     boolean isSelected,
@@ -95,6 +99,7 @@ public record CardModel(
         titles,
         value,
         version,
+        port,
         hasConclusions ? content : content.withoutConclusions(),
         hasConclusions ? slices : List.of(),
         behindText,
@@ -106,6 +111,7 @@ public record CardModel(
         group,
         lifecycle,
         isPaused,
+        hasQuorums,
         armed,
         hasConclusions ? lost : Tally.ZERO,
         isSelected,
@@ -188,6 +194,19 @@ public record CardModel(
   /// The badge text for unconfirmed updates, such as "+2 unconfirmed"; empty if there are none.
   public String unconfirmedText() {
     return hasUnconfirmed() ? STATE.get("unconfirmed", NodeNames.signed(unconfirmed)) : "";
+  }
+
+  /// The most urgent notice for the top edge of a card of this size; empty if there is none.
+  public String badgeText(CardSize size) {
+    if (size == CardSize.DOT) {
+      return armed == null ? content.bufferedText() : CartNames.operation(armed);
+    }
+    var urgent = armed == null ? harmText() : armedText();
+    // Small cards stand so close that a lasting badge would hit the request of the card above.
+    if (!urgent.isEmpty() || size != CardSize.FULL) {
+      return urgent;
+    }
+    return hasUnconfirmed() ? unconfirmedText() : behindText;
   }
 
   /// The value as a disc shows it.

@@ -124,6 +124,7 @@ public final class CardModels {
               isStateKnown && content.cart() == null
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
+              port(node),
               content,
               slices,
               contents.behindText(node),
@@ -135,6 +136,7 @@ public final class CardModels {
               groupOf.getOrDefault(node.name(), -1),
               node.lifecycle(),
               snapshot.isPaused(),
+              !snapshot.consistency().isEventual(),
               uiState.armed(node.name()),
               Unconfirmed.confirmedLoss(snapshot, node),
               node.name().equals(uiState.selected()),
@@ -142,6 +144,11 @@ public final class CardModels {
               highlights.of(node.name())));
     }
     return models;
+  }
+
+  private static int port(NodeSnapshot node) {
+    var address = node.address();
+    return address != null && node.isRunning() ? address.port() : 0;
   }
 
   private static double timeLeft(

@@ -1,8 +1,5 @@
 // Draws the graph and its status text for a given playback time.
 const graph = byId('graph'), lines = svg('g', graph), delays = svg('g', graph), flying = svg('g', graph), cards = svg('g', graph);
-const stripes = svg('pattern', graph, { id: 'stripes', width: 24, height: 24, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' });
-svg('rect', stripes, { width: 24, height: 24, fill: 'var(--card)' });
-svg('rect', stripes, { width: 12, height: 24, fill: 'var(--behind)' });
 const em = data.em, STATES = 8, FRAME = 9, DISC = 0, SQUARE = 1, DIAMOND = 2, REQUEST = 4, REPLY = 5;
 const middle = node => node.box ? [node.box[0] + node.box[2] / 2, node.box[1] + node.box[3] / 2] : [500, 280];
 // The point where a link leaves a card, or where a message of the given size is clear of the card.

@@ -60,8 +60,6 @@ class PictureExportTest {
           "tspan",
           "switch",
           "defs",
-          "linearGradient",
-          "stop",
           "clipPath");
 
   private static final Set<String> NUMBERS =
@@ -82,7 +80,6 @@ class PictureExportTest {
           "stroke-width",
           "opacity",
           "fill-opacity",
-          "offset",
           "stroke-opacity");
 
   private static final Set<String> OTHERS =
@@ -102,9 +99,6 @@ class PictureExportTest {
           "stroke-dasharray",
           "stroke-linecap",
           "id",
-          "gradientUnits",
-          "spreadMethod",
-          "stop-color",
           "clip-path");
 
   private final Session session = RecordedStory.session(4);

@@ -45,10 +45,6 @@ class HaloTest {
 
     assertThat(pixels).hasSize(steps + 1).endsWith(0);
     assertThat(pixels.getFirst()).isEqualTo(expectedPixel());
-    assertThat(times.stream().map(halo::isLanding))
-        .startsWith(false)
-        .contains(true)
-        .endsWith(false);
   }
 
   private static int pixelAboveCard(MessageEffect halo, boolean isStill, long nanos) {
@@ -56,12 +52,12 @@ class HaloTest {
     var dots = new MessagePainter(PALETTE, 16, isStill);
     new EffectPainter(PALETTE, dots, PLAN.metrics(), isStill)
         .paint(surface, halo.isOver(nanos) ? List.of() : List.of(halo), PLAN, nanos);
-    return surface.pixels()[15 * 300 + 60];
+    return surface.pixels()[18 * 300 + 60];
   }
 
   private static int expectedPixel() {
     var surface = new PixelSurface(1, 1, 1);
-    surface.fill(0, 0, 1, 1, Argb.faded(PALETTE.node(1), 0.8));
+    surface.fill(0, 0, 1, 1, Argb.faded(PALETTE.node(1), 0.6));
     return surface.pixels()[0];
   }
 }
