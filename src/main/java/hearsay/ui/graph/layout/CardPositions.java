@@ -28,6 +28,7 @@ public final class CardPositions {
 
   private final CardAnimation animation = new CardAnimation();
   private final StableLayout layout = new StableLayout();
+  private final LayoutSnapshot layoutSnapshot = new LayoutSnapshot();
   private @Nullable LayoutKey layoutKey;
   private CardPlan whole = CardPlan.EMPTY;
   private @Nullable ZoomKey zoomKey;
@@ -55,7 +56,7 @@ public final class CardPositions {
 
   /// The card positions in window coordinates.
   public CardPlan at(ShownMoment now, TextSize text) {
-    var snapshot = now.snapshot();
+    var snapshot = layoutSnapshot.choose(now.snapshot());
     var placement = NodePlacement.of(snapshot);
     layOut(snapshot, placement, text);
     var isImmediate = now.isJump() || !now.isLive();
