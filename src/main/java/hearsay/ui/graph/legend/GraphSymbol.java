@@ -32,6 +32,7 @@ import hearsay.ui.graph.model.LinkWeight;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
@@ -149,8 +150,11 @@ public enum GraphSymbol {
             BUFFERED,
             DISCS)
         .contains(this)) {
+      Map<Link, Box> marks =
+          this == CUT ? Map.of(LINK, Box.around(segment.at(0.5), 1.4 * em, 1.4 * em)) : Map.of();
       new LinkPainter(palette, em)
-          .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of()));
+          .paint(
+              surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of(), marks));
     }
     var dots = new MessagePainter(palette, 0.8 * em, false);
     var badges = new BadgePainter(palette, 0.9 * em);

@@ -1,8 +1,10 @@
 package hearsay.ui.graph.link;
 
 import hearsay.journal.event.Link;
+import hearsay.ui.graph.geometry.Box;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,9 +13,16 @@ import java.util.stream.Stream;
 ///
 /// @param lines the links to draw, including those replaced by a partition wall
 /// @param pairs the complete set of links if `lines` omits some; otherwise empty
-/// @param walled the cut links that a wall replaces, which are hidden but still clickable
-public record LinkFrame(List<LinkLine> lines, Set<Link> pairs, List<Wall> walls, Set<Link> walled) {
-  public static final LinkFrame EMPTY = new LinkFrame(List.of(), Set.of(), List.of(), Set.of());
+/// @param walled the cut links that a wall replaces, which are neither drawn nor clickable
+/// @param marks the bounds of the round mark on each cut link that has one
+public record LinkFrame(
+    List<LinkLine> lines,
+    Set<Link> pairs,
+    List<Wall> walls,
+    Set<Link> walled,
+    Map<Link, Box> marks) {
+  public static final LinkFrame EMPTY =
+      new LinkFrame(List.of(), Set.of(), List.of(), Set.of(), Map.of());
 
   /// The link count above which only connected or cut links are drawn.
   public static final int MAX_STRONG = 150;
@@ -25,7 +34,11 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> pairs, List<Wall> walls,
   /// If more links than this are cut between two partition sides, they are drawn as a single wall.
   static final int MAX_CUTS = 12;
 
+  /// If more cut links than this are visible, they are drawn thin, pale and without a mark.
+  static final int MAX_DETAILED_CUTS = 60;
+
   public LinkFrame {
+    marks = Map.copyOf(marks);
     lines = List.copyOf(lines);
     pairs = Collections.unmodifiableSet(pairs);
     walls = List.copyOf(walls);
@@ -44,7 +57,7 @@ public record LinkFrame(List<LinkLine> lines, Set<Link> pairs, List<Wall> walls,
 
   /// A copy without the links that are not drawn.
   public LinkFrame drawn() {
-    return new LinkFrame(lines, Set.of(), walls, walled);
+    return new LinkFrame(lines, Set.of(), walls, walled, marks);
   }
 
   /// The number of links, drawn or not.

@@ -66,7 +66,9 @@ public final class LinkFrames {
     // A grid needs no walls: its links do not cross, so each cut is easy to see.
     var isGrid = snapshot.topology().equalsIgnoreCase("grid");
     var found = Walls.of(lines, isGrid ? List.of() : groups, plan);
-    return new LinkFrame(lines, isThinned ? pairs : Set.of(), found.walls(), found.walled());
+    var shown = lines.stream().filter(line -> !found.walled().contains(line.pair())).toList();
+    var marks = CutMarks.of(shown, plan, isThinned);
+    return new LinkFrame(lines, isThinned ? pairs : Set.of(), found.walls(), found.walled(), marks);
   }
 
   private static Set<Link> worthDrawing(

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.link;
 
 import hearsay.journal.event.Link;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Hit testing for links that the user clicks or drags across. When external nodes share one card,
 /// the lines to that card are ignored, because each of them represents many links.
@@ -23,9 +25,23 @@ public final class LinkHits {
 
   private LinkHits() {}
 
-  /// The nearest link within `HIT_DISTANCE` of a point, preferring emphasised links.
+  /// The link whose cut mark is at a point. Otherwise the nearest drawn link within `HIT_DISTANCE`,
+  /// preferring emphasised links. The links that a wall replaces are never hit.
   public static Optional<LinkLine> at(LinkFrame frame, Point point) {
+    // Of overlapping marks, the last is on top.
     return links(frame)
+        .filter(line -> isOnMark(frame.marks().get(line.pair()), point))
+        .reduce((_, later) -> later)
+        .or(() -> nearest(frame, point));
+  }
+
+  private static boolean isOnMark(@Nullable Box mark, Point point) {
+    return mark != null && mark.center().distance(point) <= mark.width() / 2;
+  }
+
+  private static Optional<LinkLine> nearest(LinkFrame frame, Point point) {
+    return links(frame)
+        .filter(line -> !frame.walled().contains(line.pair()))
         .filter(
             line -> line.segment().length() > 0 && line.segment().distance(point) <= HIT_DISTANCE)
         .min(

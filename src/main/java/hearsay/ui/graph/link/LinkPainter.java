@@ -14,12 +14,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// The painter of links. An open link is solid, with a padlock if encrypted. A cut link is dashed
-/// and marked with `//`. A one-way cut is a parallel dashed line that ends in a bar. A link to a
+/// and has a round mark. A one-way cut is a parallel dashed line that ends in a bar. A link to a
 /// crashed node is dotted. Many cut links between two partition sides are drawn as one [Wall].
 public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
@@ -35,9 +35,6 @@ public final class LinkPainter {
   /// The edge count above which the broadcast tree is drawn paler, so that its edges stay distinct.
   private static final double TREE_OPACITY_BUDGET = 150;
 
-  /// If more cut links than this are visible, they are drawn thin, pale and without a `//` mark.
-  private static final int MAX_DETAILED_CUTS = 60;
-
   /// The opacity factor of faint links between nodes that the broadcast tree reaches.
   private static final double BESIDE_TREE = 0.55;
 
@@ -51,7 +48,7 @@ public final class LinkPainter {
   /// The minimum unit of marks and labels in projector mode, in pixels.
   private static final double PROJECTOR_THICKNESS = 3.6;
 
-  private static final double DASH = 3;
+  private static final double DASH = 6;
   private static final double DASH_GAP = 6;
 
   /// The gap between a link and the parallel line that shows a one-way fault, in `thickness` units.
@@ -111,9 +108,11 @@ public final class LinkPainter {
     var tree =
         Argb.faded(palette.muted(), clear * TREE_OPACITY_BUDGET / Math.max(1, branches.size()));
     var cuts = frame.shown().filter(LinkLine::isCut).toList();
-    var areCutsMany = cuts.size() > MAX_DETAILED_CUTS;
+    var areCutsMany = cuts.size() > LinkFrame.MAX_DETAILED_CUTS;
     if (areCutsMany) {
-      var pale = Argb.faded(palette.cut(), Math.max(0.03, 0.8 * MAX_DETAILED_CUTS / cuts.size()));
+      var pale =
+          Argb.faded(
+              palette.cut(), Math.max(0.03, 0.8 * LinkFrame.MAX_DETAILED_CUTS / cuts.size()));
       cuts.forEach(line -> line.segment().draw(surface, 1, pale));
     }
     // The tree can use a link that is cut in the opposite direction.
@@ -126,12 +125,17 @@ public final class LinkPainter {
         .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree, frame)));
     // Labels come after all lines, so that no line crosses them.
     paintDelays(surface, frame, cards);
+    frame.lines().stream()
+        .map(line -> frame.marks().get(line.pair()))
+        .filter(Objects::nonNull)
+        .forEach(mark -> mark(surface, mark));
     frame.walls().forEach(wall -> wall(surface, wall));
   }
 
   /// Paints the delay labels. A label is omitted if it repeats another and has no free position.
   private void paintDelays(Surface surface, LinkFrame frame, Collection<Box> cards) {
     var taken = new ArrayList<>(cards);
+    taken.addAll(frame.marks().values());
     var labelled = new HashSet<String>();
     var crowded = new ArrayList<LinkLine>();
     for (var line : frame.lines()) {
@@ -175,7 +179,8 @@ public final class LinkPainter {
       return;
     }
     if (line.isSevered()) {
-      severed(surface, line.segment(), markAt(line, frame));
+      var color = Argb.faded(palette.cut(), 0.92);
+      line.segment().dashes(surface, Math.max(1.4, thickness), DASH, DASH_GAP, color);
     } else if (line.isOneWay()) {
       var isForwardCut = line.forward() == LinkState.SEVERED;
       oneWay(
@@ -213,45 +218,16 @@ public final class LinkPainter {
     strokes.paintDelay(lane, palette);
   }
 
-  /// The position of the `//` mark on a cut link: the middle, unless an intact link crosses there.
-  private double markAt(LinkLine line, LinkFrame frame) {
-    if (frame.isThinned()) {
-      return 0.5;
-    }
-    var whole = frame.shown().filter(other -> !other.isSevered()).map(LinkLine::segment).toList();
-    return DoubleStream.of(0.5, 0.42, 0.58, 0.34, 0.66)
-        .filter(
-            at ->
-                whole.stream()
-                    .allMatch(other -> other.distance(line.segment().at(at)) > 5 * thickness))
-        .findFirst()
-        .orElse(0.5);
-  }
-
-  private void severed(Surface surface, Segment segment, double at) {
-    var color = Argb.faded(palette.cut(), 0.92);
-    var gap = Math.min(0.2, 4.2 * thickness / segment.length());
-    dashes(surface, new Segment(segment.start(), segment.at(at - gap)), color);
-    dashes(surface, new Segment(segment.end(), segment.at(at + gap)), color);
-    slash(surface, segment, at, -1);
-    slash(surface, segment, at, 1);
-  }
-
-  private void slash(Surface surface, Segment segment, double at, int side) {
-    var length = segment.length();
-    var ux = (segment.end().x() - segment.start().x()) / length;
-    var uy = (segment.end().y() - segment.start().y()) / length;
-    var middle = segment.at(at);
-    var apart = side * 1.8 * thickness;
-    var lean = 0.75 * thickness;
-    var rise = 2.7 * thickness;
-    surface.line(
-        middle.x() + ux * (apart - lean) - uy * rise,
-        middle.y() + uy * (apart - lean) + ux * rise,
-        middle.x() + ux * (apart + lean) + uy * rise,
-        middle.y() + uy * (apart + lean) - ux * rise,
-        Math.max(1.6, thickness * 0.85),
-        palette.cut());
+  /// Draws a cross on a disc, whose halo interrupts the link.
+  private void mark(Surface surface, Box mark) {
+    var x = mark.center().x();
+    var y = mark.center().y();
+    var radius = mark.width() / 2;
+    var arm = 0.42 * radius;
+    surface.disc(x, y, 1.2 * radius, palette.background());
+    surface.disc(x, y, radius, palette.cut());
+    surface.line(x - arm, y - arm, x + arm, y + arm, radius / 4, palette.background());
+    surface.line(x - arm, y + arm, x + arm, y - arm, radius / 4, palette.background());
   }
 
   /// Draws a one-way cut as two parallel lines, because a bar across a single line would suggest
@@ -262,7 +238,7 @@ public final class LinkPainter {
     strokes.paintDelay(segment.reversed(), palette);
     var lane = segment.offset(LANE * thickness);
     var stub = new Segment(lane.start(), lane.at(0.42));
-    stub.dashes(surface, thickness, 2 * DASH, DASH_GAP, palette.cut());
+    stub.dashes(surface, thickness, DASH, DASH_GAP, palette.cut());
     new Segment(stub.offset(-2 * thickness).end(), stub.offset(2.8 * thickness).end())
         .draw(surface, Math.max(2, 1.3 * thickness), palette.cut());
     arrow(surface, segment.reversed(), 0.38, palette.muted());
@@ -297,10 +273,6 @@ public final class LinkPainter {
     segment.draw(surface, 4 * bold.thickness, palette.background());
     segment.draw(surface, bold.thickness, palette.muted());
     bold.arrow(surface, segment, 1, palette.muted());
-  }
-
-  private void dashes(Surface surface, Segment segment, int color) {
-    segment.dashes(surface, Math.max(1.4, thin * thickness), DASH, DASH_GAP, color);
   }
 
   /// The padlock symbol on a link that uses mutual TLS, scaled to the link's width.

@@ -19,7 +19,7 @@ public record CardPlan(
     CardMetrics collapsedMetrics) {
   public static final CardPlan EMPTY = new CardPlan(CardMetrics.full(16), Map.of());
 
-  private static final double BADGE_WIDTH_EM = 6;
+  private static final double BADGE_WIDTH_EM = 7.7;
   private static final double BADGE_HEIGHT_EM = 1;
 
   public CardPlan(CardMetrics metrics, Map<String, Box> boxes) {
@@ -48,7 +48,7 @@ public record CardPlan(
     return box;
   }
 
-  /// The room above each full card that a badge such as "2 behind" may take.
+  /// The room above each full card that a badge such as "lacks 2 updates" may take.
   public List<Box> badges() {
     var width = BADGE_WIDTH_EM * metrics.em();
     var height = BADGE_HEIGHT_EM * metrics.em();

@@ -11,6 +11,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.LinkWeight;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class LinkAppearanceTest {
             LinkDegradation.NONE);
     var surface = new PixelSurface(SIZE, SIZE, 1);
     new LinkPainter(palette, em, isProjector)
-        .paint(surface, new LinkFrame(List.of(line), Set.of(), List.of(), Set.of()));
+        .paint(surface, new LinkFrame(List.of(line), Set.of(), List.of(), Set.of(), Map.of()));
     var sideFill = mix(palette.muted(), palette.background(), isDark ? 0.11 : 0.09);
 
     for (var x = 10; x < SIZE - 10; x++) {

@@ -1,0 +1,81 @@
+package hearsay.ui.graph.link;
+
+import hearsay.journal.event.Link;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The placement of the round marks on links that are cut in both directions. A mark stands near
+/// the middle of its link, clear of cards, other marks and, if possible, other links.
+final class CutMarks {
+  /// The diameter of a mark beside cards: in em, and at least in pixels.
+  private static final double DIAMETER_EMS = 1.4;
+
+  private static final double MIN_DIAMETER = 28;
+
+  /// The diameter of a mark as a fraction of a disc's, and the least that shows a cross, in pixels.
+  private static final double DISC_FRACTION = 0.5;
+
+  private static final double TINY_DIAMETER = 10;
+
+  /// The number of equal parts into which the candidate positions divide a link.
+  private static final int STEPS = 30;
+
+  /// The cost of being covered entirely, where lying on another link costs 1.
+  private static final double COVERED = 100;
+
+  private CutMarks() {}
+
+  /// Returns the bounds of the marks on the drawn `lines`; none if too many are cut.
+  static Map<Link, Box> of(List<LinkLine> lines, CardPlan plan, boolean isThinned) {
+    var cuts = lines.stream().filter(LinkLine::isCut).toList();
+    if (cuts.isEmpty() || cuts.size() > LinkFrame.MAX_DETAILED_CUTS) {
+      return Map.of();
+    }
+    var taken = new ArrayList<>(plan.boxes().values());
+    taken.addAll(plan.badges());
+    var marks = new HashMap<Link, Box>();
+    for (var cut : cuts) {
+      if (cut.isSevered() && cut.segment().length() > 0) {
+        var size =
+            Math.max(TINY_DIAMETER, Math.min(diameter(plan.metrics()), cut.segment().length()));
+        var mark = place(cut, size, taken, isThinned ? List.of() : lines);
+        marks.put(cut.pair(), mark);
+        taken.add(mark);
+      }
+    }
+    return marks;
+  }
+
+  private static double diameter(CardMetrics metrics) {
+    return metrics.size() == CardSize.DOT
+        ? Math.min(MIN_DIAMETER, DISC_FRACTION * metrics.width())
+        : Math.max(MIN_DIAMETER, DIAMETER_EMS * metrics.em());
+  }
+
+  private static Box place(LinkLine cut, double size, List<Box> taken, List<LinkLine> lines) {
+    var best = Box.around(cut.segment().at(0.5), size, size);
+    var least = Double.MAX_VALUE;
+    for (var step = 1; step < STEPS && least > 0; step++) {
+      var fromMiddle = (step % 2 == 0 ? step : 1 - step) / (2.0 * STEPS);
+      var at = cut.segment().at(0.5 + fromMiddle);
+      var mark = Box.around(at, size, size);
+      var cost = COVERED * mark.overlapArea(taken) / (size * size);
+      for (var other : lines) {
+        if (cost < least && !other.pair().equals(cut.pair())) {
+          cost += Math.max(0, 1 - other.segment().distance(at) / size);
+        }
+      }
+      if (cost < least) {
+        best = mark;
+        least = cost;
+      }
+    }
+    return best;
+  }
+}

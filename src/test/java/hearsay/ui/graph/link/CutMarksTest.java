@@ -1,0 +1,74 @@
+package hearsay.ui.graph.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.journal.event.Topology;
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.DrawnLinks;
+import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.graph.geometry.Clearance;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.layout.ClusterLayout;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.model.settings.DetailLevel;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CutMarksTest {
+  @ParameterizedTest
+  @EnumSource
+  void eachCutAmongTwelveNodesHasALargeMarkThatAClickHits(Topology topology) {
+    var world = GraphWorld.of(topology, 12);
+    for (var width : List.of(1024, 1366)) {
+      var plan = plan(world, width);
+      for (var link : LinkFrames.pairs(world.snapshot(), plan)) {
+        var frame = frame(world.severBoth(link.from(), link.to()), plan);
+        world.heal(link.from(), link.to()).heal(link.to(), link.from());
+
+        var mark = frame.marks().get(link);
+        var rim = new Point(mark.center().x(), mark.y() + 1);
+        assertThat(mark.width()).isGreaterThanOrEqualTo(28);
+        assertThat(plan.boxes().values())
+            .as("%s at %d", link, width)
+            .noneMatch(mark.grown(-4)::overlaps);
+        assertThat(LinkHits.at(frame, rim).map(LinkLine::pair)).contains(link);
+      }
+    }
+  }
+
+  @Test
+  void theMarksOfAPartitionOfFiveAreClearOfEachOtherAndOfBadges() {
+    var world = GraphWorld.mesh(5).split(2);
+    var plan = plan(world, 1024);
+
+    var marks = List.copyOf(frame(world, plan).marks().values());
+
+    assertThat(marks).hasSize(6).allMatch(mark -> mark.overlapArea(plan.badges()) == 0);
+    assertThat(Clearance.areApart(marks, 0)).isTrue();
+  }
+
+  @Test
+  void aClickOnAWallHitsNoneOfTheLinksThatItReplaces() {
+    var world = GraphWorld.mesh(12).split(6);
+    var frame = frame(world, plan(world, 1366));
+    var wall = frame.walls().getFirst().segment();
+
+    assertThat(frame.marks()).isEmpty();
+    for (var percent = 0; percent <= 100; percent++) {
+      assertThat(LinkHits.at(frame, wall.at(percent / 100.0))).isEmpty();
+    }
+  }
+
+  private static CardPlan plan(GraphWorld world, int width) {
+    return ClusterLayout.plan(
+        width, 530, world.snapshot(), Map.of(), TextSize.of(DetailLevel.LECTURE, false, 1));
+  }
+
+  private static LinkFrame frame(GraphWorld world, CardPlan plan) {
+    var now = world.snapshot();
+    return DrawnLinks.of(now, plan, now.sides(), LinkFrames.Emphasis.NONE);
+  }
+}
