@@ -5,7 +5,6 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The places of waiting messages. A message takes a place that is free when it begins to wait, and
-/// keeps it. Replaying the [WaitHistory] therefore always gives the same places, whatever happens
-/// later and whatever the messages carry.
+/// The places of waiting messages. A message takes a free place behind the older ones on its link
+/// when it begins to wait, and keeps it. Replaying the [WaitHistory] therefore always gives the
+/// same places, whatever happens later and whatever the messages carry.
 final class ChipLayout {
   /// The distance between the places that are tried, in em.
   private static final double STEP_EMS = 0.25;
@@ -71,11 +70,14 @@ final class ChipLayout {
     var compact = ChipPainter.compactSize(id.name(), em);
     var taken = places.values().stream().map(Place::footprint).toList();
     var clear = clearOfCards(link, compact);
+    var newest = newestOnSameLink(id);
+    double queueEnd = newest.map(place -> link.nearestFraction(place.center())).orElse(1.0);
     return Stream.concat(slots(link, compact, clear).stream(), clear.stream())
+        .filter(center -> link.nearestFraction(center) < queueEnd)
         .map(center -> at(center, compact, link))
         .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), obstacles))
         .findFirst()
-        .or(() -> newestOnSameLink(id))
+        .or(() -> newest)
         .or(() -> beside(link, compact, taken))
         .orElseGet(() -> at(link.at(0.5), compact, link));
   }
@@ -93,13 +95,14 @@ final class ChipLayout {
         .toList();
   }
 
-  /// Evenly spaced centres, best first: older messages are nearer to the receiver, and crossings
-  /// come last. They leave room for content, unless that keeps a second message off the link.
+  /// Evenly spaced centres, starting at the receiver. They leave room for content and skip
+  /// crossings, unless that keeps a second message off the link.
   private List<Point> slots(Segment link, Box compact, List<Point> clear) {
     var narrow = spread(clear, compact, link);
     var wide = spread(clearOfCards(link, usual), usual, link);
     var slots = wide.size() < 2 && (wide.isEmpty() || narrow.size() == 2) ? narrow : wide;
-    return slots.stream().sorted(Comparator.comparing(this::isOnCrossing)).toList();
+    var uncrossed = slots.stream().filter(slot -> !isOnCrossing(slot)).toList();
+    return uncrossed.size() < 2 ? slots : uncrossed;
   }
 
   private List<Point> spread(List<Point> clear, Box size, Segment link) {

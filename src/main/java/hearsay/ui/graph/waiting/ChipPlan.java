@@ -28,6 +28,11 @@ final class ChipPlan {
   /// The font size of a message relative to that of the cards, and of a crowded one to the others.
   private static final double SCALE = 0.8;
 
+  /// From this many cards, the area must be this many em high for three messages to fit on a link.
+  private static final int CROWDED_CARDS = 5;
+
+  private static final double CROWDED_HEIGHT_EMS = 29;
+
   /// The size of a typical message with content, in em.
   private static final Box COUNTER_EMS = new Box(0, 0, 3.4, 3.2);
 
@@ -37,7 +42,9 @@ final class ChipPlan {
   record Room(CardPlan cards, Box area, boolean isContentHidden) {
     /// The font size of messages, in pixels.
     double em() {
-      return Math.rint(Math.max(SMALLEST_EM, SCALE * GraphPainter.linkEm(cards.metrics())));
+      var em = SCALE * GraphPainter.linkEm(cards.metrics());
+      var fitting = cards.boxes().size() < CROWDED_CARDS ? em : area.height() / CROWDED_HEIGHT_EMS;
+      return Math.rint(Math.max(SMALLEST_EM, Math.min(em, fitting)));
     }
 
     /// The visible part of a link; empty if one of its nodes has no card.

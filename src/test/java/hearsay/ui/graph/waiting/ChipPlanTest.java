@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,6 +109,7 @@ class ChipPlanTest {
 
         var after = centers(chips);
         assertThat(after).as("seed %d, %s", seed, stage).hasSameSizeAs(moment.waiting());
+        assertOldestNearestToReceiver(chips);
         var stayed = new HashMap<>(before);
         stayed.keySet().retainAll(after.keySet());
         assertThat(after.entrySet()).as("seed %d, %s", seed, stage).containsAll(stayed.entrySet());
@@ -139,6 +141,28 @@ class ChipPlanTest {
     assertThat(chips).hasSizeBetween(2, 11);
     assertThat(chips.getLast().behind()).hasSize(12 - chips.size());
     assertThat(chips.getLast().behind().getLast().id().name()).isEqualTo("m12");
+  }
+
+  @Test
+  void theFirstOfTwoMessagesLeadsOnEveryLink() throws IOException {
+    var journal = afterSends(5, Rule.PN, "n1", "n1");
+    for (var height = 490; height <= 570; height += 20) {
+      var room = room(journal.latest(), new Box(0, 0, 1366, height));
+      var chips = chips(journal, journal.latest(), room);
+
+      assertOldestNearestToReceiver(chips);
+      assertThat(chips).as("height %d", height).hasSize(8);
+    }
+  }
+
+  private static void assertOldestNearestToReceiver(List<Chip> oldestFirst) {
+    var byLink = oldestFirst.stream().collect(Collectors.groupingBy(chip -> chip.id().link()));
+    byLink.forEach(
+        (link, chips) ->
+            assertThat(chips)
+                .as("%s", link)
+                .map(chip -> chip.link().nearestFraction(chip.center()))
+                .isSortedAccordingTo(Comparator.reverseOrder()));
   }
 
   private static void assertNothingCovered(List<Chip> chips, ChipPlan.Room room) {
