@@ -4,18 +4,18 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 
 /// The font sizes on the stage, in pixels. Desk, lecture and projector use have separate sizes.
-///
-/// @param cards the same with and without a projector, because cards always fill the stage
 public record TextSize(double smallest, double preferred, Cards cards) {
-  private static final TextSize DESK = new TextSize(12, 13, new Cards(12, 13));
-  private static final TextSize LECTURE = new TextSize(16, 16, new Cards(16, 24));
+  private static final TextSize DESK = new TextSize(12, 13, new Cards(12, 13, 13));
+  private static final TextSize LECTURE = new TextSize(16, 16, new Cards(16, 24, 24));
   private static final double PROJECTOR = 24;
+  private static final double PROJECTOR_CARD_FACTOR = 1.1;
 
   /// The font sizes of cards, which may also be larger.
   ///
   /// @param smallest the size below which cards become discs
   /// @param preferred the size for which cards give up their padding
-  public record Cards(double smallest, double preferred) {
+  /// @param largestDense the size up to which a few cards without padding grow to use the stage
+  public record Cards(double smallest, double preferred, double largestDense) {
     /// The smallest font size at which a node name is legible on a desktop monitor.
     private static final double SMALLEST_READABLE = 10;
 
@@ -28,6 +28,12 @@ public record TextSize(double smallest, double preferred, Cards cards) {
           ? Math.min(smallest, SMALLEST_READABLE)
           : NAME_FRACTION * smallest;
     }
+  }
+
+  /// The font size of the legend and of side labels. On a projector, they grow less than other text
+  /// and leave the room to the cards.
+  public double notes() {
+    return (smallest + cards.smallest) / 2;
   }
 
   public static TextSize of(Appearance appearance) {
@@ -43,6 +49,9 @@ public record TextSize(double smallest, double preferred, Cards cards) {
     return new TextSize(
         zoom * (isProjector ? PROJECTOR : size.smallest),
         zoom * (isProjector ? PROJECTOR : size.preferred),
-        new Cards(zoom * size.cards.smallest, zoom * size.cards.preferred));
+        new Cards(
+            zoom * size.cards.smallest,
+            zoom * size.cards.preferred,
+            zoom * size.cards.largestDense * (isProjector ? PROJECTOR_CARD_FACTOR : 1)));
   }
 }

@@ -25,6 +25,7 @@ final class GraphNotes extends HBox {
   private static final Texts TEXTS = Texts.of(GraphNotes.class);
   private static final Texts TREE = Texts.of(GraphNotes.class, "network");
 
+  static final double FONT_EMS = 0.88;
   private static final double HEIGHT_EMS = 1.3;
 
   private final Label linkCount = Styles.styled(new Label(), "note");
@@ -32,7 +33,6 @@ final class GraphNotes extends HBox {
   private final HighlightLegend highlightLegend = new HighlightLegend();
   private final SeenSymbols seen = new SeenSymbols();
   private boolean isTreeShown;
-  private boolean isProjector;
 
   GraphNotes() {
     getStyleClass().add("graph-notes");
@@ -41,19 +41,18 @@ final class GraphNotes extends HBox {
     linkCount.setId("links-shown");
     setHgrow(legend, Priority.ALWAYS);
     getChildren().addAll(highlightLegend, linkCount, legend);
+    chooseContent();
   }
 
   /// Returns the area left for cards. It does not depend on what the strip shows, so that the cards
-  /// never move for it. A projector has no legend, and its rare notes use the margin of the cards.
-  Box reserveSpace(Box area, TextSize text, boolean isProjector) {
-    this.isProjector = isProjector;
-    chooseContent();
-    var height = Math.max(1, area.height() - (isProjector ? 0 : height(text)));
+  /// never move for it.
+  Box reserveSpace(Box area, TextSize text) {
+    var height = Math.max(1, area.height() - height(text));
     return new Box(area.x(), area.y(), area.width(), height);
   }
 
   private static double height(TextSize text) {
-    return Math.ceil(HEIGHT_EMS * text.smallest());
+    return Math.ceil(HEIGHT_EMS * text.notes());
   }
 
   /// Fills the bottom of `free`, to the left of the navigation `tools`.
@@ -100,6 +99,6 @@ final class GraphNotes extends HBox {
 
   private void chooseContent() {
     Visibility.set(linkCount, isTreeShown && !highlightLegend.isVisible());
-    Visibility.set(legend, !isProjector && !highlightLegend.isVisible());
+    Visibility.set(legend, !highlightLegend.isVisible());
   }
 }

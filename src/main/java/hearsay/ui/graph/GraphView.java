@@ -166,6 +166,8 @@ public final class GraphView extends Region {
   /// layout requests made at that time.
   private void sizeText() {
     setStyle(Styles.fontSize(textSize().smallest()));
+    notes.setStyle(Styles.fontSize(GraphNotes.FONT_EMS * textSize().notes()));
+    hulls.labels().setStyle(Styles.fontSize(textSize().notes()));
     messages.labels().clear();
     requestLayout();
   }
@@ -279,8 +281,7 @@ public final class GraphView extends Region {
     var all = new Box(0, 0, Math.max(1, getWidth()), Math.max(1, getHeight()));
     var free = server.reserveSpace(all, snapshot, textSize());
     var count = snapshot.nodes().size();
-    var aboveNotes =
-        notes.reserveSpace(free, textSize(), model.appearance().projectorProperty().get());
+    var aboveNotes = notes.reserveSpace(free, textSize());
     var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
@@ -298,7 +299,7 @@ public final class GraphView extends Region {
     messages.updateFlights(snapshot);
     links.plan(snapshot, plan);
     planLinks();
-    sides.plan(now, plan, links.frame(), area, textSize().smallest(), viewportPane.taken());
+    sides.plan(now, plan, links.frame(), area, textSize().notes(), viewportPane.taken());
     waiting.plan(plan, area, model.question().isStateHidden());
   }
 

@@ -6,7 +6,7 @@ import javafx.scene.control.Label;
 /// The label for a counter value. Its font shrinks as the number of digits grows.
 final class ValueLabel extends Label {
   private static final String[] CLASSES = {
-    "digits-2", "digits-3", "digits-5", "digits-7", "digits-9", "digits-many"
+    "digits-1", "digits-2", "digits-3", "digits-5", "digits-7", "digits-9", "digits-many"
   };
 
   ValueLabel(String node) {
@@ -30,8 +30,8 @@ final class ValueLabel extends Label {
 
   private static List<String> styleClass(String value) {
     var length = value.length();
-    return length <= 1
+    return length == 0
         ? List.of()
-        : List.of(CLASSES[length <= 3 ? length - 2 : Math.min(length / 2, CLASSES.length - 1)]);
+        : List.of(CLASSES[length <= 3 ? length - 1 : Math.min(length / 2 + 1, CLASSES.length - 1)]);
   }
 }

@@ -5,6 +5,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.geometry.Separation;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardForm;
@@ -20,11 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The layout that picks card positions and the largest of the [CardSizes] that fits without
-/// overlap. A few cards also leave room for messages on their links.
+/// overlap. A few cards also leave room for messages on their links, and up to twelve for a cut.
 public final class CardLayout {
   private static final double MARGIN = 14;
 
-  /// The minimum gap, in pixels, between a link and a card it passes. A cut symbol fits in the gap.
+  /// The minimum gap, in pixels, between a link and a card it passes.
   private static final double LINK_CLEARANCE = 6;
 
   /// The length of a link that has room for a message with one entry: in pixels, and in em if the
@@ -46,6 +47,14 @@ public final class CardLayout {
   private static final double SMALL_WEIGHT = 0.25;
 
   private static final double SMALL_COUNTER_WEIGHT = 0.45;
+
+  /// The length of a link that shows on both sides of a cut's mark, in pixels.
+  static final double CUT_ROOM = 54;
+
+  /// Cards do not shrink for `CUT_ROOM` below this font size, or this fraction of the area.
+  private static final double MIN_EM_FOR_CUTS = 14;
+
+  private static final double MIN_COVERAGE_FOR_CUTS = 0.2;
 
   private CardLayout() {}
 
@@ -77,7 +86,10 @@ public final class CardLayout {
     var sizes =
         CardSizes.of(names.size(), area.width() * area.height(), text.cards(), form).toList();
     var isFew = names.size() <= CardSizes.FEW;
-    var first = isFew ? sizesHidingLinks(sizes, area, names, shape, text, form) : 0;
+    var first =
+        isFew
+            ? sizesHidingLinks(sizes, area, names, shape, text, form)
+            : sizesHidingCuts(sizes, area, names, shape);
     var plan =
         sizes.stream()
             .skip(first)
@@ -125,6 +137,42 @@ public final class CardLayout {
       }
     }
     return best;
+  }
+
+  /// The number of candidate card sizes to skip so that each link has room for a cut, or as much
+  /// room as legible cards allow.
+  private static int sizesHidingCuts(
+      List<CardMetrics> sizes, Box area, List<String> names, String topology) {
+    if (names.size() > CardSizes.MAX_PRESENTED) {
+      return 0;
+    }
+    var leastArea = MIN_COVERAGE_FOR_CUTS * area.width() * area.height() / names.size();
+    var best = 0;
+    var longest = 0.0;
+    for (var i = 0;
+        i < sizes.size() && longest < CUT_ROOM && sizes.get(i).size() != CardSize.DOT;
+        i++) {
+      var size = sizes.get(i);
+      if (longest == 0 || (size.em() >= MIN_EM_FOR_CUTS && size.area() >= leastArea)) {
+        double length =
+            place(area, names, topology, size)
+                .map(plan -> shortestLink(boxes(plan), topology))
+                .orElse(0.0);
+        best = length > longest ? i : best;
+        longest = Math.max(length, longest);
+      }
+    }
+    return best;
+  }
+
+  private static double shortestLink(List<Box> cards, String topology) {
+    return topology.equals("star")
+        ? cards.stream()
+            .skip(1)
+            .mapToDouble(leaf -> Segment.between(cards.getFirst(), leaf).length())
+            .min()
+            .orElseThrow()
+        : Clearance.shortestLink(cards);
   }
 
   /// How much of a message fits on the shortest link, from 0 to 1.

@@ -21,7 +21,7 @@ final class CardSizes {
 
   /// Clusters of up to this size have cards as large as the stage allows. They also accept a
   /// smaller font to keep their + buttons or, on discs, their names, which the narration uses.
-  private static final int MAX_PRESENTED = 12;
+  static final int MAX_PRESENTED = 12;
 
   private static final double LARGEST_EM = 64;
   private static final double MIN_LECTURE_EM = 16;
@@ -57,7 +57,7 @@ final class CardSizes {
             steps(largest(text, count), text.preferred(), CardMetrics::full),
             Stream.of(CardMetrics.tight(text.preferred())),
             steps(
-                text.preferred(),
+                count <= FEW ? text.largestDense() : text.preferred(),
                 least,
                 em -> CardMetrics.canBeDense(em) ? CardMetrics.dense(em) : CardMetrics.tight(em)),
             steps(text.preferred(), least, CardMetrics::small),

@@ -3,10 +3,12 @@ package hearsay.ui.graph.layout;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /// A layout of cards around a ring, clockwise from the top.
@@ -32,6 +34,15 @@ final class RingLayout {
   /// The minimum size of a zigzag layout's inner ellipse, as a fraction of the outer ellipse.
   private static final double MIN_INNER_FRACTION = 0.35;
 
+  /// Among many cards, longer links are not worth a squarer ring, in which links overlap. In
+  /// pixels.
+  private static final double LONG_AMONG_MANY = 45;
+
+  private static final List<Point> UNIT_CIRCLE = superellipse(SAMPLES, 0, 1, 1);
+
+  /// The candidate rings by card count. They span −1 to 1, so they serve every area and card size.
+  private static final Map<Integer, List<List<Point>>> UNIT_RINGS = new ConcurrentHashMap<>();
+
   private RingLayout() {}
 
   /// @param cell the size of a card including its gap
@@ -45,27 +56,49 @@ final class RingLayout {
     var full = new Ellipse(center, radiusX, radiusY);
     if (count == 2) {
       // Side by side, unless the link would be much longer upright.
-      var first = 1.5 * radiusX > radiusY ? -0.25 : 0;
-      return List.of(full.at(first), full.at(first + 0.5));
+      var first = 1.5 * radiusX > radiusY ? 3 * SAMPLES / 4 : 0;
+      return List.of(full.sample(first), full.sample(first + SAMPLES / 2));
     }
     if (count > MAX_ON_SUPERELLIPSE) {
       return cell.width() < TINY_CELL ? band(full, count, cell) : equalSteps(full, count, cell);
     }
+    var rings = new ArrayList<>(UNIT_RINGS.computeIfAbsent(count, RingLayout::unitRings));
+    if (count > CardSizes.FEW) {
+      rings.add(normalized(equalSteps(full, count, cell)));
+      rings.add(normalized(equalSteps(full, count, cell.grown(LONG_AMONG_MANY / 2))));
+    }
+    return best(rings, full, cell);
+  }
+
+  private static List<List<Point>> unitRings(int count) {
     var rings = new ArrayList<List<Point>>();
-    // Four cards take the corners. Six may have one or two at the top.
-    for (var first : count == 4 ? List.of(-0.5) : count == 6 ? List.of(0.0, -0.5) : List.of(0.0)) {
+    // Four cards take the corners. Other even counts may have one or two at the top.
+    for (var first :
+        count == 4 ? List.of(-0.5) : count % 2 == 0 ? List.of(0.0, -0.5) : List.of(0.0)) {
       for (var across : EXPONENTS) {
         for (var down : EXPONENTS) {
-          rings.add(stretched(superellipse(count, first, across, down), full));
+          rings.add(normalized(superellipse(count, first, across, down)));
         }
       }
     }
-    if (count > CardSizes.FEW) {
-      rings.add(stretched(equalSteps(full, count, cell), full));
+    return List.copyOf(rings);
+  }
+
+  /// The ring whose shortest link is longest. Once links are long enough, the first ring wins.
+  private static List<Point> best(List<List<Point>> unitRings, Ellipse bounds, Box cell) {
+    var enough = unitRings.getFirst().size() > CardSizes.FEW ? LONG_AMONG_MANY : cell.width() / 2;
+    List<Point> best = List.of();
+    var bestScore = Double.NEGATIVE_INFINITY;
+    for (var i = 0; i < unitRings.size() && bestScore < enough; i++) {
+      var ring = new ArrayList<>(unitRings.get(i));
+      ring.replaceAll(bounds::at);
+      var score = score(ring, cell, enough, bestScore);
+      if (score > bestScore) {
+        best = ring;
+        bestScore = score;
+      }
     }
-    // Once all links are long enough, the first and most regular ring wins.
-    var scores = rings.stream().map(ring -> score(ring, cell)).toList();
-    return rings.get(scores.indexOf(Collections.max(scores)));
+    return best;
   }
 
   /// @param first the position of the first card, in steps from the top
@@ -80,33 +113,37 @@ final class RingLayout {
     return Math.copySign(Math.pow(Math.abs(base), exponent), base);
   }
 
-  /// The length of the shortest link, up to half a card; negative if the cards are too close.
-  private static double score(List<Point> ring, Box cell) {
-    var nearest = Double.MAX_VALUE;
-    for (var i = 0; i < ring.size(); i++) {
-      for (var j = 0; j < i; j++) {
-        nearest = Math.min(nearest, cells(ring.get(i), ring.get(j), cell));
+  /// The length of the shortest link, up to `enough`; negative if the cards are too close. Scoring
+  /// stops as soon as the result cannot exceed `toBeat`, so neighbours are measured first.
+  private static double score(List<Point> ring, Box cell, double enough, double toBeat) {
+    var score = enough;
+    for (var apart = 1; apart <= ring.size() / 2; apart++) {
+      for (var i = 0; i < ring.size() && score > toBeat; i++) {
+        var from = ring.get(i);
+        var to = ring.get((i + apart) % ring.size());
+        var cells = cells(from, to, cell);
+        var length =
+            cells < 1 ? cells - 1 : Segment.between(box(from, cell), box(to, cell)).length();
+        score = Math.min(score, length);
       }
     }
-    if (nearest < 1) {
-      return nearest - 1;
-    }
-    var boxes = ring.stream().map(at -> Box.around(at, cell.width(), cell.height())).toList();
-    var length = Math.min(cell.width() / 2, Clearance.shortestLink(boxes));
-    var isHidden = ring.size() <= CardSizes.FEW && !Clearance.haveLineOfSight(boxes, 0);
-    return isHidden ? HIDDEN_LINK_WEIGHT * length : length;
+    var isHidden =
+        score > Math.max(0, toBeat)
+            && ring.size() <= CardSizes.FEW
+            && !Clearance.haveLineOfSight(ring.stream().map(at -> box(at, cell)).toList(), 0);
+    return isHidden ? HIDDEN_LINK_WEIGHT * score : score;
   }
 
-  /// Scales the points to the ellipse's bounds, which the cards would not always reach.
-  private static List<Point> stretched(List<Point> points, Ellipse bounds) {
+  private static Box box(Point center, Box cell) {
+    return Box.around(center, cell.width(), cell.height());
+  }
+
+  /// Scales the points to span −1 to 1 on both axes, so that the cards reach the area's edges.
+  private static List<Point> normalized(List<Point> points) {
     var xs = points.stream().mapToDouble(Point::x).summaryStatistics();
     var ys = points.stream().mapToDouble(Point::y).summaryStatistics();
     return points.stream()
-        .map(
-            at ->
-                new Point(
-                    bounds.center().x() + bounds.radiusX() * signedFraction(at.x(), xs),
-                    bounds.center().y() + bounds.radiusY() * signedFraction(at.y(), ys)))
+        .map(at -> new Point(signedFraction(at.x(), xs), signedFraction(at.y(), ys)))
         .toList();
   }
 
@@ -145,9 +182,7 @@ final class RingLayout {
   private static double[] arcLengths(Ellipse ellipse, Box cell) {
     var arcLengths = new double[SAMPLES + 1];
     for (var i = 1; i <= SAMPLES; i++) {
-      var from = ellipse.at((i - 1.0) / SAMPLES);
-      var to = ellipse.at((double) i / SAMPLES);
-      arcLengths[i] = arcLengths[i - 1] + cells(from, to, cell);
+      arcLengths[i] = arcLengths[i - 1] + cells(ellipse.sample(i - 1), ellipse.sample(i), cell);
     }
     return arcLengths;
   }
@@ -160,7 +195,7 @@ final class RingLayout {
       while (arcLengths[sample] < arcLengths[SAMPLES] * i / count) {
         sample++;
       }
-      centers.add(ellipse.at((double) sample / SAMPLES));
+      centers.add(ellipse.sample(sample));
     }
     return centers;
   }
@@ -171,11 +206,13 @@ final class RingLayout {
   }
 
   private record Ellipse(Point center, double radiusX, double radiusY) {
-    /// @param turn the fraction of a full turn, clockwise from the top
-    Point at(double turn) {
-      var angle = 2 * Math.PI * turn;
-      return new Point(
-          center.x() + radiusX * Math.sin(angle), center.y() - radiusY * Math.cos(angle));
+    /// @param index counts clockwise from the top, with `SAMPLES` for a full turn
+    Point sample(int index) {
+      return at(UNIT_CIRCLE.get(index % SAMPLES));
+    }
+
+    Point at(Point unit) {
+      return new Point(center.x() + radiusX * unit.x(), center.y() + radiusY * unit.y());
     }
   }
 }

@@ -21,7 +21,8 @@ final class RowsLayout {
   /// Lays out a line topology in as few rows as possible. If a single row is crowded, its cards
   /// alternate between two heights.
   static List<Point> line(int count, double width, double height, Box cell) {
-    var fitting = Math.max(1, (int) (width / cell.width()));
+    var link = count > CardSizes.FEW && count <= CardSizes.MAX_PRESENTED ? CardLayout.CUT_ROOM : 0;
+    var fitting = Math.max(1, (int) (width / (cell.width() + link)));
     var rows = (count + fitting - 1) / fitting;
     var centers = rows(count, (count + rows - 1) / rows, width, height, true);
     var step = Math.min(height - cell.height(), ZIGZAG * cell.height());

@@ -100,6 +100,7 @@ public final class Legend extends Pane {
       case VERSION -> type == null ? null : version(type);
       case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
       case BUFFERED -> type == null ? null : new Item("buffered", "");
+      case BEHIND -> type == null ? null : new Item("behind", "");
       case LOST -> new Item("lost", "");
       case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
       case DIGEST -> type == null ? null : new Item(hasDigests(type) ? "digest" : "pull", "");
@@ -114,7 +115,7 @@ public final class Legend extends Pane {
     return switch (symbol) {
       case VERSION -> new Item("delivered", "count", "(1, 0, 0)");
       case MESSAGE -> new Item("operation", "entry", "+1");
-      case BUFFERED, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE, DISCOVERY ->
+      case BEHIND, BUFFERED, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE, DISCOVERY ->
           item(symbol, DataType.PN, true);
     };
   }

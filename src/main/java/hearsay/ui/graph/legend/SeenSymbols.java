@@ -23,6 +23,7 @@ public final class SeenSymbols {
   /// The legend's symbols, in its order. If the legend is too narrow, the last ones are left out.
   public enum Symbol {
     VERSION,
+    BEHIND,
     MESSAGE,
     BUFFERED,
     LOST,
@@ -41,6 +42,9 @@ public final class SeenSymbols {
   /// Returns the symbols that have occurred, except those of messages that are now hidden.
   public Set<Symbol> drawn(ClusterSnapshot now, Journal journal, ShownMessages shown) {
     var symbols = before(now.position(), journal);
+    if (symbols.contains(Symbol.VERSION) && now.nodes().size() > 1) {
+      symbols.add(Symbol.BEHIND); // the first update leaves all other nodes behind
+    }
     if (!shown.crossLinks(now)) {
       symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
     }

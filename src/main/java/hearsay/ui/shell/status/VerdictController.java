@@ -135,7 +135,8 @@ public final class VerdictController {
               level.get() != DetailLevel.LECTURE && !projector.get() && !compared.get();
           var hasCost = ems >= WIDTH_FOR_COST_EM && isForReader && isCounter.getValue();
           Visibility.set(cost, hasCost);
-          var size = Math.floor(em.get() * headlineEm(hasCost ? ems - COST_EM : ems));
+          var size =
+              Math.floor(em.get() * headlineEm(hasCost ? ems - COST_EM : ems, projector.get()));
           words.setStyle("-fx-font-size: " + size + "px;");
         };
     Stream.<Observable>of(pill.widthProperty(), em, level, compared, projector, isCounter)
@@ -144,9 +145,9 @@ public final class VerdictController {
 
   /// Returns the headline's font size, which depends only on the bar's width. A wide bar holds
   /// [Headline#WIDTH_EM] in one line, and the others hold it in two.
-  private static double headlineEm(double barEms) {
+  private static double headlineEm(double barEms, boolean isProjector) {
     return Width.of(barEms) == Width.WIDE
-        ? Math.min(1.6, (barEms - BESIDE_HEADLINE_EM) / Headline.WIDTH_EM)
+        ? Math.min(isProjector ? 2 : 1.6, (barEms - BESIDE_HEADLINE_EM) / Headline.WIDTH_EM)
         : Math.clamp(1.75 * (barEms - BESIDE_HEADLINE_EM / 2.0) / Headline.WIDTH_EM, 0.7, 1.1);
   }
 

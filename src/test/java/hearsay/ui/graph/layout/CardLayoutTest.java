@@ -244,9 +244,7 @@ class CardLayoutTest {
                   && box.bottom() <= area.height())
           .as("%s: card %d inside, %s", what, i, box)
           .isTrue();
-      for (var j = i + 1; j < boxes.size(); j++) {
-        assertThat(box.overlaps(boxes.get(j))).as("%s: cards %d and %d", what, i, j).isFalse();
-      }
+      assertThat(box.overlapArea(boxes.subList(0, i))).as("%s: card %d", what, i).isZero();
     }
   }
 

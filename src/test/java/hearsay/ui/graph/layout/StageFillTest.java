@@ -1,5 +1,7 @@
 package hearsay.ui.graph.layout;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.Stages;
 import hearsay.ui.graph.geometry.Box;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -103,6 +106,15 @@ class StageFillTest {
       }
     }
     softly.assertAll();
+  }
+
+  @Test
+  void projectorModeEnlargesFiveCardsByATenth() {
+    var stage = new Box(0, 0, 1366, 553);
+    var usual = plan(stage, 5, LECTURE, CardForm.COUNTER);
+    var projected = plan(stage, 5, TextSize.of(DetailLevel.LECTURE, true, 1), CardForm.COUNTER);
+
+    assertThat(projected.metrics().em()).isGreaterThanOrEqualTo(1.1 * usual.metrics().em());
   }
 
   private static double medianLink(List<Box> boxes) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
+import hearsay.ui.model.pulse.ShownMessages;
 import org.junit.jupiter.api.Test;
 
 class SeenSymbolsTest {
@@ -37,5 +38,15 @@ class SeenSymbolsTest {
 
     assertThat(seen.before(busy.end(), busy)).isNotEmpty();
     assertThat(seen.before(busy.end(), idle)).isEmpty();
+  }
+
+  @Test
+  void beingBehindIsExplainedFromTheFirstUpdate() {
+    var idle = story.snapshot();
+    var updated = story.click("n1", 1).snapshot();
+    var journal = story.spread(1);
+
+    assertThat(seen.drawn(idle, journal, ShownMessages.ALL)).isEmpty();
+    assertThat(seen.drawn(updated, journal, ShownMessages.ALL)).contains(Symbol.BEHIND);
   }
 }
