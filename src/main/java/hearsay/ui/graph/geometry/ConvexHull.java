@@ -98,6 +98,10 @@ public record ConvexHull(List<Point> corners) {
     return new ConvexHull(kept);
   }
 
+  public boolean contains(Box box) {
+    return cornersOf(box).stream().allMatch(this::contains);
+  }
+
   public boolean contains(Point point) {
     for (var i = 0; i < corners.size(); i++) {
       if (turn(corners.get(i), corners.get((i + 1) % corners.size()), point) < 0) {
@@ -109,8 +113,12 @@ public record ConvexHull(List<Point> corners) {
 
   /// Whether a box overlaps the hull. The check uses the separating axis theorem.
   public boolean touches(Box box) {
-    var others = cornersOf(box);
-    return !isSeparatedByEdgeOf(others, corners) && !isSeparatedByEdgeOf(corners, others);
+    return touches(new ConvexHull(cornersOf(box)));
+  }
+
+  public boolean touches(ConvexHull other) {
+    return !isSeparatedByEdgeOf(other.corners, corners)
+        && !isSeparatedByEdgeOf(corners, other.corners);
   }
 
   private static List<Point> cornersOf(Box box) {

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.group;
 
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.ConvexHull;
 import hearsay.ui.graph.geometry.Point;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /// The outline and label of one side of a partition.
 ///
 /// @param group the side's index, which determines its letter and pattern
-/// @param outline the outline's corners in order; empty if it would enclose another side's card
+/// @param outline the convex parts of the side's region, which may overlap; see [SideRegions]
 /// @param label the label's top left corner; null if there is no free position
 /// @param isBrief whether the label has room only for its title
 public record Hull(
-    int group, List<Point> outline, String title, @Nullable Point label, boolean isBrief) {
+    int group, List<ConvexHull> outline, String title, @Nullable Point label, boolean isBrief) {
   /// The widths of a single letter and of "Side A", as fractions of the full label's width.
   private static final double LETTER = 0.16;
 

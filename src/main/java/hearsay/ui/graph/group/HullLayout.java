@@ -11,24 +11,16 @@ import hearsay.ui.graph.link.Wall;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The layout of the outlines and labels for the sides of a partition.
 public final class HullLayout {
-  /// The number of partition sides above which single-node sides get no outline.
-  private static final int MAX_GROUPS_WITH_SINGLES = 4;
-
   /// The maximum number of partition sides that get full labels when nodes are drawn as discs. With
   /// more sides, each label is a single letter.
   private static final int MAX_FULL_LABELS = 6;
-
-  /// The empty outline, used where a real outline would enclose a card of another partition side.
-  private static final ConvexHull NO_OUTLINE = new ConvexHull(List.of());
 
   /// The margin between a clipped outline and the edge of the graph area, in pixels.
   private static final double EDGE = 6;
@@ -41,6 +33,9 @@ public final class HullLayout {
 
   /// How far a badge extends above its card, in ems.
   private static final double BADGE_EM = 1;
+
+  /// How far a message extends to each side of its link, in ems.
+  private static final double MESSAGE_EM = 1;
 
   private static final double LABEL_STEP = 12;
   private static final double CLEARANCE = 4;
@@ -122,22 +117,30 @@ public final class HullLayout {
     if (groups.size() < 2) {
       return List.of();
     }
-    var outlines = outlines(groups, plan);
+    var outlines = SideRegions.of(groups, plan);
     var taken = new ArrayList<>(around.notes());
     taken.addAll(plan.badges());
+    taken.addAll(around.links().marks().values());
     var hulls = new ArrayList<Hull>();
     var edge = around.area().grown(areAllVisible(around) ? -EDGE : BEYOND);
     outlines.forEach(
         (group, outline) -> {
-          var others = outlines.values().stream().filter(other -> other != outline).toList();
-          var own = near(around.area(), boxes(plan, group, true));
-          var nonMembers = near(around.area(), boxes(plan, group, false));
+          var others =
+              outlines.values().stream()
+                  .filter(other -> other != outline)
+                  .flatMap(List::stream)
+                  .toList();
+          var own = near(around.area(), SideRegions.cards(plan, group, true));
+          var nonMembers = near(around.area(), SideRegions.cards(plan, group, false));
           var places = new Candidates(own, nonMembers, outline, others, List.copyOf(taken), around);
           var hull =
               labelled(
                   group,
                   titles.apply(group),
-                  outline.clippedTo(edge).corners(),
+                  outline.stream()
+                      .map(part -> part.clippedTo(edge))
+                      .filter(part -> !part.corners().isEmpty())
+                      .toList(),
                   places,
                   outlines.size());
           hull.labelBounds(around.label().width(), around.label().height()).forEach(taken::add);
@@ -147,61 +150,31 @@ public final class HullLayout {
   }
 
   /// Labels a partition side with the longest form that fits: full text, title or a single letter.
+  /// A label covers a link only if there is no room even for its title elsewhere.
   private static Hull labelled(
-      Group group, List<String> titles, List<Point> corners, Candidates places, int groups) {
+      Group group, List<String> titles, List<ConvexHull> outline, Candidates places, int groups) {
     var room = places.around().label();
     var isDiscs = places.around().plan().metrics().size() == CardSize.DOT;
     if (!isDiscs || groups <= MAX_FULL_LABELS) {
-      var whole = places.best(room);
-      if (whole != null) {
-        return new Hull(group.index(), corners, titles.getFirst(), whole, false);
-      }
-      var shorter = new LinkedHashSet<>(titles);
-      shorter.add(GroupText.title(group));
-      for (var title : shorter) {
-        var at = places.best(Hull.briefSize(title, room.width()));
-        if (at != null) {
-          return new Hull(group.index(), corners, title, at, true);
+      for (var mayCoverLinks : List.of(false, true)) {
+        var whole = places.best(room, mayCoverLinks);
+        if (whole != null) {
+          return new Hull(group.index(), outline, titles.getFirst(), whole, false);
+        }
+        var shorter = new LinkedHashSet<>(titles);
+        if (mayCoverLinks) {
+          shorter.add(GroupText.title(group));
+        }
+        for (var title : shorter) {
+          var at = places.best(Hull.briefSize(title, room.width()), mayCoverLinks);
+          if (at != null) {
+            return new Hull(group.index(), outline, title, at, true);
+          }
         }
       }
     }
-    var at = places.best(Hull.briefSize(group.letter(), room.width()));
-    return new Hull(group.index(), corners, group.letter(), at, true);
-  }
-
-  public static Map<Group, ConvexHull> outlines(List<Group> groups, CardPlan plan) {
-    var outlines = new LinkedHashMap<Group, ConvexHull>();
-    for (var group : groups) {
-      var isTooSmall = group.members().size() == 1 && groups.size() > MAX_GROUPS_WITH_SINGLES;
-      var own = boxes(plan, group, true);
-      var margin = Math.clamp(0.6 * plan.metrics().em(), 8, 16);
-
-      if (!isTooSmall && !own.isEmpty()) {
-        var outline = ConvexHull.around(own, margin);
-        var enclosesOther =
-            otherCards(plan, group, groups).stream().map(Box::center).anyMatch(outline::contains);
-        outlines.put(group, enclosesOther ? NO_OUTLINE : outline);
-      }
-    }
-    return outlines;
-  }
-
-  /// The cards that an outline must not enclose. Discs of crashed nodes may be enclosed.
-  @SuppressWarnings("ReferenceEquality") // avoids comparing member sets
-  private static List<Box> otherCards(CardPlan plan, Group group, List<Group> groups) {
-    return plan.metrics().size() == CardSize.DOT
-        ? groups.stream()
-            .filter(other -> other != group)
-            .flatMap(other -> boxes(plan, other, true).stream())
-            .toList()
-        : boxes(plan, group, false);
-  }
-
-  private static List<Box> boxes(CardPlan plan, Group group, boolean isMember) {
-    return plan.boxes().entrySet().stream()
-        .filter(placed -> group.members().contains(placed.getKey()) == isMember)
-        .map(Map.Entry::getValue)
-        .toList();
+    var at = places.best(Hull.briefSize(group.letter(), room.width()), true);
+    return new Hull(group.index(), outline, group.letter(), at, true);
   }
 
   private static boolean areAllVisible(Surroundings around) {
@@ -218,13 +191,13 @@ public final class HullLayout {
   private record Candidates(
       List<Box> own,
       List<Box> nonMembers,
-      ConvexHull outline,
+      List<ConvexHull> outline,
       List<ConvexHull> others,
       List<Box> taken,
       Surroundings around) {
 
     /// The top left corner of the best label position; null if no position is free and unambiguous.
-    @Nullable Point best(Box label) {
+    @Nullable Point best(Box label, boolean mayCoverLinks) {
       var area = around.area();
       @Nullable Point best = null;
       var bestCost = FORBIDDEN;
@@ -234,7 +207,7 @@ public final class HullLayout {
           var text = new Box(x, y, SHORT_TEXT_FRACTION * label.width(), label.height());
           var distance = distance(own, text) + DOWNWARD * (y - area.y());
           if (distance < bestCost && !isOnCard(box) && (isOwn(box, text) || isInside(box))) {
-            var cost = distance + cost(box);
+            var cost = distance + cost(box, mayCoverLinks);
             best = cost < bestCost ? new Point(x, y) : best;
             bestCost = Math.min(cost, bestCost);
           }
@@ -289,13 +262,13 @@ public final class HullLayout {
       return false;
     }
 
-    private double cost(Box box) {
+    private double cost(Box box, boolean mayCoverLinks) {
       if (others.stream().anyMatch(other -> other.touches(box)) || isOnWall(box)) {
         return FORBIDDEN;
       }
       var hidden = isLargeCluster() ? own.stream().filter(box::overlaps).count() : 0;
       return outlineCost(box)
-          + coveredLinks(box) * COVERS_LINK
+          + coveredLinks(box) * (mayCoverLinks ? COVERS_LINK : FORBIDDEN)
           + hidden * COVERS_DISC
           + (isUnderBanner(box) ? UNDER_BANNER : 0);
     }
@@ -315,18 +288,16 @@ public final class HullLayout {
         return 0;
       }
       var text = new Box(box.x(), box.y(), SHORT_TEXT_FRACTION * box.width(), box.height());
-      return (outline.touches(text) ? ON_OUTLINE : OUTSIDE) + ambiguityCost(box);
+      return (outline.stream().anyMatch(part -> part.touches(text)) ? ON_OUTLINE : OUTSIDE)
+          + ambiguityCost(box);
     }
 
     private boolean isInside(Box box) {
-      return outline.contains(new Point(box.x(), box.y()))
-          && outline.contains(new Point(box.right(), box.y()))
-          && outline.contains(new Point(box.x(), box.bottom()))
-          && outline.contains(new Point(box.right(), box.bottom()));
+      return outline.stream().anyMatch(part -> part.contains(box));
     }
 
     private long coveredLinks(Box box) {
-      var wide = box.grown(CLEARANCE);
+      var wide = box.grown(MESSAGE_EM * around.plan().metrics().em());
       return around.links().isThinned()
           ? 0
           : around.links().lines().stream().filter(line -> line.segment().crosses(wide)).count();

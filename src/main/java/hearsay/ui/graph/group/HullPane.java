@@ -2,6 +2,7 @@ package hearsay.ui.graph.group;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.ui.graph.geometry.ConvexHull;
 import hearsay.ui.graph.style.Styles;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Polygon;
+import javafx.scene.shape.Shape;
 import javafx.util.Duration;
 
 /// The view of partition outlines and their labels, rebuilt only when a [Hull] changes.
@@ -27,9 +29,8 @@ public final class HullPane extends Pane {
   private static final PseudoClass QUORUM = PseudoClass.getPseudoClass("quorum");
   private static final PseudoClass UNAVAILABLE = PseudoClass.getPseudoClass("unavailable");
 
-  /// The dash patterns that tell the outlines apart. The first outline is solid.
-  private static final List<List<Double>> DASHES =
-      List.of(List.of(), List.of(9.0, 6.0), List.of(2.0, 5.0), List.of(14.0, 5.0, 2.0, 5.0));
+  /// The number of styles that tell the sides apart.
+  private static final int STYLES = 4;
 
   private final Pane labels = new Pane();
   private List<Hull> shown = List.of();
@@ -122,13 +123,23 @@ public final class HullPane extends Pane {
   }
 
   private static Node outline(Hull hull) {
-    var polygon = Styles.styled(new Polygon(), "hull");
-    hull.outline().forEach(corner -> polygon.getPoints().addAll(corner.x(), corner.y()));
-    polygon.getStrokeDashArray().setAll(DASHES.get(hull.group() % DASHES.size()));
+    var region =
+        hull.outline().stream().map(HullPane::polygon).reduce(Shape::union).orElseGet(Polygon::new);
+    region.getStyleClass().addAll("hull", styleClass(hull));
     // The animated layers above repaint this area 60 times a second; a bitmap is cheaper than a
     // path.
-    Styles.keepAsBitmapInWindow(polygon);
+    Styles.keepAsBitmapInWindow(region);
+    return region;
+  }
+
+  private static Shape polygon(ConvexHull part) {
+    var polygon = new Polygon();
+    part.corners().forEach(corner -> polygon.getPoints().addAll(corner.x(), corner.y()));
     return polygon;
+  }
+
+  private static String styleClass(Hull hull) {
+    return "side-" + hull.group() % STYLES;
   }
 
   private Node labels(Hull hull) {
@@ -136,7 +147,7 @@ public final class HullPane extends Pane {
     var description = Styles.styled(new Label(), "hull-says");
     description.setVisible(!hull.isBrief());
     description.setManaged(!hull.isBrief());
-    var labels = Styles.styled(new VBox(title, description), "hull-words");
+    var labels = Styles.styled(new VBox(title, description), "hull-words", styleClass(hull));
     var at = hull.label();
     labels.setVisible(at != null);
     if (at != null) {

@@ -38,7 +38,7 @@ class GroupsShownTest {
   }
 
   @Test
-  void groupThatWouldEncloseAForeignCardGetsWordsWithoutAHull() {
+  void groupThatWouldEncloseAForeignCardGetsARegionInParts() {
     var world = apart(GraphWorld.mesh(4), List.of("n1", "n3"), List.of("n2", "n4"));
     var plan =
         CardLayout.plan(
@@ -51,7 +51,7 @@ class GroupsShownTest {
 
     var hulls = hulls(world, plan);
 
-    assertThat(hulls).filteredOn(hull -> hull.outline().isEmpty()).hasSize(1);
+    assertThat(hulls).filteredOn(hull -> hull.outline().size() > 1).hasSize(1);
     assertThat(hulls).hasSize(2).allMatch(hull -> hull.label() != null);
   }
 

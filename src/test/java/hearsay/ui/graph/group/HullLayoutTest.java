@@ -80,15 +80,15 @@ class HullLayoutTest {
     for (var picture :
         List.of(new Picture(halves, 800, 420, false), new Picture(isolated, 935, 400, false))) {
       for (var hull : picture.hulls()) {
-        var outline = new ConvexHull(hull.outline());
+        var outline = hull.outline();
         var members = picture.groups().get(hull.group()).members();
         assertThat(picture.plan().boxes())
             .allSatisfy(
                 (node, card) ->
                     assertThat(
                             members.contains(node)
-                                ? outline.contains(card.center())
-                                : !outline.contains(card.center()))
+                                ? outline.stream().anyMatch(part -> part.contains(card.center()))
+                                : outline.stream().noneMatch(part -> part.contains(card.center())))
                         .as("%s and %s", hull.title(), node)
                         .isTrue());
       }
@@ -189,8 +189,9 @@ class HullLayoutTest {
       var words = hull.labelBounds(label.width(), label.height()).findFirst().orElseThrow();
       return hulls.stream()
               .filter(other -> other != hull)
-              .noneMatch(other -> ConvexHull.of(other.outline()).touches(words))
-          && (isInside(words, ConvexHull.of(hull.outline()))
+              .flatMap(other -> other.outline().stream())
+              .noneMatch(part -> part.touches(words))
+          && (hull.outline().stream().anyMatch(part -> isInside(words, part))
               || distance(words, hull, true) < distance(words, hull, false));
     }
 

@@ -12,8 +12,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 @ExtendWith(ApplicationExtension.class)
 class HullPaneTest {
   private static final List<Hull> SIDES =
-      List.of(
-          new Hull(0, List.of(new Point(0, 0), new Point(9, 0)), "Side A", new Point(0, 0), false));
+      List.of(new Hull(0, List.of(), "Side A", new Point(0, 0), false));
 
   @Test
   void sidesThatMetMeltAwayButNotOverAnotherCluster() {

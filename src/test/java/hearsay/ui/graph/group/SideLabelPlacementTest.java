@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SideLabelPlacementTest {
   @Test
@@ -45,6 +47,40 @@ class SideLabelPlacementTest {
         var request = new Box(card.x(), card.bottom(), card.width(), 20);
         assertThat(labels).as("height %d", height).hasSize(2).noneMatch(request::overlaps);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1366, 530, false",
+    "1366, 553, true",
+    "1366, 520, true",
+    "1024, 530, false",
+    "1024, 560, true",
+    "1920, 830, true"
+  })
+  void theLabelsOfFiveNodesCoverNoLinkCardOrBadge(int width, int height, boolean isProjector) {
+    var names = List.of("n1", "n2", "n3", "n4", "n5");
+    var now =
+        Story.of(Rule.PN, names.toArray(String[]::new))
+            .happens(new JournalEvent.ConsistencyChanged(Consistency.MAJORITY))
+            .partition(Set.of("n1", "n4", "n5"), Set.of("n2", "n3"))
+            .snapshot();
+    var text = TextSize.of(DetailLevel.LECTURE, isProjector, 1);
+    var size = GroupText.labelSize(now.sides(), text.notes());
+    var plan = CardLayout.plan(width, height, names, "mesh", Map.of(), text);
+    var links = DrawnLinks.of(now, plan, now.sides(), LinkFrames.Emphasis.NONE);
+    var around =
+        new HullLayout.Surroundings(plan, links, new Box(0, 0, width, height), size, List.of());
+
+    var hulls = HullLayout.hulls(now.sides(), around.withRequestLabels(now));
+
+    assertThat(hulls).map(Hull::isBrief).containsExactly(false, false);
+    for (var hull : hulls) {
+      var label = hull.labelBounds(size.width(), size.height()).findAny().orElseThrow();
+      assertThat(links.lines()).noneMatch(line -> line.segment().crosses(label.grown(20)));
+      assertThat(plan.boxes().values()).noneMatch(label::overlaps);
+      assertThat(plan.badges()).noneMatch(label::overlaps);
     }
   }
 }
