@@ -41,9 +41,17 @@ final class InferredSteps {
     @Nullable Long clockMillis;
     int refusals;
 
-    Draft(Step step, long begin) {
+    /// The position after the previous step. A loss before it is not an effect of this step.
+    private final long earliest;
+
+    Draft(Step step, long earliest, long first) {
       this.step = step;
-      this.begin = begin;
+      this.earliest = earliest;
+      begin = Math.max(earliest, first);
+    }
+
+    void extendBackTo(long first) {
+      begin = Math.clamp(first, earliest, begin);
     }
 
     TakenStep finish() {
@@ -324,7 +332,7 @@ final class InferredSteps {
               && last != null
               && first > last.position();
       if (links.canAdd(link) && ongoing(entry) != null && !isNextCut) {
-        drafts.getLast().begin = Math.min(drafts.getLast().begin, first);
+        drafts.getLast().extendBackTo(first);
         revise(entry, drafts.getLast().step);
       } else {
         begin(entry, new Step.SetFaults(List.of()), first);
@@ -370,7 +378,7 @@ final class InferredSteps {
     }
     relinkedAt = -1;
     isRelinkDue = false;
-    drafts.add(new Draft(step, Math.max(earliest, first)));
+    drafts.add(new Draft(step, earliest, first));
     revise(entry, step);
     return drafts.getLast();
   }

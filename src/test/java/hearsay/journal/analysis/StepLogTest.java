@@ -162,6 +162,25 @@ class StepLogTest {
     }
   }
 
+  @Test
+  void aMessageThatWasLostLongAgoDoesNotMoveACutBeforeAnEarlierStep() throws IOException {
+    try (var cluster = start(Rule.PN, 3, false)) {
+      StepRunner.perform(cluster, LessonCommands.parse("crash n3"));
+      var link = new Link("n3", "n1");
+      var journal = cluster.journal();
+      journal.append(
+          new JournalEvent.FrameLost(new FrameKey(999, 0, 0), link.reversed(), Detail.of("down")));
+      StepRunner.perform(cluster, LessonCommands.parse("cut n1-n2"));
+      long begin = journal.end();
+      journal.append(new JournalEvent.LinkFaultsChanged(link, LinkFaults.SEVERED));
+      journal.append(new JournalEvent.LinkFaultsChanged(link.reversed(), LinkFaults.SEVERED));
+      journal.append(new JournalEvent.Stepped(new Step.Cut(Set.of(link, link.reversed())), begin));
+
+      assertThat(notation(asOlderRecording(journal.recordedUntil(journal.end()))))
+          .containsExactly("crash n3", "cut n1-n2", "cut n1-n3");
+    }
+  }
+
   private static boolean changesSomething(Journal journal, TakenStep taken) {
     return switch (taken.step()) {
       case Step.Cut _, Step.Split _, Step.Isolate _, Step.Heal _, Step.SetFaults _ ->
