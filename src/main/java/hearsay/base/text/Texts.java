@@ -20,6 +20,9 @@ public final class Texts {
   /// Holds one instance per bundle, because phrases from different instances are never equal.
   private static final Map<String, Texts> INSTANCES = new ConcurrentHashMap<>();
 
+  /// Finding a bundle searches the module's resources, which is too slow to do for each sentence.
+  private static final Map<Map.Entry<Class<?>, String>, Texts> FOUND = new ConcurrentHashMap<>();
+
   private final String bundle;
   private final Map<Locale, Localized> localized = new ConcurrentHashMap<>();
 
@@ -33,7 +36,7 @@ public final class Texts {
   }
 
   public static Texts of(Class<?> owner, String name) {
-    return named(bundleName(owner, name));
+    return FOUND.computeIfAbsent(Map.entry(owner, name), _ -> named(bundleName(owner, name)));
   }
 
   /// Returns the full name of a bundle, searching the package of `owner` and then its parents.
