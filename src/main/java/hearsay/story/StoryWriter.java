@@ -149,10 +149,12 @@ public final class StoryWriter {
   /// Writes steps that share the names of their messages.
   private void writeSteps(List<TakenStep> part) {
     var steps = part.stream().map(TakenStep::step).toList();
+    var after = ClusterSnapshot.EMPTY;
     for (int i = 0; i < steps.size(); i++) {
       var step = steps.get(i);
-      var before = journal.snapshotAt(part.get(i).begin());
-      dependsOnTiming |= Timing.matters(step, before, journal.snapshotAt(part.get(i).end()));
+      var before = journal.snapshotAt(part.get(i).begin(), after);
+      after = journal.snapshotAt(part.get(i).end(), before);
+      dependsOnTiming |= Timing.matters(step, before, after);
       boolean isConcurrent = !Settling.isSettled(before) && !(step instanceof Step.Intercept);
       var later = steps.subList(i + 1, steps.size());
       var name = part.get(i).name();

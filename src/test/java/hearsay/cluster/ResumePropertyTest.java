@@ -134,14 +134,16 @@ class ResumePropertyTest {
           .nodes()
           .forEach((name, node) -> assertThat(cluster.state(name)).isEqualTo(node.state()));
       assertThat(actors(journal.latest())).isEqualTo(actors(before));
-      assertThat(facts(journal, journal.end())).as(run).isEqualTo(facts(past, position));
+      assertThat(facts(journal, journal.latest())).as(run).isEqualTo(facts(past, before));
+      var moment = ClusterSnapshot.EMPTY;
       for (int i = from; i < steps.size(); i++) {
         var where = "resumed before step %d, at step %d (%s) of %s";
         var step = expected.get(i);
         StepRunner.perform(cluster, step.step());
-        assertThat(facts(journal, journal.end()))
+        moment = original.snapshotAt(step.end(), moment);
+        assertThat(facts(journal, journal.latest()))
             .as(where, from, i, step.step(), run)
-            .isEqualTo(facts(original, step.end()));
+            .isEqualTo(facts(original, moment));
       }
       assertThat(StepLog.of(journal))
           .map(TakenStep::step)
@@ -172,14 +174,13 @@ class ResumePropertyTest {
   }
 
   /// Describes a moment. A replica ID is random, so it is described by when it first appeared.
-  private static Map<String, Object> facts(Journal journal, long position) {
+  private static Map<String, Object> facts(Journal journal, ClusterSnapshot at) {
     var replicas = new ArrayList<ActorId>();
-    for (var event : events(journal, position)) {
+    for (var event : events(journal, at.position())) {
       if (event instanceof JournalEvent.NodeStarted it && !replicas.contains(it.actor())) {
         replicas.add(it.actor());
       }
     }
-    var at = journal.snapshotAt(position);
     var facts = new TreeMap<String, Object>();
     for (var node : at.nodes().values()) {
       facts.put(

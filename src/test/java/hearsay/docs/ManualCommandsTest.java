@@ -32,6 +32,9 @@ class ManualCommandsTest {
           "lesson (list|new .*)|tls new secrets .*|export run.hearsay --as (csv|dot|html).*"
               + "|simulate (--schedules \\d\\d|--bug \\S+|--rule \\S+ --minimal)");
 
+  /// Shared, because building all commands takes far longer than parsing. Each parse resets it.
+  private static final CommandLine PARSER = commandLine();
+
   @TempDir private Path directory;
 
   @Test
@@ -42,7 +45,7 @@ class ManualCommandsTest {
   @ParameterizedTest
   @MethodSource("examples")
   void examplesParse(String command) {
-    assertThatCode(() -> commandLine().parseArgs(arguments(command))).doesNotThrowAnyException();
+    assertThatCode(() -> PARSER.parseArgs(arguments(command))).doesNotThrowAnyException();
   }
 
   @ParameterizedTest

@@ -129,6 +129,6 @@ class ReleasedCommandsTest {
 
   private int run(String... args) {
     var writer = new PrintWriter(output, true);
-    return RootCommand.commandLine().setOut(writer).setErr(writer).execute(args);
+    return RootCommand.execute(writer, writer, args);
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the spread of the latest operation and of those concurrent with it. Not thread-safe.
@@ -59,13 +60,15 @@ public final class LatestUpdates {
             .mapToLong(JournalEntry::position)
             .min();
     if (from.isPresent()) {
+      var previous = new AtomicReference<>(ClusterSnapshot.EMPTY);
       JournalPages.forward(journal, from.getAsLong(), position)
           .forEach(
               entry ->
                   updates.accept(
                       entry,
                       entry.event() instanceof JournalEvent.OperationsApplied
-                          ? journal.snapshotAt(entry.position() + 1)
+                          ? previous.updateAndGet(
+                              near -> journal.snapshotAt(entry.position() + 1, near))
                           : ClusterSnapshot.EMPTY));
     }
     return updates;

@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OperationReplicationTest {
   private static final int NODES = 4;
   private static final long SEEDS = 100;
+  private static final List<PeerAddress> ADDRESSES =
+      IntStream.range(0, NODES).mapToObj(it -> new PeerAddress("127.0.0.1", 20_000 + it)).toList();
 
   private record Flight(int from, int to, Message message) {}
 
@@ -53,7 +55,7 @@ class OperationReplicationTest {
     }
 
     static PeerAddress address(int node) {
-      return new PeerAddress("127.0.0.1", 20_000 + node);
+      return ADDRESSES.get(node);
     }
 
     void restart(int node) {

@@ -26,7 +26,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -241,10 +240,19 @@ class LabelPlacementTest {
     if (line.distanceTo(label.centre()) > label.width() + label.height()) {
       return Double.MAX_VALUE;
     }
-    return IntStream.rangeClosed(0, (int) line.length() / 2)
-        .mapToDouble(at -> distance(label, line.upTo(2.0 * at).end()))
-        .min()
-        .orElseThrow();
+    // Samples the line every two pixels.
+    double nearest = distance(label, line.start());
+    double along = 2;
+    for (int i = 1; i < line.points().size(); i++) {
+      var from = line.points().get(i - 1);
+      var to = line.points().get(i);
+      double length = from.distanceTo(to);
+      for (; along <= length; along += 2) {
+        nearest = Math.min(nearest, distance(label, from.towards(to, along / length)));
+      }
+      along -= length;
+    }
+    return nearest;
   }
 
   private static boolean overlap(DiagramLabel one, DiagramLabel other) {

@@ -137,7 +137,8 @@ enum ClusterFunction {
 
   /// Returns the function's name in expressions. Overloads share a name.
   String keyword() {
-    return usage.split("\\(", 2)[0];
+    int bracket = usage.indexOf('(');
+    return bracket < 0 ? usage : usage.substring(0, bracket);
   }
 
   Value.Type type() {
