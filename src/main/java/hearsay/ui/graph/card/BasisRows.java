@@ -37,11 +37,14 @@ final class BasisRows extends Pane {
 
   private record Look(List<Row> rows, Box box, double em) {}
 
+  private final ReusedChildren<Entry> entries = new ReusedChildren<>(Entry::new);
+  private final ReusedChildren<FittedText> texts = new ReusedChildren<>(FittedText::new);
   private @Nullable Look shown;
 
   BasisRows(String node) {
     setId("basis-" + node);
     setManaged(false);
+    getChildren().addAll(entries, texts);
   }
 
   void show(List<Row> rows, Box box, double em) {
@@ -51,7 +54,6 @@ final class BasisRows extends Pane {
     }
     shown = look;
     resizeRelocate(box.x(), box.y(), box.width(), box.height());
-    getChildren().clear();
     var line = Math.min(LINE * em, box.height() / Math.max(1, rows.size()));
     var preferred = Math.min(em, line / MIN_LINE);
     var detail =
@@ -60,37 +62,48 @@ final class BasisRows extends Pane {
             .findFirst()
             .orElse(Detail.NO_LABELS);
     var size = Math.floor(Math.min(preferred, box.width() / widest(rows, detail)));
+    var views =
+        entries.take(rows.stream().mapToInt(it -> cells(it, detail).size()).sum()).iterator();
+    var lines = texts.take(rows.size());
     for (var i = 0; i < rows.size(); i++) {
       var row = rows.get(i);
-      var right = box.width();
-      for (var cell : cells(row, detail).reversed()) {
-        var width = size * width(cell, detail);
-        var bounds = new Box(right - width, (i + 0.05) * line, width, 0.9 * line).snapped();
-        getChildren().addFirst(cell(cell, detail, bounds, size));
-        right -= width + GAP * size;
-      }
+      var x = box.width() - size * vectorWidth(row, detail);
       var font = row.cells().isEmpty() ? preferred : size;
-      var text = new FittedText(text(row, detail), false, 0, (i + 0.5) * line, font, right);
-      getChildren()
-          .add(Styles.styled(text, row.kind() == Kind.WARNING ? "basis-warning" : "basis-text"));
+      lines.get(i).show(text(row, detail), false, 0, (i + 0.5) * line, font, x);
+      Styles.toggle(lines.get(i), "basis-warning", row.kind() == Kind.WARNING);
+      Styles.toggle(lines.get(i), "basis-text", row.kind() != Kind.WARNING);
+      for (var cell : cells(row, detail)) {
+        var bounds =
+            new Box(x + GAP * size, (i + 0.05) * line, size * width(cell, detail), 0.9 * line);
+        views.next().show(cell, detail, bounds.snapped(), size);
+        x = bounds.right();
+      }
     }
   }
 
-  private static Pane cell(Cell cell, Detail detail, Box box, double size) {
-    var pane = Styles.styled(new Pane(), "entry", "vector-entry");
-    StateCell.style(pane, cell);
-    pane.pseudoClassStateChanged(CHANGED, cell.is(Mark.CHANGED) || cell.is(Mark.POINTED_AT));
-    pane.setManaged(false);
-    pane.resizeRelocate(box.x(), box.y(), box.width(), box.height());
-    var middle = box.height() / 2;
-    if (detail != Detail.NO_LABELS) {
-      var font = LABEL_FONT * size;
-      var label = new FittedText(cell.label(), false, PADDING * size, middle, font, box.width());
-      pane.getChildren().add(label);
+  /// One entry of a version vector.
+  private static final class Entry extends Pane {
+    private final FittedText label = new FittedText();
+    private final FittedText figure = new FittedText();
+
+    Entry() {
+      getStyleClass().addAll("entry", "vector-entry");
+      setManaged(false);
+      getChildren().addAll(label, figure);
     }
-    var x = box.width() - size * (PADDING + FittedText.ems(cell.figure(), true));
-    pane.getChildren().add(new FittedText(cell.figure(), true, x, middle, size, box.width()));
-    return pane;
+
+    void show(Cell cell, Detail detail, Box box, double size) {
+      StateCell.style(this, cell);
+      pseudoClassStateChanged(CHANGED, cell.is(Mark.CHANGED) || cell.is(Mark.POINTED_AT));
+      resizeRelocate(box.x(), box.y(), box.width(), box.height());
+      var middle = box.height() / 2;
+      label.setVisible(detail != Detail.NO_LABELS);
+      if (label.isVisible()) {
+        label.show(cell.label(), false, PADDING * size, middle, LABEL_FONT * size, box.width());
+      }
+      var x = box.width() - size * (PADDING + FittedText.ems(cell.figure(), true));
+      figure.show(cell.figure(), true, x, middle, size, box.width());
+    }
   }
 
   private static String text(Row row, Detail detail) {
@@ -110,11 +123,15 @@ final class BasisRows extends Pane {
     var widest = 1.0;
     for (var row : rows) {
       if (!row.cells().isEmpty()) {
-        var cells = cells(row, detail).stream().mapToDouble(it -> width(it, detail) + GAP).sum();
+        var cells = vectorWidth(row, detail);
         widest = Math.max(widest, FittedText.ems(text(row, detail), false) + PADDING + cells);
       }
     }
     return widest;
+  }
+
+  private static double vectorWidth(Row row, Detail detail) {
+    return cells(row, detail).stream().mapToDouble(it -> width(it, detail) + GAP).sum();
   }
 
   /// The width of an entry, in em. All digits count as equally wide, so that rows line up.

@@ -88,6 +88,7 @@ final class CartFace implements CardFace {
     pane.getChildren().add(header);
     pane.getChildren().addAll(tiles);
     pane.getChildren().addAll(basis, printed, down);
+    Visibility.detachWhileHidden(pane.getChildren());
   }
 
   @Override

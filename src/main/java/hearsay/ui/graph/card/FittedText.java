@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
-import hearsay.ui.graph.style.Styles;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
@@ -8,35 +9,51 @@ import javafx.scene.text.Text;
 /// One line of text whose font shrinks until it fits a width. JavaFX thread only.
 final class FittedText extends Text {
   private static final double RULER_SIZE = 100;
-  private static final Text REGULAR = ruler(FontWeight.NORMAL);
-  private static final Text BOLD = ruler(FontWeight.BOLD);
+  private static final Text REGULAR = ruler(false);
+  private static final Text BOLD = ruler(true);
 
   /// The distance from the middle of a line to its baseline, in em.
   private static final double BASELINE = 0.36;
 
-  private final double width;
+  private final ObjectProperty<Font> fitted = new SimpleObjectProperty<>(Font.getDefault());
+
+  FittedText() {
+    getStyleClass().add("cart-text");
+    setManaged(false);
+    // CSS leaves a bound property alone. An inline style would match all selectors again.
+    fontProperty().bind(fitted);
+  }
+
+  FittedText(String text, boolean isBold, double x, double middle, double size, double maxWidth) {
+    this();
+    show(text, isBold, x, middle, size, maxWidth);
+  }
 
   /// @param middle the y coordinate of the middle of the line
   /// @param size the font size if there is enough room, in pixels
-  FittedText(String text, boolean isBold, double x, double middle, double size, double maxWidth) {
-    super(text);
+  void show(String text, boolean isBold, double x, double middle, double size, double maxWidth) {
     // Whole sizes limit the number of fonts that JavaFX has to cache.
-    var fitted = Math.max(1, Math.min(Math.rint(size), Math.floor(maxWidth / ems(text, isBold))));
-    width = fitted * ems(text, isBold);
-    getStyleClass().add("cart-text");
-    setStyle(Styles.fontSize(fitted) + (isBold ? "-fx-font-weight: bold;" : ""));
-    setManaged(false);
+    var pixels = Math.max(1, Math.min(Math.rint(size), Math.floor(maxWidth / ems(text, isBold))));
+    var font = font(isBold, pixels);
+    if (!font.equals(getFont())) {
+      fitted.set(font);
+    }
+    setText(text);
     setLayoutX(Math.rint(x));
-    setLayoutY(Math.rint(middle + BASELINE * fitted));
+    setLayoutY(Math.rint(middle + BASELINE * pixels));
   }
 
   double width() {
-    return width;
+    return getLayoutBounds().getWidth();
   }
 
-  private static Text ruler(FontWeight weight) {
+  private static Font font(boolean isBold, double size) {
+    return Font.font("Inter", isBold ? FontWeight.BOLD : FontWeight.NORMAL, size);
+  }
+
+  private static Text ruler(boolean isBold) {
     var ruler = new Text();
-    ruler.setFont(Font.font("Inter", weight, RULER_SIZE));
+    ruler.setFont(font(isBold, RULER_SIZE));
     return ruler;
   }
 

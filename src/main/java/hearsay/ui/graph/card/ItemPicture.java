@@ -11,8 +11,9 @@ final class ItemPicture extends Group {
   /// The side of the square in which the paths are drawn.
   private static final double UNITS = 24;
 
-  /// @param size the side of the picture's square, in pixels
-  ItemPicture(Item item, boolean isCrossedOut, double x, double y, double size) {
+  private final Scale scale = new Scale();
+
+  ItemPicture(Item item) {
     switch (item) {
       case MILK -> {
         add("M8 1h8v3l3 5v14H5V9l3-5z", "milk");
@@ -27,12 +28,19 @@ final class ItemPicture extends Group {
         add("M8 10l-2 4M13 9.5l-2 4.5M18 10l-2 4", "bread-cuts");
       }
     }
-    if (isCrossedOut) {
-      getChildren().forEach(part -> part.setOpacity(0.45));
-      add("M2 3l20 19M22 3L2 22", "cross");
-    }
+    add("M2 3l20 19M22 3L2 22", "cross");
     getStyleClass().add("item-picture");
-    getTransforms().add(new Scale(size / UNITS, size / UNITS));
+    getTransforms().add(scale);
+    setManaged(false);
+  }
+
+  /// @param size the side of the picture's square, in pixels
+  void show(boolean isCrossedOut, double x, double y, double size) {
+    var parts = getChildren();
+    parts.subList(0, parts.size() - 1).forEach(part -> part.setOpacity(isCrossedOut ? 0.45 : 1));
+    parts.getLast().setVisible(isCrossedOut);
+    scale.setX(size / UNITS);
+    scale.setY(size / UNITS);
     setLayoutX(x);
     setLayoutY(y);
   }

@@ -3,13 +3,14 @@ package hearsay.ui.graph.card;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.event.CartNames;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CartContent;
 import hearsay.ui.graph.model.CartContent.Anomaly;
+import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.OperationCommands;
 import javafx.css.PseudoClass;
-import javafx.scene.Group;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
@@ -35,16 +36,18 @@ final class ItemTile extends Pane {
   private final String node;
   private final OperationButton add;
   private final OperationButton remove;
-  private final Group content = new Group();
+  private final ReusedChildren<ItemPicture> pictures;
+  private final ReusedChildren<FittedText> lines = new ReusedChildren<>(FittedText::new);
   private @Nullable Look shown;
 
   ItemTile(OperationCommands operations, String node, Item item) {
     this.node = node;
     add = new OperationButton(operations, node, new Operation.Add(item));
     remove = new OperationButton(operations, node, new Operation.Remove(item));
+    pictures = new ReusedChildren<>(() -> new ItemPicture(item));
     setId("item-" + item.keyword() + "-" + node);
     getStyleClass().add("item");
-    getChildren().addAll(content, add, remove);
+    getChildren().addAll(pictures, lines, add, remove);
     getChildren().forEach(child -> child.setManaged(false));
     setManaged(false);
   }
@@ -110,29 +113,30 @@ final class ItemTile extends Pane {
             ? Math.min(Math.min(MAX_PICTURE * em, box.width()), box.height() - textHeight)
             : 0;
     var y = box.y() + (box.height() - picture - textHeight) / 2;
-    content.getChildren().clear();
-    if (hasPicture) {
-      var x = box.x() + (box.width() - picture) / 2;
-      content.getChildren().add(new ItemPicture(slot.item(), !slot.isInCart(), x, y, picture));
-      y += picture;
+    for (var view : pictures.take(hasPicture ? 1 : 0)) {
+      view.show(!slot.isInCart(), box.x() + (box.width() - picture) / 2, y, picture);
     }
+    y += picture;
+    var views = lines.take(dotLines + (hasCaption ? 1 : 0)).iterator();
     if (hasCaption) {
       var caption = isPlain ? CartNames.item(slot.item()) : slot.anomaly().text();
-      addLine(caption, hasPicture, box, y, line).getStyleClass().add("item-name");
+      showLine(views.next(), caption, hasPicture, new Box(box.x(), y, box.width(), line), null);
       y += line;
     }
     for (var i = 0; i < dotLines; i++) {
-      var more = i == dotLines - 1 && dots.size() > dotLines ? "…" : "";
-      var dot = addLine(dots.get(i).figure() + more, true, box, y + i * line, line);
-      StateCell.colour(dot, dots.get(i).colour());
-      dot.getStyleClass().add("item-dot");
+      var text = dots.get(i).figure() + (i == dotLines - 1 && dots.size() > dotLines ? "…" : "");
+      showLine(
+          views.next(), text, true, new Box(box.x(), y + i * line, box.width(), line), dots.get(i));
     }
   }
 
-  private FittedText addLine(String text, boolean isBold, Box box, double y, double height) {
-    var x = box.x() + Math.max(0, box.width() - height * FittedText.ems(text, isBold)) / 2;
-    var line = new FittedText(text, isBold, x, y + height / 2, height, box.width());
-    content.getChildren().add(line);
-    return line;
+  /// @param dot the dot whose colour the line has; null for the caption
+  private static void showLine(
+      FittedText line, String text, boolean isBold, Box box, @Nullable Cell dot) {
+    var x = box.x() + Math.max(0, box.width() - box.height() * FittedText.ems(text, isBold)) / 2;
+    line.show(text, isBold, x, box.center().y(), box.height(), box.width());
+    StateCell.colour(line, dot == null ? -1 : dot.colour());
+    Styles.toggle(line, "item-name", dot == null);
+    Styles.toggle(line, "item-dot", dot != null);
   }
 }

@@ -2,6 +2,7 @@ package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Tooltips;
+import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.style.Styles;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -19,6 +20,7 @@ final class PortLabel extends Region {
     label.setId("port-" + node);
     Tooltips.install(label, () -> TEXTS.get("port.tip"));
     getChildren().add(label);
+    Visibility.detachWhileHidden(getChildren());
     setMinSize(0, 0);
     setPrefSize(0, 0);
     HBox.setHgrow(this, Priority.ALWAYS);

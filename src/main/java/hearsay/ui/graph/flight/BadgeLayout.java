@@ -74,12 +74,16 @@ final class BadgeLayout {
       }
     }
     for (var pass = 0; pass < SEPARATION_PASSES; pass++) {
+      var before = boxes(badges);
       badges.forEach(badge -> cards.forEach(badge::leave));
       for (var i = 1; i < badges.size(); i++) {
         for (var earlier : badges.subList(0, i)) {
           var isPeer = flights.hasNewState(earlier.dot) == flights.hasNewState(badges.get(i).dot);
           separate(earlier, badges.get(i), isPeer ? 0.5 : 0);
         }
+      }
+      if (boxes(badges).equals(before)) {
+        break;
       }
     }
     var placed = new LinkedHashMap<Integer, Box>();
@@ -90,6 +94,10 @@ final class BadgeLayout {
       }
     }
     return placed;
+  }
+
+  private static List<Box> boxes(List<Badge> badges) {
+    return badges.stream().map(badge -> badge.box).toList();
   }
 
   /// Lists the messages that have content: those with new state first, quorum messages before

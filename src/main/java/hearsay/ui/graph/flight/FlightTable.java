@@ -181,9 +181,12 @@ public final class FlightTable {
       ClusterSnapshot snapshot, CardSize size) {
     var replicas = Replicas.of(snapshot);
     var maxCells = size == CardSize.FULL ? Replicas.MAX_ROW_ENTRIES : MAX_SMALL_CELLS;
+    // A node sends the same message to all its peers.
+    var contents = new HashMap<Message, MessageContent>();
     return size == CardSize.DOT || replicas.style() == EntryStyle.DOT
         ? _ -> MessageContent.NONE
-        : message -> MessageContent.of(message, replicas, maxCells);
+        : message ->
+            contents.computeIfAbsent(message, it -> MessageContent.of(it, replicas, maxCells));
   }
 
   private static List<Dot> dots(

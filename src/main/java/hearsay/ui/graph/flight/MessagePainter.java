@@ -23,6 +23,7 @@ public final class MessagePainter {
   private final Palette palette;
   private final double radius;
   private final boolean hasTails;
+  private final Stamp equalsSign;
 
   private final Map<MessageShape, Map<Style, Stamp>> stamps = new EnumMap<>(MessageShape.class);
 
@@ -38,6 +39,7 @@ public final class MessagePainter {
     this.palette = palette;
     this.radius = Math.max(SMALLEST_RADIUS, Math.min(15, em * 0.66));
     this.hasTails = !isMotionReduced;
+    this.equalsSign = new Stamp(radius + 1, this::paintEqualsSign);
   }
 
   /// The radius of the largest kind of dot, in pixels.
@@ -77,12 +79,15 @@ public final class MessagePainter {
 
   /// Draws the equals sign that a redundant message leaves at its receiver.
   public void paintUnchanged(Surface surface, Point at, double opacity) {
-    var color = Argb.faded(palette.muted(), opacity);
-    surface.disc(at.x(), at.y(), radius, Argb.faded(palette.surface(), opacity));
-    surface.ring(at.x(), at.y(), radius, 1.2, color);
+    surface.faded(Math.min(1, opacity), () -> surface.stamp(equalsSign, at.x(), at.y()));
+  }
+
+  private void paintEqualsSign(Surface surface, double x, double y) {
+    surface.disc(x, y, radius, palette.surface());
+    surface.ring(x, y, radius, 1.2, palette.muted());
     for (var side = -1; side <= 1; side += 2) {
-      var y = at.y() + 0.22 * side * radius;
-      surface.line(at.x() - radius / 2, y, at.x() + radius / 2, y, 0.18 * radius, color);
+      var bar = y + 0.22 * side * radius;
+      surface.line(x - radius / 2, bar, x + radius / 2, bar, 0.18 * radius, palette.muted());
     }
   }
 
