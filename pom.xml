@@ -32,18 +32,29 @@
     <!-- Lets the application set its window class and open files on macOS. The launcher passes the same option. -->
     <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 
+    <!-- The Eclipse Temurin that require-jdk.bsh downloads if no installed JDK is new enough. -->
+    <hearsay.jdk.download>true</hearsay.jdk.download>
+    <hearsay.jdk.url>https://github.com/adoptium/temurin25-binaries/releases/download</hearsay.jdk.url>
+    <hearsay.jdk.version>25.0.3+9</hearsay.jdk.version>
+    <hearsay.jdk.sha256.x64_linux>69264a7a211bf5029830d07bc3370f879769d62ebc5b5488e90c9343a2da0e1f</hearsay.jdk.sha256.x64_linux>
+    <hearsay.jdk.sha256.aarch64_linux>3e4287cb98870ba824ed698854bdc27cff984254caf66dd12cc291e7bfdde26b</hearsay.jdk.sha256.aarch64_linux>
+    <hearsay.jdk.sha256.x64_mac>4c539a18b4d656960ff6766727e9ca546fc17f7a29714dba9e7b47bdcb37c447</hearsay.jdk.sha256.x64_mac>
+    <hearsay.jdk.sha256.aarch64_mac>7baab4d69a15554e119b86ff78d40e3fdc28819b5b322955c913cebfe3f6a37c</hearsay.jdk.sha256.aarch64_mac>
+    <hearsay.jdk.sha256.x64_windows>709312cd0420296d9b9de917fe6e28a5b979e875ee5ab91783fb79bcd5857235</hearsay.jdk.sha256.x64_windows>
+    <toolchains.version>3.3.0</toolchains.version>
+
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>3.2.4</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <pcollections.version>5.0.0</pcollections.version>
     <snakeyaml.version>3.0.1</snakeyaml.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
-    <jetty.version>12.1.15</jetty.version>
+    <jetty.version>12.1.16</jetty.version>
 
     <pekko.version>1.7.1</pekko.version>
     <junit.version>6.1.3</junit.version>
@@ -126,6 +137,11 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>
+        <dependencies>
+          <!-- Lets require-jdk.bsh search for JDKs exactly as the toolchains plugin does. -->
+          <dependency><groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>${toolchains.version}</version>
+            <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+        </dependencies>
         <executions>
           <execution>
             <id>require-jdk</id><phase>validate</phase><goals><goal>bsh-property</goal></goals>
@@ -144,7 +160,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <version>${toolchains.version}</version>
         <executions>
           <execution>
             <!-- Maven itself may run on an older Java. -->
