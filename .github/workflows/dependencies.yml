@@ -23,9 +23,9 @@ jobs:
           cache: maven
       - name: newer versions
         run: |
-          mvn -B -ntp versions:display-property-updates versions:display-plugin-updates |
+          ./mvnw -B -ntp versions:display-property-updates versions:display-plugin-updates |
             sed -n 's/^\[INFO\]   /    /p' | tee -a "$GITHUB_STEP_SUMMARY"
-      - run: mvn -B -ntp -Pdist cyclonedx:makeBom
+      - run: ./mvnw -B -ntp -Pdist cyclonedx:makeBom
       - name: known vulnerabilities
         uses: google/osv-scanner-action/osv-scanner-action@8deb546fdb875b9996d27d4950be7312dac076a1 # v2.5.0
         with:

@@ -34,7 +34,7 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - run: mvn -B -ntp -Pdist package
+      - run: ./mvnw -B -ntp -Pdist package
       - run: src/deploy/release/pack ${{ matrix.platform }} "$TAG"
         env:
           TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}

@@ -1,4 +1,4 @@
-# Runs the README's test command on Linux, Windows and macOS, and on a newer JDK.
+# Runs the README's test command on Linux, Windows and macOS, and on newer JDKs.
 name: test
 on:
   push:
@@ -18,6 +18,7 @@ jobs:
         java: ['25']
         include:
           - {runner: ubuntu-24.04, java: '26'}
+          - {runner: ubuntu-24.04, java: '27'}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 40
     steps:
@@ -29,6 +30,6 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B -Plint
+      - run: ./mvnw -B -Plint
         if: matrix.java == '25'
-      - run: mvn -B verify
+      - run: ./mvnw -B verify
