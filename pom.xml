@@ -709,5 +709,17 @@
         </plugins>
       </build>
     </profile>
+
+    <profile>
+      <!-- JavaFX has no libraries for this platform. Looking for them would fail before require-jdk.bsh gives its advice. -->
+      <id>windows-on-arm</id>
+      <activation><os><family>windows</family><arch>aarch64</arch></os></activation>
+      <dependencies>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-fxml</artifactId><version>${javafx.version}</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>
