@@ -70,6 +70,10 @@ public final class NotesWindow {
       var opened = open();
       stage = opened;
       opened.show();
+      // On Windows, a full-screen window without the focus drops behind all others.
+      if (!bounds(main).contains(centre(bounds(opened)))) {
+        main.requestFocus();
+      }
       Screen.getScreens().addListener(screens);
     } else if (stage != null) {
       Screen.getScreens().removeListener(screens);
@@ -98,13 +102,12 @@ public final class NotesWindow {
 
   private void place(Stage opened) {
     var last = notes.placeProperty().get();
-    var projected = new Rectangle2D(main.getX(), main.getY(), main.getWidth(), main.getHeight());
     // On Linux, the visual bounds of a newly connected screen can be wrong.
     var screens = Screen.getScreens().stream().map(Screen::getBounds).toList();
     var place =
         chooseBounds(
             last == null ? null : new Rectangle2D(last.x(), last.y(), last.width(), last.height()),
-            projected,
+            bounds(main),
             screens);
     if (place != null) {
       opened.setX(place.getMinX());
@@ -122,18 +125,27 @@ public final class NotesWindow {
   }
 
   /// Chooses the bounds of the notes window, preferring a screen that does not show the main
-  /// window. Returns null to let JavaFX place the notes window.
+  /// window's centre. Returns null to let JavaFX place the notes window.
   ///
   /// @param last the previous bounds, which are reused if they are on a suitable screen; or null
   /// @param lab the bounds of the projected main window
   static @Nullable Rectangle2D chooseBounds(
       @Nullable Rectangle2D last, Rectangle2D lab, List<Rectangle2D> screens) {
-    var free = screens.stream().filter(screen -> !screen.intersects(lab)).toList();
+    var free = screens.stream().filter(screen -> !screen.contains(centre(lab))).toList();
     var allowed = free.isEmpty() ? screens : free;
     if (last != null && allowed.stream().anyMatch(screen -> screen.contains(titleBarPoint(last)))) {
       return last;
     }
     return allowed.stream().findFirst().map(NotesWindow::centredOn).orElse(null);
+  }
+
+  private static Rectangle2D bounds(Stage window) {
+    return new Rectangle2D(window.getX(), window.getY(), window.getWidth(), window.getHeight());
+  }
+
+  private static Point2D centre(Rectangle2D window) {
+    return new Point2D(
+        window.getMinX() + window.getWidth() / 2, window.getMinY() + window.getHeight() / 2);
   }
 
   private static Point2D titleBarPoint(Rectangle2D window) {
