@@ -12,8 +12,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,16 +29,37 @@ class ReleasedCommandsTest {
     return Samples.endingWith("options.json");
   }
 
+  /// Returns each version of a lesson once, although several releases may share it.
   static List<Path> lessons() throws IOException {
-    return Samples.endingWith(".yaml");
+    var byContent = new LinkedHashMap<String, Path>();
+    for (var file : Samples.endingWith(".yaml")) {
+      byContent.putIfAbsent(Files.readString(file), file);
+    }
+    return List.copyOf(byContent.values());
   }
 
   static List<Path> programs() throws IOException {
     return Samples.endingWith(".java.txt");
   }
 
-  static Stream<JsonNode> stories() throws IOException {
-    return Samples.json(Samples.ROOT.resolve("d2558802/stories.json")).valueStream();
+  static List<JsonNode> stories() throws IOException {
+    var stories = new ArrayList<JsonNode>();
+    for (var file : Samples.endingWith("stories.json")) {
+      Samples.json(file).forEach(stories::add);
+    }
+    return stories;
+  }
+
+  static List<Path> storyFiles() throws IOException {
+    return Samples.endingWith(".story");
+  }
+
+  static List<String> problems() throws IOException {
+    var problems = new ArrayList<String>();
+    for (var file : Samples.endingWith("problems.jsonl")) {
+      problems.addAll(Files.readAllLines(file));
+    }
+    return problems;
   }
 
   @ParameterizedTest
@@ -104,8 +125,31 @@ class ReleasedCommandsTest {
     var command = new ArrayList<>(List.of("rule", "play", "--json"));
     story.get("arguments").forEach(word -> command.add(word.asString()));
 
-    assertThat(run(command.toArray(String[]::new))).as("%s", output).isZero();
-    Samples.assertContains(Json.parse(output.toString().getBytes(UTF_8)), story.get("json"));
+    assertPrints(story.get("json"), command.toArray(String[]::new));
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("storyFiles")
+  void aStoryFileGivesTheReleasedJson(Path story) throws IOException {
+    var released = Samples.json(Path.of(story.toString().replace(".story", ".json")));
+
+    assertPrints(released, "rule", "play", "--json", story.toString());
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("problems")
+  void aSeedGivesTheReleasedProblem(String line) throws IOException {
+    var problem = Json.parse(line.getBytes(UTF_8));
+
+    assertPrints(
+        problem,
+        "practice",
+        problem.get("topic").asString(),
+        "--difficulty=" + problem.get("difficulty").asString(),
+        "--seed=" + problem.get("seed").asString(),
+        "--json");
   }
 
   @Tag("long")
@@ -125,6 +169,11 @@ class ReleasedCommandsTest {
   void benchNamesTheMavenCommand() {
     assertThat(run("bench", "--quick", "--only", "burst")).isEqualTo(2);
     assertThat(output.toString()).contains("mvn -Pbench verify");
+  }
+
+  private void assertPrints(JsonNode released, String... args) throws IOException {
+    assertThat(run(args)).as("%s", output).isZero();
+    Samples.assertContains(Json.parse(output.toString().getBytes(UTF_8)), released);
   }
 
   private int run(String... args) {

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleasedSettingsTest {
   private static final Path RELEASE = Samples.ROOT.resolve("a7cb4132");
@@ -35,9 +37,10 @@ class ReleasedSettingsTest {
         .containsAll(Samples.json(expected).properties());
   }
 
-  @Test
-  void completedLessonsSurviveLoadingAndSaving(@TempDir Path scratch) throws IOException {
-    var stored = Samples.ROOT.resolve("d2558802/settings.json");
+  @ParameterizedTest
+  @ValueSource(strings = {"d2558802", "0743e595"})
+  void progressSurvivesLoadingAndSaving(String release, @TempDir Path scratch) throws IOException {
+    var stored = Samples.ROOT.resolve(release).resolve("settings.json");
     var file = new SettingsFile(Files.copy(stored, scratch.resolve("settings.json")));
 
     file.save(file.load().settings());
