@@ -8,7 +8,7 @@
   <project_license>Apache-2.0</project_license>
   <description>
     <p>
-      Hearsay runs replicas of a CRDT counter and draws the gossip between them.
+      Hearsay teaches gossip, CRDTs, logical clocks and quorums on real TCP nodes.
       Partition the network, crash nodes or drop messages, and watch the replicas
       diverge and converge.
     </p>

@@ -17,7 +17,7 @@ project:
   name: hearsay
   description: Interactive lab for teaching eventual consistency
   longDescription: >
-    Hearsay runs replicas of a CRDT counter and draws the gossip between them.
+    Hearsay teaches gossip, CRDTs, logical clocks and quorums on real TCP nodes.
     Partition the network, crash nodes or drop messages, and watch the replicas
     diverge and converge.
   authors: [The Hearsay authors]

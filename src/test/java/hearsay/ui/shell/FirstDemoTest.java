@@ -10,6 +10,7 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Consistency;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.format.ConsistencyText;
@@ -22,11 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Follows "A first demo" in the README with the mouse, and checks that each step names exactly the
-/// controls that it needs, as the window does.
+/// controls that it needs, as the window does. A long test plays the demos that usually follow.
 class FirstDemoTest {
   private static final long HOP_NANOS = 100_000_000;
 
@@ -42,15 +44,7 @@ class FirstDemoTest {
 
   @Test
   void everyStepHasTheResultThatTheReadmePromises() throws IOException {
-    List<Runnable> steps =
-        List.of(
-            this::increment,
-            this::diverge,
-            this::heal,
-            this::loseAnUpdate,
-            this::bringBackAnItem,
-            this::beTheNetwork,
-            this::seeTheCapTheorem);
+    List<Runnable> steps = List.of(this::increment, this::cutALink, this::diverge, this::heal);
     var texts = stepsOfTheReadme();
     assertThat(texts).hasSameSizeAs(steps);
 
@@ -61,9 +55,28 @@ class FirstDemoTest {
     }
   }
 
+  @Test
+  @Tag("long")
+  void theOtherDataTypesManualModeAndQuorumsWorkByMouse() {
+    loseAnUpdate();
+    bringBackAnItem();
+    beTheNetwork();
+    seeTheCapTheorem();
+  }
+
   private void increment() {
     clickOnCard("plus", "n1");
     untilValues(1, 1);
+  }
+
+  private void cutALink() {
+    var link = new Link("n1", "n2");
+    lab.click(lab.middle(link));
+    lab.until(() -> lab.severed().equals(Set.of(link, link.reversed())) && lab.sockets(link) == 0);
+    clickOnCard("plus", "n1");
+    untilValues(2, 2);
+    lab.click(lab.middle(link));
+    lab.until(() -> lab.severed().isEmpty() && lab.sockets(link) > 0);
   }
 
   private void diverge() {
@@ -71,16 +84,15 @@ class FirstDemoTest {
     clickOnCard("plus", "n1");
     clickOnCard("plus", otherSide);
     clickOnCard("plus", otherSide);
-    untilValues(2, 3);
+    untilValues(3, 4);
   }
 
   private void heal() {
     click("#healAll");
-    untilValues(4, 4);
+    untilValues(5, 5);
   }
 
   private void loseAnUpdate() {
-    use("#rule");
     switchTo(Rule.VERSIONED);
     click("#concurrent");
     lab.untilSnapshot(now -> now.operations().value().intValue() == 2);
@@ -105,19 +117,15 @@ class FirstDemoTest {
   }
 
   private void seeTheCapTheorem() {
-    var resetAll = SHELL.text("name.resetAll");
-    used.addAll(List.of(SHELL.text("menu.cluster"), resetAll));
-    lab.choose("#menu-cluster", resetAll);
+    lab.choose("#menu-cluster", SHELL.text("name.resetAll"));
     lab.untilSnapshot(now -> now.rule() == Rule.PN && now.running().size() == 5);
     // Reset all has restored the default delay, with which a timeout takes 15 s.
     lab.run(() -> lab.viewModel().pace().setHopNanos(HOP_NANOS));
 
-    use("#consistency");
     lab.choose(
         "#consistency",
         SHELL.text("consistency.majority", ConsistencyText.sizes(Consistency.MAJORITY, 5)));
     lab.until(() -> lab.text("#consistency").equals(ConsistencyText.name(Consistency.MAJORITY, 5)));
-    use("#consistency");
 
     partition();
     clickOnCard("plus", "n1");
@@ -171,7 +179,6 @@ class FirstDemoTest {
 
   private void switchTo(Rule rule) {
     var name = ClusterChoice.name(rule);
-    used.add(name);
     lab.choose("#rule", SHELL.text("rule." + rule.keyword(), name));
 
     lab.untilSnapshot(
