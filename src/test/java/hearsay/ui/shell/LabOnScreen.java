@@ -43,6 +43,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.robot.Motion;
+import org.testfx.service.query.NodeQuery;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// The real window over five real nodes, anew for each test, and how a test works with it: a mouse,
@@ -59,6 +60,9 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
   private final DetailLevel level;
   private final FxRobot robot = new FxRobot();
   private LabWindow window;
+
+  /// Whether the task that runs on the JavaFX thread has laid out the window yet.
+  private boolean isLaidOut;
 
   /// In a lecture, in real time.
   public LabOnScreen() {
@@ -143,12 +147,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     until(() -> isShown(id) && !node(id).isDisabled());
     WaitForAsyncUtils.waitForFxEvents();
     // The robot aims once, and a busy machine may not have put the control in its place yet.
-    run(
-        () -> {
-          var root = stage().getScene().getRoot();
-          root.applyCss();
-          root.layout();
-        });
+    run(this::layOut);
     robot.clickOn(id);
     letGo();
   }
@@ -223,16 +222,34 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
   }
 
   public Node node(String id) {
-    return robot.lookup(id).query();
+    return lookup(id).query();
+  }
+
+  /// A new control has no skin and no bounds until the next pulse, which a busy machine delays.
+  private NodeQuery lookup(String id) {
+    if (!Platform.isFxApplicationThread()) {
+      return onFx(() -> lookup(id));
+    }
+    if (!isLaidOut) {
+      layOut();
+    }
+    return robot.lookup(id);
+  }
+
+  private void layOut() {
+    isLaidOut = true;
+    var root = stage().getScene().getRoot();
+    root.applyCss();
+    root.layout();
   }
 
   /// What a label says; nothing while it is not there.
   public String text(String id) {
-    return robot.lookup(id).<Labeled>tryQuery().map(Labeled::getText).orElse("");
+    return lookup(id).<Labeled>tryQuery().map(Labeled::getText).orElse("");
   }
 
   public boolean isShown(String id) {
-    return robot.lookup(id).tryQuery().filter(LabOnScreen::isVisible).isPresent();
+    return lookup(id).tryQuery().filter(LabOnScreen::isVisible).isPresent();
   }
 
   /// What is not wanted yet may be no part of the scene at all.
@@ -360,7 +377,12 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     if (Platform.isFxApplicationThread()) {
       throw new IllegalStateException("the test's thread waits");
     }
-    return WaitForAsyncUtils.waitForAsyncFx(LIMIT.toMillis(), task);
+    return WaitForAsyncUtils.waitForAsyncFx(
+        LIMIT.toMillis(),
+        () -> {
+          isLaidOut = false;
+          return task.call();
+        });
   }
 
   /// At a place in the scene, with the first button down.
