@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -248,6 +249,7 @@ class ArchitectureTest {
   }
 
   @Test
+  @Tag("long")
   void packagesFormNoCycles() {
     check(
         slices()
@@ -314,6 +316,7 @@ class ArchitectureTest {
   }
 
   @Test
+  @Tag("long")
   void javaFxStaysInTheLabAndItsViews() {
     check(
         noClasses()
@@ -352,6 +355,7 @@ class ArchitectureTest {
   }
 
   @Test
+  @Tag("long")
   void threadsStartOnlyWhereTheyAreOwned() {
     check(
         noClasses()
@@ -365,6 +369,7 @@ class ArchitectureTest {
   }
 
   @Test
+  @Tag("long")
   void consoleAndExitBelongToTheCommands() {
     check(
         noClasses()

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A new data type must be a compile error wherever it needs handling. A comparison, an
 /// `instanceof` or a cast would accept it silently, so code must switch or ask the data type.
+@Tag("long")
 class DataTypeBranchesTest {
   private static final Path ROOT = Path.of("src/main/java/hearsay");
 

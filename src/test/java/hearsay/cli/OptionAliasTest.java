@@ -39,6 +39,7 @@ class OptionAliasTest {
   }
 
   @Test
+  @Tag("long")
   void jsonKeepsItsSpellingOfTheReplayCommand() {
     assertThat(output("simulate --seed 1 --nodes 2 --bug addition --json"))
         .contains("--bug addition --open", "--mistake addition --open\"");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import hearsay.cli.support.Failures;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,7 @@ class RootCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aHostThatIsNotThisMachineIsAFailure() {
     var exitCode = run("--host", "192.0.2.1");
 

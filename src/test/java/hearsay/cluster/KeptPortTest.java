@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two labs on one machine, of which one looks for ports while the other has given some up.
+@Tag("long")
 class KeptPortTest {
   private Cluster cluster;
 
@@ -30,7 +31,6 @@ class KeptPortTest {
   }
 
   @Test
-  @Tag("long")
   void aCrashedNodeComesBackAlthoughAnotherLabStartedMeanwhile() throws IOException {
     int port = portOf(cluster, "n2");
     cluster.crash("n2");
@@ -54,7 +54,6 @@ class KeptPortTest {
   }
 
   @Test
-  @Tag("long")
   void aPortIsKeptNoLongerThanItsNodeCanComeBack() throws IOException {
     cluster.nodes().forEach(cluster::crash);
 

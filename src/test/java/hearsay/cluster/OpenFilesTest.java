@@ -8,10 +8,12 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OpenFilesTest {
   @Test
+  @Tag("long")
   void aThousandNodesWithEightLinksNeedSeventeenThousandSockets() {
     var settings = new ClusterSettings(1_000, Rule.PN, Topology.RANDOM, 0, 1);
 

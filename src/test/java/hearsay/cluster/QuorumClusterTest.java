@@ -179,6 +179,7 @@ class QuorumClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aForkOfASavedSnapshotKeepsTheLevelsAndEndsWaitingWrites(@TempDir Path scratch)
       throws Exception {
     var file = scratch.resolve("run.hearsay");

@@ -331,6 +331,7 @@ class ResumeTest {
   }
 
   @Test
+  @Tag("long")
   void everyPositionInsideAQuorumWriteResumes() throws IOException {
     var source = started(ClusterSettings.of(3).withConsistency(Consistency.MAJORITY));
     click(source, "n1", 1);

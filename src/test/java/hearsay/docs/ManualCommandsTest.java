@@ -35,6 +35,8 @@ class ManualCommandsTest {
   /// Shared, because building all commands takes far longer than parsing. Each parse resets it.
   private static final CommandLine PARSER = commandLine();
 
+  private static final CommandLine LENIENT_PARSER = collectErrors(commandLine());
+
   @TempDir private Path directory;
 
   @Test
@@ -51,10 +53,8 @@ class ManualCommandsTest {
   @ParameterizedTest
   @MethodSource("inlineCommands")
   void inlineCommandsParseButMayOmitRequiredArguments(String command) {
-    var parser = commandLine();
-    collectErrors(parser);
 
-    for (var result = parser.parseArgs(arguments(command));
+    for (var result = LENIENT_PARSER.parseArgs(arguments(command));
         result != null;
         result = result.subcommand()) {
       assertThat(result.errors()).allMatch(MissingParameterException.class::isInstance);
@@ -114,8 +114,9 @@ class ManualCommandsTest {
     return RootCommand.commandLine().setCaseInsensitiveEnumValuesAllowed(true);
   }
 
-  private static void collectErrors(CommandLine command) {
+  private static CommandLine collectErrors(CommandLine command) {
     command.getCommandSpec().parser().collectErrors(true);
     command.getSubcommands().values().forEach(ManualCommandsTest::collectErrors);
+    return command;
   }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the README does in terminals: a discovery server and nodes, each a process.
+@Tag("long")
 class ProcessesTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String TTL = "2s";
@@ -31,7 +32,6 @@ class ProcessesTest {
   }
 
   @Test
-  @Tag("long")
   void aNodeThatIsKilledIsMissedByNobodyAndComesBackWithAllItPromised() throws Exception {
     var discovery = children.discovery("--ttl", TTL).discovery();
     var n1 = node("n1", discovery.toString());
@@ -59,7 +59,6 @@ class ProcessesTest {
   }
 
   @Test
-  @Tag("long")
   void aNodeThatIsToldToStopLeavesTheListWritesASnapshotAndExitsWithZero() throws Exception {
     var discovery = children.discovery("--ttl", "10s").discovery();
     var n1 = node("n1", discovery.toString());
@@ -89,7 +88,6 @@ class ProcessesTest {
   }
 
   @Test
-  @Tag("long")
   void whatIsInUseByAnotherProcessIsOneLineAndExitCodeOne() throws Exception {
     var n1 = children.node("n1", "--data-dir", directory.toString());
     n1.api();
@@ -107,7 +105,6 @@ class ProcessesTest {
 
   /// What cleans up temporary directories takes old files away, locks among them.
   @Test
-  @Tag("long")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a file that is open")
   void aNodeWhoseLockIsDeletedPromisesNothingThatItsSuccessorDoesNotKnow() throws Exception {
     var log = directory.resolve("log");
@@ -127,7 +124,6 @@ class ProcessesTest {
   }
 
   @Test
-  @Tag("long")
   void aCampaignThatIsStoppedSaysHowFarItCameAndWhereToGoOn() throws Exception {
     var campaign = children.start("simulate", List.of("simulate", "--schedules", "100000000"));
     // It says nothing before, and no start takes that long.

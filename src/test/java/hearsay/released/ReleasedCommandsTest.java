@@ -81,6 +81,7 @@ class ReleasedCommandsTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
+  @Tag("long")
   void aCopiedLessonStillOpens(Path lesson) throws IOException {
     assertThat(LessonFile.read(lesson, 1).lesson()).isPresent();
   }

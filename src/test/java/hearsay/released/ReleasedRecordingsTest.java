@@ -75,6 +75,7 @@ class ReleasedRecordingsTest {
   }
 
   @Test
+  @Tag("long")
   void everyEventTypeHasASample() throws Exception {
     var sampled = new HashSet<Class<?>>();
     for (var file : recordings()) {
@@ -88,6 +89,7 @@ class ReleasedRecordingsTest {
   }
 
   @Test
+  @Tag("long")
   void everyKindOfStepHasASample() throws Exception {
     var sampled = new HashSet<Class<?>>();
     for (var file : recordings()) {
@@ -103,6 +105,7 @@ class ReleasedRecordingsTest {
 
   @ParameterizedTest
   @MethodSource("recordings")
+  @Tag("long")
   void storedLossReasonsAreTranslated(Path file) throws Exception {
     var journal = SessionFile.read(file, _ -> {}).journal();
     var reasons = new HashSet<Detail>();

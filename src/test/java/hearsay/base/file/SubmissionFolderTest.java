@@ -104,6 +104,7 @@ class SubmissionFolderTest {
   }
 
   @Test
+  @Tag("long")
   void tooManyEntriesAreRefused() throws IOException {
     var entries =
         IntStream.rangeClosed(0, SubmissionFolder.MAX_FILES)

@@ -101,6 +101,7 @@ class PlayStoryTest {
     "operations, n1+1>m1 m1>n2 n2-1>m2 m2>n3",
     "operations, n1+1>m1 m1>n2 n2-1>m2 m2>n3 m1>n3"
   })
+  @Tag("long")
   void realNodesGiveTheSameValuesBuffersAndClocksAsTheModel(String rule, String story) {
     var model = json("rule", "play", rule, story, "--json", "--clocks");
 
@@ -141,6 +142,7 @@ class PlayStoryTest {
   }
 
   @Test
+  @Tag("long")
   void exportPlaysTheStoryAndNamesItsOutputAfterIt() throws IOException {
     assertThat(run("export", file("n1+7>m1; crash n1; m1>n2"), "--as", "jsonl")).isZero();
 

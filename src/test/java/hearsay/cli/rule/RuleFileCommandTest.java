@@ -135,6 +135,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void verdictNamesTheInterpreter() throws IOException {
     assertThat(rule("check", file("a.py", SHOWS_ZERO), "--json")).isOne();
 
@@ -149,6 +150,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void playGivesAFileTheTimesAndReplicaIdsAndSendsItsWholeState() throws IOException {
     var source =
         """
@@ -166,6 +168,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void playRecordsAStoryUpToTheMergeThatFails() throws Exception {
     var saved = directory.resolve("story.hearsay");
     var file = file("a.py", MERGE_FAILS);
@@ -221,6 +224,7 @@ class RuleFileCommandTest {
   }
 
   @Test
+  @Tag("long")
   void severalFilesGiveALineOfJsonEach() throws IOException {
     var slow = file("slow.py", PN_COUNTER + "import time\ndef merge(a, b): time.sleep(600)");
 

@@ -6,9 +6,11 @@ import hearsay.base.text.Language;
 import hearsay.cli.RootCommand;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class HelpOverviewTest {
   @AfterEach
   void restoreEnglish() {

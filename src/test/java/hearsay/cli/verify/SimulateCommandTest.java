@@ -79,6 +79,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aSeedGivesTheSameFileWheneverItIsSaved() throws IOException {
     run("--seed 7 --save " + directory.resolve("one.hearsay"));
     run("--seed 7 --save " + directory.resolve("other.hearsay"));
@@ -96,6 +97,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void survivorsHearAllTheSame() {
     int code = run("--dissemination --kill 30 --nodes 100");
 
@@ -132,6 +134,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("long")
   void aRowThatWasShownIsInTheTableAlready() {
     var file = directory.resolve("scale.csv");
     var isThere = new ArrayList<Boolean>();

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class ExportLabelsTest {
   @TempDir private Path directory;
 
@@ -21,7 +22,6 @@ class ExportLabelsTest {
   }
 
   @Test
-  @Tag("long")
   void thePictureOfAStoryHasNoBookmarksOverItsSteps() throws IOException {
     var story = Files.writeString(directory.resolve("demo.story"), "manual off; n1+1; n2+1");
 

@@ -95,6 +95,7 @@ class MomentOptionsTest {
   }
 
   @Test
+  @Tag("long")
   void aMomentAfterTheEndOrANodeThatIsNotThereIsToldAndTheNearestShown()
       throws IOException, SessionException {
     try (var lab = open(new Moment(PointInTime.parse("99:00"), "n99", ""))) {

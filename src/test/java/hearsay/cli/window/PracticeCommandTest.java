@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class PracticeCommandTest {
   }
 
   @Test
+  @Tag("long")
   void sheetHasBoxesAndItsSolutionsHaveTheAnswers() throws IOException {
     var seed = "<b>&%s";
     var sheet = folder.resolve("exam.html");

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class RuleFileOptionsTest {
         "--class=2",
         "--kiosk"
       })
+  @Tag("long")
   void optionOfABuiltInCounterIsRefused(String option) {
     var name = option.replaceFirst("=.*", "");
 
@@ -56,6 +58,7 @@ class RuleFileOptionsTest {
   }
 
   @Test
+  @Tag("long")
   void fileThatCannotBeLoadedIsReportedWithItsLine(@TempDir Path directory) throws IOException {
     var file = Files.writeString(directory.resolve("typo.py"), "\n".repeat(41) + "def empty(:\n");
 

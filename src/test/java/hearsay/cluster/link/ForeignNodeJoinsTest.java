@@ -259,6 +259,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void inACrowdItDoesNotDialAroundACut() throws IOException, InterruptedException {
     cluster.close();
     cluster = Cluster.start(Clusters.settings(12).withDiscovery(new DiscoveryChoice.Embedded(0)));

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,7 @@ class PartitionRewiringTest {
     "mesh, isolate add, 126 34 5",
     "mesh, bridge add, 123456"
   })
+  @Tag("long")
   void newLinksKeepTheSides(String topology, String actions, String sides) throws IOException {
     try (var cluster = partitioned(topology)) {
       for (var action : actions.split(" ", -1)) {

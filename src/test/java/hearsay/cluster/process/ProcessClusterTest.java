@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An engine that others wrote, here [TinyEngine], behind the same port as our own.
+@Tag("long")
 class ProcessClusterTest {
   @TempDir private static Path directory;
   private static Engine cluster;
@@ -68,7 +69,6 @@ class ProcessClusterTest {
   }
 
   @Test
-  @Tag("long")
   void crashedNodeIsGoneForGoodAndComesBackAsSomebodyElse() throws IOException {
     var before = cluster.journal().latest().node("n2").orElseThrow();
 
@@ -86,7 +86,6 @@ class ProcessClusterTest {
   }
 
   @Test
-  @Tag("long")
   void nodeThatIsKilledByOthersIsToldOf() throws IOException {
     var name = cluster.addNode();
     awaitAgreement();

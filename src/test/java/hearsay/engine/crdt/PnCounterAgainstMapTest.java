@@ -8,10 +8,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The quick [PnCounter] beside one that is too simple to be wrong.
+@Tag("long")
 class PnCounterAgainstMapTest {
   static LongStream seeds() {
     return LongStream.range(0, 40);

@@ -202,6 +202,7 @@ class BigClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aHealedLinkOfManyDoesNotMakeEverybodySpeakToEverybody() {
     var cluster = new SimulatedCluster(Rule.PN, 100, 6);
     cluster.run(5 * INTERVAL);

@@ -17,6 +17,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.StateDigest;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes that hear more of their own actor than they know.
@@ -131,6 +132,7 @@ class IncarnationTest {
   }
 
   @Test
+  @Tag("long")
   void renewalsBecomeRarerAndRarer() {
     var core = node(PnCounter.empty(), RecoveredState.Kind.NONE);
 

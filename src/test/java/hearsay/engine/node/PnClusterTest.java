@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.MessageKind;
 import java.math.BigInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whole clusters under the PN rule: how fast and at what cost they agree.
@@ -62,6 +63,7 @@ class PnClusterTest {
 
   /// Each link in turn: one that the tree does not use needs no graft.
   @Test
+  @Tag("long")
   void aLinkCutOneWayUnnoticedIsRepairedByARoundAndGrafted() {
     for (int deaf = 2; deaf <= 10; deaf++) {
       assertRepairedAndGrafted(deaf);
@@ -148,6 +150,7 @@ class PnClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aSustainedStreamOfAllWritersIsCheap() {
     var cluster = new SimulatedCluster(Rule.PN, 10, 10);
     warmUp(cluster);

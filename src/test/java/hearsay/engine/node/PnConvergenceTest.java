@@ -49,6 +49,7 @@ class PnConvergenceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  @Tag("long")
   void crashesLoseOnlyWhatNoSurvivorHadHeard(long seed) {
     var random = new Random(seed);
     var cluster = new SimulatedCluster(Rule.PN, 3 + random.nextInt(6), seed);

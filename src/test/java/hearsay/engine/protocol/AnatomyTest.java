@@ -9,6 +9,7 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ class AnatomyTest {
 
   @ParameterizedTest
   @EnumSource(MessageKind.class)
+  @Tag("long")
   void fieldsCoverEveryByteOfAFrameOnce(MessageKind kind) {
     for (long seed = 0; seed < FRAMES; seed++) {
       var frame = Codec.encode(Frames.of(kind, new Random(seed)));

@@ -48,6 +48,7 @@ class FrameDecoderTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("long")
   void acceptedFramesAreTheOnesThatTheCodecWrites(long seed) {
     var random = new Random(seed);
     var stream = streamOf(random, 20);

@@ -9,6 +9,7 @@ import hearsay.journal.analysis.Causality.Relation;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class CausalityTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "PN,3", "VERSIONED,4", "VERSIONED,5"})
+  @Tag("long")
   void everyPairRelatesAsItsVectorClocksSay(Rule rule, long seed) {
     var journal = Journals.of(Journals.random(rule, seed, 150));
     var entries = Journals.entries(journal);

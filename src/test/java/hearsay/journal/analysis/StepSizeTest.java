@@ -7,6 +7,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,6 +52,7 @@ class StepSizeTest {
   }
 
   @Test
+  @Tag("long")
   void theForgottenPastIsNeverReached() {
     var journal = Journals.of(Journals.random(Rule.PN, SEED, 6_000), 2_048);
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,6 +26,7 @@ class FileLanguageTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void anExportIsEnglishWhateverLanguageIsSpoken(TextFormat format) throws IOException {
     var journal = TextFormatTest.journal(RandomStory.of(Rule.PN, 1, STEPS));
     var english = TextFormatTest.text(format, journal, 0, Long.MAX_VALUE);

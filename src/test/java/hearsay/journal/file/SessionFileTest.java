@@ -67,6 +67,7 @@ class SessionFileTest {
   }
 
   @Test
+  @Tag("long")
   void aPackedFileThatBreaksOffSaysWhere() throws Exception {
     var whole = SessionFixtures.packed(session);
     var file =

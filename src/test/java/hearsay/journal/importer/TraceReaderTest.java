@@ -273,6 +273,7 @@ class TraceReaderTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
+  @Tag("long")
   void ourOwnJsonLinesOpenAgainWithTheSameValuesAndFrames(Rule rule, long seed) throws Exception {
     var own = TextFormatTest.journal(RandomStory.of(rule, seed, 300));
 

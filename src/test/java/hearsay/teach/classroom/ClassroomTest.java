@@ -149,6 +149,7 @@ class ClassroomTest {
   }
 
   @Test
+  @Tag("long")
   void replaysWrongProofsAndBadNamesFillNoSeat() throws Exception {
     var classroom = classroom(5);
     var code = ClassCode.parse(classroom.code());

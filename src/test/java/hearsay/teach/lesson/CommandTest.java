@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,6 +112,7 @@ class CommandTest {
   }
 
   @Test
+  @Tag("long")
   void noTextMakesTheReaderFailInAnotherWay() {
     long seed = System.nanoTime();
     var random = new Random(seed);

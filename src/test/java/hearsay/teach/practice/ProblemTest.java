@@ -79,6 +79,7 @@ class ProblemTest {
 
   /// Teachers rely on these. A difference is a fault in the code, never in the file.
   @Test
+  @Tag("long")
   void seedsGiveTheStoredProblems() throws IOException {
     var lines = new ArrayList<String>();
     for (var topic : Topic.values()) {

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,7 @@ class VoteServerTest {
   }
 
   @Test
+  @Tag("long")
   void fiveHundredPhonesVoteAtOnceAndNoneMore()
       throws IOException, InterruptedException, ExecutionException {
     assumeTrue(hasManyAddresses(), "this system has one loopback address, and phones have many");

@@ -30,6 +30,7 @@ import org.testfx.framework.junit5.Start;
 
 /// The charts over a real cluster; the test pulses the lab itself.
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class ChartOnScreenTest {
   private LabViewModel model;
   private Region values;
@@ -91,7 +92,6 @@ class ChartOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aClickGoesToItsMomentAndTheWholeHistoryStays(FxRobot robot) {
     // The chart's left end is some milliseconds wide: the operation must lie beyond them.
     var begun = model.timeline().journal().read(0, 1).getFirst().wallMillis();

@@ -30,6 +30,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class FaultsPaneTest {
   private static final Link LINK = new Link("n1", "n2");
 
@@ -73,7 +74,6 @@ class FaultsPaneTest {
   }
 
   @Test
-  @Tag("long")
   void whatIsTypedIsPreviewedAndApplied(FxRobot robot) {
     robot.interact(
         () -> {
@@ -97,7 +97,6 @@ class FaultsPaneTest {
   }
 
   @Test
-  @Tag("long")
   void aWrongNumberIsSaidBesideItsField(FxRobot robot) {
     robot.interact(
         () -> {

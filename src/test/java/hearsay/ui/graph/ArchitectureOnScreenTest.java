@@ -38,6 +38,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /// The architecture view over a cluster with a real embedded discovery server.
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class ArchitectureOnScreenTest {
   private static final String FOREIGN = "127.0.0.1:9001";
 
@@ -97,7 +98,6 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void clickStopsTheServerAndAnotherStartsItAndHeartbeatsFillIt() {
     showArchitecture();
     untilText("#discovery-registered", GRAPH.text("server.registered", "3"));
@@ -112,7 +112,6 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void hoverSaysWhatAClickWillDo() {
     showArchitecture();
 
@@ -122,7 +121,6 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void serverIsReachedByArrowAndPressedByEnter() {
     showArchitecture();
     onFx(
@@ -162,7 +160,6 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void crashedNodeSaysWhatItWillComeBackWithAndCanBeRestarted() {
     onFx(
         () -> {

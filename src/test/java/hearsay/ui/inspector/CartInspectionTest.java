@@ -24,6 +24,7 @@ import hearsay.ui.model.selection.Selection;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -138,6 +139,7 @@ class CartInspectionTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LWW", "SIBLINGS", "OR_SET"})
+  @Tag("long")
   void noInspectionAtAnyTimeUsesTheWordsOfCounters(Rule rule) {
     var story = play(rule, CONFLICT).happens(new JournalEvent.ClockChanged("n1", 10_000));
     var journal =

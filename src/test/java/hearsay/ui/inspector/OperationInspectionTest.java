@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,7 @@ class OperationInspectionTest {
 
   @ParameterizedTest
   @CsvSource({"causal, value.discarded", "resent, buffer.nothing"})
+  @Tag("long")
   void everyEventAndMessageOfARecordingCanBeInspected(String name, String key) throws Exception {
     var sample = Path.of("src/test/resources/hearsay/released/format-10", name + ".hearsay");
     var journal = SessionFile.read(sample, _ -> {}).journal();

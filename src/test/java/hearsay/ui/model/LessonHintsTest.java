@@ -72,6 +72,7 @@ class LessonHintsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"54132", "14253"})
+  @Tag("long")
   void halvesSolvesThePartitionStepInAnyLayout(String leftToRight) throws IOException {
     playByHints(LessonDriver.builtIn("partition-and-heal"), leftToRight);
   }

@@ -14,6 +14,7 @@ import hearsay.ui.model.settings.GraphViewport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class LessonStartTest {
 
   @ParameterizedTest
   @CsvSource({"1, PN", "1, VERSIONED", "60, VERSIONED"})
+  @Tag("long")
   void itBeginsInALabOfAnySizeAndRule(int nodes, Rule rule) throws IOException {
     try (var lab = new PulsedLab(new ClusterSettings(nodes, rule, Topology.MESH, 0, 1))) {
       lab.model().lessons().start(RING);

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class LessonWhatIfTest {
   /// With 20 more updates on the smaller side, that side has the highest version and wins.
   @ParameterizedTest
   @CsvSource({"1, value(every) > 20 and lost > 0", "3, truths = 2"})
-  @Tag("long")
   void whatIfGetsTheStudentsExtraUpdates(int option, String expected) throws IOException {
     try (var user = new LessonDriver("partition-and-heal")) {
       user.skipTo(3);

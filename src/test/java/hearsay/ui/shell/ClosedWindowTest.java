@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.ui.model.format.CurrentLanguage;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("long")
 class ClosedWindowTest {
   @RegisterExtension final LabOnScreen lab = new LabOnScreen();
 

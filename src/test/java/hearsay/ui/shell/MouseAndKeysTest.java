@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Where a key changes what the mouse does.
+@Tag("long")
 class MouseAndKeysTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
@@ -38,7 +39,6 @@ class MouseAndKeysTest {
   }
 
   @Test
-  @Tag("long")
   void enterAfterAClickWithCtrlFiresInsteadOfArmingAgain() {
     clickWithCtrl("#plus-n2");
     lab.until(() -> lab.text("#badge-n2").equals(GRAPH.text("armed", "+1")));
@@ -50,7 +50,6 @@ class MouseAndKeysTest {
 
   /// Its button is disabled then, and "Start over" comes next in the bar.
   @Test
-  @Tag("long")
   void enterDoesNothingBeforeAnybodyChoseAButton() {
     lab.robot().type(KeyCode.ENTER);
 
@@ -58,7 +57,6 @@ class MouseAndKeysTest {
   }
 
   @Test
-  @Tag("long")
   void arrowKeysLeadFromTheBarToACardAndFromCardToCard() {
     lab.run(() -> lab.node("#commands").requestFocus());
 
@@ -70,7 +68,6 @@ class MouseAndKeysTest {
   }
 
   @Test
-  @Tag("long")
   void enterAfterHealingAllLinksChangesNothing() {
     lab.click("#plus-n2");
     lab.until(() -> lab.values().stream().allMatch(value -> value == 1));
@@ -120,7 +117,6 @@ class MouseAndKeysTest {
   }
 
   @Test
-  @Tag("long")
   void anOpenMenuKeepsTheKeysForItself() {
     lab.robot().clickOn(lab.middle(new Link("n1", "n2")), MouseButton.SECONDARY);
     lab.until(MouseAndKeysTest::isMenuOpen);
@@ -141,7 +137,6 @@ class MouseAndKeysTest {
   }
 
   @Test
-  @Tag("long")
   void menuOfAnIsolatedNodeOffersToHealItAndNoFurtherCut() {
     lab.run(() -> lab.viewModel().links().isolate("n2"));
     lab.until(() -> lab.severed().size() == 8);
@@ -175,7 +170,6 @@ class MouseAndKeysTest {
   }
 
   @Test
-  @Tag("long")
   void escapePutsTheKnifeAwayWithoutACut() {
     var middle = lab.middle(new Link("n1", "n2"));
     var robot = lab.robot();

@@ -20,6 +20,7 @@ import hearsay.verify.simulation.Counterexample;
 import hearsay.verify.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DiagramArrowsTest {
@@ -73,6 +74,7 @@ class DiagramArrowsTest {
   }
 
   @Test
+  @Tag("long")
   void counterexamplesShowTheUpdateThatWasIgnored() {
     for (var example :
         List.of(Counterexample.ofVersioned(), Counterexample.find(InjectedBug.AMNESIA))) {

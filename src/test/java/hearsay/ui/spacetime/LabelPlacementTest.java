@@ -54,6 +54,7 @@ class LabelPlacementTest {
   }
 
   @Test
+  @Tag("long")
   void anAutomaticStoryLosesNoLabel() throws Exception {
     var story = "nodes 5; manual off; n1+1; split n1 n4 n5 | n2 n3; n2+1; n4-1; heal everything";
     check(Figures.record(Rule.PN, story), story);
@@ -185,6 +186,7 @@ class LabelPlacementTest {
   }
 
   @Test
+  @Tag("long")
   void arrowsKeepTheirRouteWhenSteppingBack() throws Exception {
     var story =
         "n1+1>m1 n2+1>m2 m1>n2 m1>n3 n3+1>m3 m2>n4 m3>n4 n4+1>m4 m4>n1 m3>n2 m2>n1 m4>n3 m1>n4";

@@ -51,6 +51,7 @@ import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(ApplicationExtension.class)
+@Tag("long")
 class SpaceTimeViewTest {
   private final FxRobot robot = new FxRobot();
   private LabViewModel model;
@@ -228,7 +229,6 @@ class SpaceTimeViewTest {
   }
 
   @Test
-  @Tag("long")
   void aClickAndAClickWithShiftMeasureFromAnOperationToWhoHeardOfIt() {
     click();
     robot.clickOn(operation());

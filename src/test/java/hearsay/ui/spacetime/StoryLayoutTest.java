@@ -34,6 +34,7 @@ class StoryLayoutTest {
   }
 
   @Test
+  @Tag("long")
   void randomStoriesAreClear() throws Exception {
     for (int seed = 0; seed < 8; seed++) {
       check(RandomStories.of(seed).toString());

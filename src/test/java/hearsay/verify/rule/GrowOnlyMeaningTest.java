@@ -10,8 +10,10 @@ import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.MergeRule;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class GrowOnlyMeaningTest {
   /// A cart that ignores removes.
   private static final class Union implements MergeRule<Set<Item>, CartView> {

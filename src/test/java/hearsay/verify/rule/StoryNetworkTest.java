@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,7 @@ class StoryNetworkTest {
 
   @ParameterizedTest
   @CsvSource({"PN, 1", "PN, 2", "OR_SET, 1", "OR_SET, 2"})
+  @Tag("long")
   void correctRuleShowsWhatIsExpectedThroughoutTheLargestStory(Rule rule, long seed)
       throws StoryException {
     var random = new SplittableRandom(seed);

@@ -209,6 +209,7 @@ class DiscoveryClientTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "{\"peers\":[]}", "[{\"addr\":\"127.0.0.1:7002\"},"})
+  @Tag("long")
   void listThatMakesNoSenseIsReportedAndHeartbeatsGoOn(String list) throws IOException {
     var heard = new RecordingListener();
     try (var server = lister(list)) {

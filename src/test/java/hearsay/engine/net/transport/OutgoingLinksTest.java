@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OutgoingLinksTest {
@@ -86,6 +87,7 @@ class OutgoingLinksTest {
   }
 
   @Test
+  @Tag("long")
   void howeverManyNamesAreHeardLinksToFewAreKept() {
     for (var i = 1; i <= 3 * OutgoingLinks.MAX_IDLE_LINKS; i++) {
       links.onReceivedFrom(name(i));

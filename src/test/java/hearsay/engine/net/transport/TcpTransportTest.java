@@ -378,6 +378,7 @@ class TcpTransportTest extends TransportContract {
   }
 
   @Test
+  @Tag("long")
   void carriesLargeFramesWhole() throws Exception {
     var one = node();
     var other = node();

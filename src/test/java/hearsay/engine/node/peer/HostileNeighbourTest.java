@@ -40,6 +40,7 @@ class HostileNeighbourTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Tag("long")
   void besideAStrangerNewsArrivesAndAllNodesAgree(long seed) {
     var random = new Random(seed);
     var cluster = new SimulatedCluster(Rule.PN, 3 + random.nextInt(4), seed);

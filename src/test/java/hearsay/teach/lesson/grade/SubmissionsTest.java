@@ -81,6 +81,7 @@ class SubmissionsTest {
           WRONG @ Seed: anna|2: 5;2: 6;2 -7
           CHECK_BY_HAND @ 2: 5|2: 7;2: many;1: 7;Question 1: 7;2:|7;Seed: anna|2. 7 were cut
           """)
+  @Tag("long")
   void onlyClearAnswerLinesCount(Grade.Status expected, String texts) throws IOException {
     for (var text : texts.split(";", -1)) {
       write("anna.txt", text);

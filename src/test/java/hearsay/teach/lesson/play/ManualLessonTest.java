@@ -83,6 +83,7 @@ class ManualLessonTest {
           back-in-time | false | n1+1; read at n3; m2>n2 m3>n3; read at n1; m4>n2 m5>n1
           back-in-time | false | n1+1; read at n1; m2>n2 m3>n1; n1-1; read at n1; m6>n2 m7>n1
           """)
+  @Tag("long")
   void goalAcceptsExactlyTheRealSolutions(String id, boolean isSolution, String moves)
       throws IOException {
     var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();

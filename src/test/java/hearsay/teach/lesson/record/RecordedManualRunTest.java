@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class RecordedManualRunTest {
 
   @ParameterizedTest
   @CsvSource({"OPERATIONS_ARRIVAL", "OPERATIONS_CAUSAL"})
+  @Tag("long")
   void eachClickStaysAnOperationOfItsOwn(Rule rule, @TempDir Path folder) throws IOException {
     try (var run = new RecordedStory(rule, 3, Topology.MESH, false, 1)) {
       run.tell("Clicks", "isolate n3", "add 1 at n1", "add 1 at n1")

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Reads what the cards of a user's own rule draw from an exported picture.
+@Tag("long")
 class CustomPictureTest {
   private static final Texts RULE = Texts.of(GraphView.class, "rule");
 
@@ -35,7 +36,6 @@ class CustomPictureTest {
   }
 
   @Test
-  @Tag("long")
   void cartsShowTheirStatesAndCorrection(@TempDir Path folder) throws IOException {
     var world = CustomWorld.growingCart(3).play("n1+milk n1+eggs n1-milk");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GifPaletteTest {
@@ -12,6 +13,7 @@ class GifPaletteTest {
   private static final int NEARLY_WHITE = 0xFFF6F8FA;
 
   @Test
+  @Tag("long")
   void areasKeepTheirColoursHoweverCloseTheyAre() {
     var palette = GifPalette.of(List.of(noiseOn(WHITE), noiseOn(NEARLY_WHITE)));
 

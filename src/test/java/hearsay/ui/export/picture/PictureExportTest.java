@@ -117,6 +117,7 @@ class PictureExportTest {
   }
 
   @Test
+  @Tag("long")
   void graphShowsTheMomentAskedFor() throws IOException {
     var early = write(Format.PNG, View.GRAPH, new Options(640, 420, false, 8, 0, end));
     var first = Files.readAllBytes(early);
@@ -275,6 +276,7 @@ class PictureExportTest {
   }
 
   @Test
+  @Tag("long")
   void progressGrowsToTheEnd() throws IOException {
     var told = new ArrayList<Double>();
 

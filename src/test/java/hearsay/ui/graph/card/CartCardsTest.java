@@ -38,6 +38,7 @@ import org.testfx.framework.junit5.Start;
 /// Operates the cards of a real OR-Set cluster.
 @ExtendWith(ApplicationExtension.class)
 @SuppressWarnings("NullAway.Init")
+@Tag("long")
 class CartCardsTest {
   private static final Texts CART = Texts.of(CartFace.class, "cart");
 
@@ -75,7 +76,6 @@ class CartCardsTest {
   }
 
   @Test
-  @Tag("long")
   void clickOnAnItemAddsOrRemovesIt(FxRobot robot) {
     until(model, () -> view.lookup("#item-eggs-n1") != null);
 
@@ -109,7 +109,6 @@ class CartCardsTest {
   }
 
   @Test
-  @Tag("long")
   void aButtonInThePastContinuesTheRunFromThere() {
     press("add-eggs-n1");
     until(model, () -> button("remove-eggs-n3").isVisible());

@@ -133,6 +133,7 @@ class ServerLayoutTest {
 
   @ParameterizedTest
   @ValueSource(ints = {6, 7, 8, 9, 10, 12, 14})
+  @Tag("long")
   void amongMoreCardsAWayBendsAsOftenAsItMust(int count) {
     for (var area : List.of(new Box(0, 0, 936, 350), new Box(0, 0, 1280, 650))) {
       for (var topology : List.of("mesh", "star", "grid")) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ class LinkLengthTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void everyLinkAmongUpToTwelveCardsHasRoomForACutMark(Topology topology) {
     var softly = new SoftAssertions();
     var text = TextSize.of(DetailLevel.LECTURE, false, 1);

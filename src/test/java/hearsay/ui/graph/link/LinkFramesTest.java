@@ -18,6 +18,7 @@ import hearsay.ui.graph.model.BroadcastPaths;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinkFramesTest {
@@ -218,6 +219,7 @@ class LinkFramesTest {
   }
 
   @Test
+  @Tag("long")
   void thousandsOfCutsThatPartNobodyLeaveThePictureToBeSeen() {
     var world = GraphWorld.mesh(100);
     var most = world.names.subList(0, 49);

@@ -70,6 +70,7 @@ class LessonRecoveryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"dead-link", "deaf-node", "mute-node", "which-rule"})
+  @Tag("long")
   void huntIsAnsweredAfterDecrements(String id) throws IOException {
     var signed =
         new AlternativeSetup(Rule.PN, null, null, List.of()); // only this rule goes below 0

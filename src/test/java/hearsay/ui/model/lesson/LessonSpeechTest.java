@@ -10,6 +10,7 @@ import hearsay.teach.lesson.play.Progress;
 import hearsay.ui.model.LessonDriver;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LessonSpeechTest {
@@ -49,6 +50,7 @@ class LessonSpeechTest {
   }
 
   @Test
+  @Tag("long")
   void everyBuiltInLessonHasRevisionMaterial() {
     for (var id : LessonLibrary.open().ids()) {
       var summary = LessonDriver.builtIn(id).summary();

@@ -44,6 +44,7 @@ class CartViewsPropertyTest {
   }
 
   @Test
+  @Tag("long")
   void cardSaysThatItsNodeDiscardedOnlyAWriteThatItMade() {
     checkDiscarded(FEW_RUNS);
   }

@@ -204,6 +204,7 @@ class RuleFilesTest {
   }
 
   @Test
+  @Tag("long")
   void recordingSaysThatItCannotContinueWithoutItsRuleFile() throws IOException {
     open(HUNDREDS);
     incrementN1();
@@ -228,6 +229,7 @@ class RuleFilesTest {
   }
 
   @Test
+  @Tag("long")
   void lessonClosesTheFileAndReturnsToTheLastBuiltInRule() throws IOException {
     open(HUNDREDS);
 

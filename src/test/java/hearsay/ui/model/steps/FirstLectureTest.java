@@ -56,6 +56,7 @@ class FirstLectureTest {
   }
 
   @Test
+  @Tag("long")
   void everyPressShowsTheValuesOnThePage() throws IOException {
     for (var part : parts()) {
       open(part.story());

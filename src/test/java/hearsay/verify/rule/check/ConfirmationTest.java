@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A verdict rests on the rule's own objects, and never on Hearsay's copies of them.
+@Tag("long")
 class ConfirmationTest {
   private static final String LENIENT_EQUALITY =
       "def __eq__(self, other): return (self.up, self.down) == (other.up, other.down)";
@@ -96,7 +97,6 @@ class ConfirmationTest {
 
   @ParameterizedTest
   @MethodSource("correctRules")
-  @Tag("long")
   void ruleThatOnlyItsCopiesBreakMustBeCheckedByHand(Doubt doubt, String source) throws Exception {
     var outcome = (CheckByHand) check(folder, source);
 
@@ -146,7 +146,6 @@ class ConfirmationTest {
 
   @ParameterizedTest
   @MethodSource("wrongRules")
-  @Tag("long")
   void wrongRuleIsBrokenEvenIfItsCopiesDiffer(String witness, String source) throws Exception {
     assertThat(((Broken) check(folder, source)).witness().story()).hasToString(witness);
   }

@@ -231,6 +231,7 @@ class TlsTransportTest extends TransportContract {
   /// Two nodes talk all the time while their certificates, and in the end the authority itself, are
   /// exchanged under them.
   @Test
+  @Tag("long")
   void rotationUnderLoadLosesNoFrame() throws Exception {
     var filesOfOne = authority.files("a");
     var filesOfOther = authority.files("b");
