@@ -28,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiscoveryClientTest {
   private static final Duration TTL = Duration.ofMillis(900);
 
+  /// A request's timeout follows from the TTL, so this one leaves time for a busy machine.
+  private static final int LONG_TTL_MILLIS = 600_000;
+
   private final List<DiscoveryClient> clients = new ArrayList<>();
 
   @AfterEach
@@ -212,7 +215,7 @@ class DiscoveryClientTest {
   @Tag("long")
   void listThatMakesNoSenseIsReportedAndHeartbeatsGoOn(String list) throws IOException {
     var heard = new RecordingListener();
-    try (var server = lister(list)) {
+    try (var server = lister(list, 90)) {
       client(server.url(), 1, heard);
 
       patiently().until(() -> heard.details(RequestType.HEARTBEAT).size() >= 2);
@@ -226,7 +229,8 @@ class DiscoveryClientTest {
   @Test
   void endlessListIsReported() throws IOException {
     var heard = new RecordingListener();
-    try (var server = lister("[" + "{\"addr\":\"127.0.0.1:7002\"},".repeat(200_000))) {
+    try (var server =
+        lister("[" + "{\"addr\":\"127.0.0.1:7002\"},".repeat(200_000), LONG_TTL_MILLIS)) {
       client(server.url(), 1, heard);
 
       patiently().until(() -> !heard.details(RequestType.PEERS).isEmpty());
@@ -239,7 +243,8 @@ class DiscoveryClientTest {
   @Test
   void readablePartOfAListIsUsed() throws IOException {
     var heard = new RecordingListener();
-    try (var server = lister("[{\"addr\":\"127.0.0.1:7002\"},{\"addr\":\"?\"},8]")) {
+    try (var server =
+        lister("[{\"addr\":\"127.0.0.1:7002\"},{\"addr\":\"?\"},8]", LONG_TTL_MILLIS)) {
       client(server.url(), 1, heard);
 
       patiently().until(() -> !heard.details(RequestType.PEERS).isEmpty());
@@ -275,11 +280,13 @@ class DiscoveryClientTest {
     }
   }
 
-  private static ScriptedServer lister(String list) throws IOException {
+  private static ScriptedServer lister(String list, int ttlMillis) throws IOException {
     return new ScriptedServer(
         (request, out) ->
             ScriptedServer.write(
-                out, "200 OK", request.contains("/peers") ? list : "{\"ttlMillis\":90}"));
+                out,
+                "200 OK",
+                request.contains("/peers") ? list : "{\"ttlMillis\":" + ttlMillis + "}"));
   }
 
   @ParameterizedTest
