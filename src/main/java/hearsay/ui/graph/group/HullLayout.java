@@ -28,8 +28,8 @@ public final class HullLayout {
   /// The distance, in pixels, by which outlines may extend beyond the graph area when zoomed in.
   private static final double BEYOND = 20;
 
-  /// How far a request label extends below its card, in ems.
-  private static final double REQUEST_LABEL_EM = 1.3;
+  /// How far the count of unconfirmed updates extends above its card, in ems.
+  private static final double UNCONFIRMED_EM = 0.65;
 
   /// How far a badge extends above its card, in ems.
   private static final double BADGE_EM = 1;
@@ -82,11 +82,10 @@ public final class HullLayout {
         return this;
       }
       var taken = new ArrayList<>(notes);
-      var height = REQUEST_LABEL_EM * plan.metrics().em();
+      taken.addAll(plan.requestLabels());
+      var height = UNCONFIRMED_EM * plan.metrics().em();
       for (var card : plan.boxes().values()) {
-        var overhang = card.width() / 8; // a label can be a quarter wider than its card
-        taken.add(new Box(card.x() - overhang, card.bottom(), card.width() + 2 * overhang, height));
-        taken.add(new Box(card.x(), card.y() - height / 2, card.width(), height / 2));
+        taken.add(new Box(card.x(), card.y() - height, card.width(), height));
       }
       return new Surroundings(plan, links, area, label, taken);
     }

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /// The placement of the round marks on links that are cut in both directions. A mark stands near
-/// the middle of its link, clear of cards, other marks and, if possible, other links.
+/// the middle of its link, clear of cards, other marks and, if possible, other links and the labels
+/// of requests.
 final class CutMarks {
   /// The diameter of a mark beside cards: in em, and at least in pixels.
   private static final double DIAMETER_EMS = 1.4;
@@ -39,12 +40,13 @@ final class CutMarks {
     }
     var taken = new ArrayList<>(plan.boxes().values());
     taken.addAll(plan.badges());
+    var labels = plan.requestLabels();
     var marks = new HashMap<Link, Box>();
     for (var cut : cuts) {
       if (cut.isSevered() && cut.segment().length() > 0) {
         var size =
             Math.max(TINY_DIAMETER, Math.min(diameter(plan.metrics()), cut.segment().length()));
-        var mark = place(cut, size, taken, isThinned ? List.of() : lines);
+        var mark = place(cut, size, taken, labels, isThinned ? List.of() : lines);
         marks.put(cut.pair(), mark);
         taken.add(mark);
       }
@@ -58,14 +60,15 @@ final class CutMarks {
         : Math.max(MIN_DIAMETER, DIAMETER_EMS * metrics.em());
   }
 
-  private static Box place(LinkLine cut, double size, List<Box> taken, List<LinkLine> lines) {
+  private static Box place(
+      LinkLine cut, double size, List<Box> taken, List<Box> labels, List<LinkLine> lines) {
     var best = Box.around(cut.segment().at(0.5), size, size);
     var least = Double.MAX_VALUE;
     for (var step = 1; step < STEPS && least > 0; step++) {
       var fromMiddle = (step % 2 == 0 ? step : 1 - step) / (2.0 * STEPS);
       var at = cut.segment().at(0.5 + fromMiddle);
       var mark = Box.around(at, size, size);
-      var cost = COVERED * mark.overlapArea(taken) / (size * size);
+      var cost = (COVERED * mark.overlapArea(taken) + mark.overlapArea(labels)) / (size * size);
       for (var other : lines) {
         if (cost < least && !other.pair().equals(cut.pair())) {
           cost += Math.max(0, 1 - other.segment().distance(at) / size);

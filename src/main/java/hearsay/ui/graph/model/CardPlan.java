@@ -21,6 +21,7 @@ public record CardPlan(
 
   private static final double BADGE_WIDTH_EM = 7.7;
   private static final double BADGE_HEIGHT_EM = 1;
+  private static final double REQUEST_LABEL_EM = 1.3;
 
   public CardPlan(CardMetrics metrics, Map<String, Box> boxes) {
     this(metrics, boxes, CollapsedNodes.NONE, metrics);
@@ -55,6 +56,17 @@ public record CardPlan(
     return boxes.values().stream()
         .filter(_ -> metrics.size() == CardSize.FULL)
         .map(card -> new Box(card.center().x() - width / 2, card.y() - height, width, height))
+        .toList();
+  }
+
+  /// The room below each card that the label of a request may take, which is a quarter wider.
+  public List<Box> requestLabels() {
+    var height = REQUEST_LABEL_EM * metrics.em();
+    return boxes.values().stream()
+        .filter(_ -> metrics.size() != CardSize.DOT)
+        .map(
+            card ->
+                new Box(card.x() - card.width() / 8, card.bottom(), 1.25 * card.width(), height))
         .toList();
   }
 

@@ -51,6 +51,16 @@ class CutMarksTest {
   }
 
   @Test
+  void aMarkAvoidsTheRequestLabelOfACardThatItsLinkPasses() {
+    var world = GraphWorld.mesh(5).severBoth("n2", "n5");
+    var plan = plan(world, 1366);
+
+    assertThat(frame(world, plan).marks().values())
+        .singleElement()
+        .matches(mark -> mark.overlapArea(plan.requestLabels()) == 0);
+  }
+
+  @Test
   void aClickOnAWallHitsNoneOfTheLinksThatItReplaces() {
     var world = GraphWorld.mesh(12).split(6);
     var frame = frame(world, plan(world, 1366));
