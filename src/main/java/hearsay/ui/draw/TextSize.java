@@ -5,17 +5,16 @@ import hearsay.ui.model.settings.DetailLevel;
 
 /// The font sizes on the stage, in pixels. Desk, lecture and projector use have separate sizes.
 public record TextSize(double smallest, double preferred, Cards cards) {
-  private static final TextSize DESK = new TextSize(12, 13, new Cards(12, 13, 13));
-  private static final TextSize LECTURE = new TextSize(16, 16, new Cards(16, 24, 24));
+  private static final TextSize DESK = new TextSize(12, 13, new Cards(12, 13, false));
+  private static final TextSize LECTURE = new TextSize(16, 16, new Cards(16, 24, false));
   private static final double PROJECTOR = 24;
-  private static final double PROJECTOR_CARD_FACTOR = 1.1;
 
   /// The font sizes of cards, which may also be larger.
   ///
   /// @param smallest the size below which cards become discs
   /// @param preferred the size for which cards give up their padding
-  /// @param largestDense the size up to which a few cards without padding grow to use the stage
-  public record Cards(double smallest, double preferred, double largestDense) {
+  /// @param isProjector whether cards may take more of the stage
+  public record Cards(double smallest, double preferred, boolean isProjector) {
     /// The smallest font size at which a node name is legible on a desktop monitor.
     private static final double SMALLEST_READABLE = 10;
 
@@ -49,9 +48,6 @@ public record TextSize(double smallest, double preferred, Cards cards) {
     return new TextSize(
         zoom * (isProjector ? PROJECTOR : size.smallest),
         zoom * (isProjector ? PROJECTOR : size.preferred),
-        new Cards(
-            zoom * size.cards.smallest,
-            zoom * size.cards.preferred,
-            zoom * size.cards.largestDense * (isProjector ? PROJECTOR_CARD_FACTOR : 1)));
+        new Cards(zoom * size.cards.smallest, zoom * size.cards.preferred, isProjector));
   }
 }

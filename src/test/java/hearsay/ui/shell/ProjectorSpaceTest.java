@@ -30,6 +30,18 @@ class ProjectorSpaceTest {
   }
 
   @Test
+  void theHeadlineAndTheValuesOfFiveNodesGrowByAFifth() {
+    resize(1366, 768);
+    var headline = fontSize("#words");
+    var value = fontSize("#value-n1");
+
+    growthOnProjector();
+
+    assertThat(fontSize("#words")).isGreaterThan(1.2 * headline);
+    assertThat(fontSize("#value-n1")).isGreaterThan(1.2 * value);
+  }
+
+  @Test
   void comparedCartsDoNotShrinkAndKeepTheExpectedCart() {
     var model = lab.viewModel();
     resize(1366, 768);
@@ -99,9 +111,9 @@ class ProjectorSpaceTest {
   }
 
   @Test
-  void menusFoldBehindAButtonAndTheLegendGoes() {
+  void menusFoldBehindAButtonAndTheLegendStays() {
     lab.click("#projector");
-    lab.until(() -> !lab.isShown("#menuBar") && !lab.isShown(".graph .legend"));
+    lab.until(() -> !lab.isShown("#menuBar") && lab.isShown(".graph .legend"));
 
     lab.click("#showMenus");
     lab.click("#projector");
@@ -148,5 +160,9 @@ class ProjectorSpaceTest {
         });
     lab.center("n1");
     return lab.onFx(() -> lab.node("#node-n1").getLayoutBounds().getWidth());
+  }
+
+  private double fontSize(String label) {
+    return lab.onFx(() -> ((Text) lab.node(label).lookup(".text")).getFont().getSize());
   }
 }

@@ -17,6 +17,12 @@ final class CardSizes {
   /// The same for cards whose font would otherwise be hard to read.
   static final double MAX_FEW_COVERAGE = 0.40;
 
+  /// The same on a projector, whose larger bars must not make the cards smaller.
+  private static final double MAX_PROJECTOR_COVERAGE = 0.31;
+
+  /// The factor by which a few dense cards may exceed the preferred font on a projector.
+  private static final double PROJECTOR_GROWTH = 1.1;
+
   static final int FEW = 6;
 
   /// Clusters of up to this size have cards as large as the stage allows. They also accept a
@@ -57,7 +63,7 @@ final class CardSizes {
             steps(largest(text, count), text.preferred(), CardMetrics::full),
             Stream.of(CardMetrics.tight(text.preferred())),
             steps(
-                count <= FEW ? text.largestDense() : text.preferred(),
+                (text.isProjector() && count <= FEW ? PROJECTOR_GROWTH : 1) * text.preferred(),
                 least,
                 em -> CardMetrics.canBeDense(em) ? CardMetrics.dense(em) : CardMetrics.tight(em)),
             steps(text.preferred(), least, CardMetrics::small),
@@ -126,7 +132,7 @@ final class CardSizes {
       case FULL ->
           count <= FEW && metrics.fit() != CardFit.ROOMY && metrics.em() <= text.preferred()
               ? MAX_FEW_COVERAGE
-              : MAX_FULL_COVERAGE;
+              : text.isProjector() ? MAX_PROJECTOR_COVERAGE : MAX_FULL_COVERAGE;
       case SMALL -> metrics.em() > leastFull(text) ? MAX_FULL_COVERAGE : MAX_FEW_COVERAGE;
       case DOT -> 1;
     };

@@ -54,11 +54,13 @@ public record ShownMessages(
   }
 
   /// Whether routine messages get all the way to their receivers, and so belong in the legend. In a
-  /// catch-up of one hop they do not.
+  /// catch-up of one hop they do not, but that after a heal begins with digests.
   public boolean crossLinks(ClusterSnapshot now) {
+    var isHealed = now.partitionMerge() != null;
     var hopNanos = now.hopNanos() * now.clockRate();
     return isAll
         || catchUps.values().stream()
-            .anyMatch(it -> it.isOpen() && now.atNanos() - it.fromNanos() > 1.5 * hopNanos);
+            .anyMatch(
+                it -> it.isOpen() && (isHealed || now.atNanos() - it.fromNanos() > 1.5 * hopNanos));
   }
 }

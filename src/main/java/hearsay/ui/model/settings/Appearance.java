@@ -30,7 +30,7 @@ public final class Appearance {
   private static final double LECTURE_TEXT = 17;
   private static final double PROJECTOR_TEXT = 24;
   private static final double PROJECTOR_BAR_TEXT = 18;
-  private static final double MAX_PROJECTOR_BAR_TEXT = 21;
+  private static final double MAX_PROJECTOR_BAR_TEXT = 19;
   private static final double ZOOM_STEP = 1.1;
 
   private final ObjectProperty<DetailLevel> level = new SimpleObjectProperty<>();

@@ -34,7 +34,7 @@ class StageFillTest {
   private static final double MIN_COVERAGE_OF_HALF = 0.1;
 
   /// The height that the stage gains in projector mode, in pixels.
-  private static final double MENU_AND_LEGEND = 60;
+  private static final double GAINED_HEIGHT = 22;
 
   @ParameterizedTest
   @EnumSource
@@ -91,7 +91,7 @@ class StageFillTest {
     for (var level : DetailLevel.values()) {
       for (var stage : Stages.ALL) {
         for (var count : List.of(2, 3, 4, 5, 6, 12)) {
-          var bars = Stages.WHOLE.contains(stage) ? MENU_AND_LEGEND : 0;
+          var bars = Stages.WHOLE.contains(stage) ? GAINED_HEIGHT : 0;
           var smaller = new Box(0, 0, stage.width(), stage.height() - bars);
           var usual = plan(smaller, count, TextSize.of(level, false, 1), form).metrics();
           var projected = plan(stage, count, TextSize.of(level, true, 1), form);

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.model.pulse.ShownMessages;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SeenSymbolsTest {
@@ -48,5 +49,15 @@ class SeenSymbolsTest {
 
     assertThat(seen.drawn(idle, journal, ShownMessages.ALL)).isEmpty();
     assertThat(seen.drawn(updated, journal, ShownMessages.ALL)).contains(Symbol.BEHIND);
+  }
+
+  @Test
+  void routineMessagesAreExplainedAsSoonAsAPartitionHeals() {
+    story.click("n1", 1).tell("n1", "n2").tell("n1", "n2").cut("n1", "n2").click("n1", 1);
+    var healed = story.heal("n1", "n2").heal("n2", "n1").snapshot();
+    var catchUp = new ShownMessages.CatchUp(healed.position(), healed.atNanos(), Long.MAX_VALUE);
+    var shown = new ShownMessages(false, Map.of("n2", catchUp), null);
+
+    assertThat(seen.drawn(healed, story.spread(1), shown)).contains(Symbol.REDUNDANT);
   }
 }
