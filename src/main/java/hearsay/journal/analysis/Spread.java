@@ -26,17 +26,8 @@ public record Spread(
   /// The messages used to spread an operation, excluding later retransmissions by anti-entropy.
   ///
   /// @param frames the number of frames sent, including injected duplicates
-  /// @param redundantByNode the number of redundant deliveries to each node
-  public record Cost(
-      long frames, long bytes, long inFlight, long lost, Map<String, Integer> redundantByNode) {
-    public Cost {
-      redundantByNode = Map.copyOf(redundantByNode);
-    }
-
-    public long redundant() {
-      return redundantByNode.values().stream().mapToLong(Integer::longValue).sum();
-    }
-  }
+  /// @param redundant the number of deliveries to nodes that already had the update
+  public record Cost(long frames, long bytes, long inFlight, long lost, long redundant) {}
 
   public String origin() {
     return operation.node();

@@ -10,10 +10,8 @@ import hearsay.journal.event.OperationRequest;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.PnOperations;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +30,7 @@ final class SpreadFold {
   private final RumourFold rumour;
   private final Set<String> directTargets = new HashSet<>();
   private final Set<FrameKey> inFlight = new HashSet<>();
-  private final Map<String, Integer> redundantByNode = new HashMap<>();
+  private long redundant;
   private final Set<String> present;
   private @Nullable Message originMessage;
   private long frames;
@@ -90,7 +88,7 @@ final class SpreadFold {
     if (next.event() instanceof JournalEvent.FrameDelivered delivered
         && inFlight.remove(delivered.frame())
         && hasReceived(delivered.link().to())) {
-      redundantByNode.merge(delivered.link().to(), 1, Integer::sum);
+      redundant++;
     }
     rumour.accept(next);
     if (next.event() instanceof JournalEvent.FrameSent sent
@@ -150,6 +148,6 @@ final class SpreadFold {
         request,
         rumour.receipts(),
         all,
-        new Spread.Cost(frames, bytes, inFlight.size(), lost, redundantByNode));
+        new Spread.Cost(frames, bytes, inFlight.size(), lost, redundant));
   }
 }

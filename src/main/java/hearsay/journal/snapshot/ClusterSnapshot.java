@@ -288,30 +288,6 @@ public record ClusterSnapshot(
   /// Counts the operations that only the named nodes have, either in memory or on disk. An
   /// operation is not counted if any other running node has it.
   public Tally heldOnlyBy(Set<String> names) {
-    return heldOnlyBy(names, List.of());
-  }
-
-  /// Counts the operations that exist only in in-flight messages and so can be lost.
-  public Tally heldOnlyByFrames() {
-    var carried = BuggyState.of(PnOperations.inFlight(this)).counter();
-    return PnOperations.sum(
-        knowledge()
-            .missing(
-                new UpdateSet(PnOperations.stored(this), lineageOf(recoverable())),
-                new UpdateSet(carried, operations.lineages().onlyInFlight())));
-  }
-
-  /// Counts the same operations as [#heldOnlyBy], except those already in flight to another node.
-  /// Those are excluded because a message in flight survives a crash of its sender.
-  public Tally unsentBy(Set<String> names) {
-    return heldOnlyBy(
-        names,
-        flights.values().stream()
-            .filter(flight -> canArrive(flight) && !names.contains(flight.link().to()))
-            .toList());
-  }
-
-  private Tally heldOnlyBy(Set<String> names, List<InFlightMessage> sent) {
     var holders =
         Stream.concat(
                 nodes.values().stream().filter(node -> !node.isDown()), recoverable().stream())
@@ -328,16 +304,21 @@ public record ClusterSnapshot(
       var all = Stream.concat(holders.stream(), others.stream()).toList();
       return PnOperations.sum(
           PnOperations.missing(
-              Broadcasts.totals(broadcasts.obtainable(others, sent.stream())),
-              Broadcasts.totals(broadcasts.obtainable(all, sent.stream()))));
+              Broadcasts.totals(broadcasts.obtainable(others, Stream.empty())),
+              Broadcasts.totals(broadcasts.obtainable(all, Stream.empty()))));
     }
-    var safe =
-        new UpdateSet(
-            sent.stream()
-                .map(flight -> PnOperations.carried(flight.message()))
-                .reduce(PnOperations.join(others), PnCounter::merge),
-            lineageOf(others).union(LostUpdates.carried(operations.lineages(), others, sent)));
+    var safe = new UpdateSet(PnOperations.join(others), lineageOf(others));
     return PnOperations.sum(knowledge().missing(safe, knowledge().applied(holders)));
+  }
+
+  /// Counts the operations that exist only in in-flight messages and so can be lost.
+  public Tally heldOnlyByFrames() {
+    var carried = BuggyState.of(PnOperations.inFlight(this)).counter();
+    return PnOperations.sum(
+        knowledge()
+            .missing(
+                new UpdateSet(PnOperations.stored(this), lineageOf(recoverable())),
+                new UpdateSet(carried, operations.lineages().onlyInFlight())));
   }
 
   /// Returns the versioned counter operations that at least one of `holders` has in its state.

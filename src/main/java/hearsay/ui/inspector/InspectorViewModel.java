@@ -102,7 +102,7 @@ public final class InspectorViewModel implements PulseListener {
   /// view opens a menu of nodes and then calls [#compare].
   public void perform(Action.Command command) {
     switch (command) {
-      case Action.Command.Crash(var node) -> nodes.askToCrash(node);
+      case Action.Command.Crash(var node) -> nodes.crash(node);
       case Action.Command.Restart(var node) -> nodes.restart(node);
       case Action.Command.Isolate(var node) -> links.isolate(node);
       case Action.Command.Compare _ -> {}

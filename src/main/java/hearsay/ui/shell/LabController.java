@@ -71,7 +71,12 @@ public final class LabController {
   private void initialize() {
     var banner =
         new HistoryBanner(
-            viewModel.timeline(), viewModel.pulses(), viewModel.sessions(), body.widthProperty());
+            viewModel.timeline(),
+            viewModel.pulses(),
+            viewModel.sessions(),
+            body.widthProperty(),
+            viewModel.appearance().projectorProperty());
+    var isLive = viewModel.timeline().liveProperty();
     var figures =
         new LessonFigures(
             pictures,
@@ -83,12 +88,12 @@ public final class LabController {
     stage.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     // The engine's settings do not apply to the past.
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));
-    engine.visibleProperty().bind(banner.visibleProperty().not());
+    engine.visibleProperty().bind(isLive);
     var banners = new VBox(new ClassroomBanner(viewModel.discovery().network()), engine);
     middle.setTop(banners);
     new PracticeHost(
         viewModel.lessons().practice(), viewModel.appearance(), room, banners, pictures);
-    var isPaused = viewModel.pace().pausedProperty().and(banner.visibleProperty().not());
+    var isPaused = viewModel.pace().pausedProperty().and(isLive);
     var dropped =
         new StatusOverlay(
             "dropped", () -> TEXTS.get("drop"), "down-icon", panels.dropHoveredProperty());
@@ -98,7 +103,7 @@ public final class LabController {
         new StackPane(
             new TwinFrame(middle, strip, viewModel, files, menus),
             frame("sign-frame", isPaused),
-            frame("past-frame", banner.visibleProperty()),
+            frame("past-frame", isLive.not()),
             dropped);
     Visibility.detachWhileHidden(framed.getChildren());
     framed.setMinSize(0, 0);

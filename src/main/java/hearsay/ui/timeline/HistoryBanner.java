@@ -7,6 +7,7 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.session.Sessions;
+import javafx.beans.value.ObservableBooleanValue;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -25,13 +26,20 @@ public final class HistoryBanner extends HBox {
   private final Sessions sessions;
   private final Timeline timeline;
   private final ObservableDoubleValue room;
+  private final ObservableBooleanValue projector;
   private final Label label = new Label();
   private final Button leave = new Button();
   private String wholeText = "";
 
   /// @param room the width that the banner shares with the steps
+  /// @param projector whether a class is watching, to which the banner only names a recording
   public HistoryBanner(
-      Timeline timeline, PulseListeners pulses, Sessions sessions, ObservableDoubleValue room) {
+      Timeline timeline,
+      PulseListeners pulses,
+      Sessions sessions,
+      ObservableDoubleValue room,
+      ObservableBooleanValue projector) {
+    this.projector = projector;
     this.room = room;
     this.sessions = sessions;
     this.timeline = timeline;
@@ -60,8 +68,8 @@ public final class HistoryBanner extends HBox {
   }
 
   private void onFrame(ShownMoment showing) {
-    setVisible(!showing.isLive());
-    if (showing.isLive()) {
+    setVisible(!showing.isLive() && (timeline.isRecording() || !projector.get()));
+    if (!isVisible()) {
       return;
     }
     var text = text(showing);

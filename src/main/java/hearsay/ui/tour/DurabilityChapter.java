@@ -51,9 +51,7 @@ record DurabilityChapter(TourDriver driver) {
     driver.until(
         "the isolated node has applied both updates", now -> TourDriver.value(now, NODE) == 3);
     var graph = Texts.of(GraphView.class);
-    driver
-        .robot()
-        .chooseFromCard(NODE, graph.get("menu.crash", NODE) + "…", graph.get("menu.crash.sure"));
+    driver.robot().chooseFromCard(NODE, graph.get("menu.crash", NODE));
     driver.checkAndCapture(
         "12-crashed",
         "isolated %s, clicked + on it twice, crashed it".formatted(NODE),

@@ -338,7 +338,7 @@ class LabViewModelTest {
     assertThat(viewModel.choice().shape().topologyProperty().get()).isEqualTo(Topology.MESH);
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     assertThat(viewModel.appearance().projectorProperty().get()).isFalse();
-    assertThat(viewModel.steps().listProperty().get().hasEarlierRun()).isTrue();
+    assertThat(viewModel.timeline().run().previous()).isPresent();
     viewModel.appearance().levelProperty().set(DetailLevel.EXPLORE);
     assertThat(viewModel.discovery().shownProperty().get()).isFalse();
   }

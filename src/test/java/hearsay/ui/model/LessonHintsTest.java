@@ -51,7 +51,7 @@ class LessonHintsTest {
           entry(
               "halves",
               (user, _) -> user.model.links().apply(user.model.partitions().halves().cut())),
-          entry("crash (n\\d)", (user, found) -> user.model.nodes().askToCrash(found.group(1))),
+          entry("crash (n\\d)", (user, found) -> user.model.nodes().crash(found.group(1))),
           entry("restart (n\\d)", (user, found) -> user.model.nodes().restart(found.group(1))),
           entry(
               "restart the",

@@ -21,22 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// What would be lost is named before it is.
 class WarningsTest {
-  @Test
-  void aCrashIsAskedAboutOnlyIfItWouldTakeAClickAlong() throws IOException {
-    try (var lab = new PulsedLab(ClusterSettings.of(2))) {
-      lab.model().nodes().askToCrash("n2");
-      lab.until(() -> lab.lifecycle("n2") == Lifecycle.CRASHED);
-      lab.model().operations().operate("n1", 1);
-      lab.until(() -> lab.value("n1") == 1);
-
-      lab.model().nodes().askToCrash("n1");
-
-      assertThat(question(lab))
-          .isEqualTo(LAB.text("held.alone", "+1", "n1") + " · " + LAB.text("loss.unlogged"));
-      lab.model().gate().confirmation().confirm();
-      lab.until(() -> lab.lifecycle("n1") == Lifecycle.CRASHED);
-    }
-  }
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
@@ -88,9 +72,5 @@ class WarningsTest {
                 entry.event() instanceof JournalEvent.FrameHeld held
                     && now.flights().get(held.frame()) instanceof InFlightMessage flight
                     && now.wouldChangeReceiver(flight));
-  }
-
-  private static String question(PulsedLab lab) {
-    return lab.model().gate().confirmation().questionProperty().get();
   }
 }

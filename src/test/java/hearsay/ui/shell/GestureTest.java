@@ -108,14 +108,14 @@ class GestureTest {
     lab.click("#plus-n3");
     lab.until(() -> lab.shownValues().contains("1"));
     openMenu("n3");
-    lab.robot().clickOn(GRAPH.text("menu.crash", "n3") + "…");
-    lab.until(() -> LabOnScreen.item(GRAPH.text("menu.crash.anyway")).isPresent());
+    lab.robot().clickOn(GRAPH.text("menu.remove", "n3") + "…");
+    lab.until(() -> LabOnScreen.item(GRAPH.text("menu.remove.anyway")).isPresent());
 
     lab.run(() -> lab.viewModel().links().healAll());
 
     lab.until(() -> LabOnScreen.item(GRAPH.text("menu.heard", "n3")).isPresent());
-    lab.robot().clickOn(GRAPH.text("menu.crash.sure"), Motion.HORIZONTAL_FIRST);
-    lab.until(() -> lifecycle("n3") == Lifecycle.CRASHED);
+    lab.robot().clickOn(GRAPH.text("menu.remove", "n3"), Motion.HORIZONTAL_FIRST);
+    lab.until(() -> lab.now().node("n3").isEmpty());
   }
 
   private Lifecycle lifecycle(String node) {

@@ -67,7 +67,7 @@ class SearchTest {
   @Test
   void allKeywordsBelongToACommand() {
     var keywords = ResourceBundle.getBundle("hearsay.ui.shell.action.keywords");
-    lab.run(() -> lab.viewModel().nodes().askToCrash("n1")); // fills the Restart submenu
+    lab.run(() -> lab.viewModel().nodes().crash("n1")); // fills the Restart submenu
     lab.untilSnapshot(now -> !now.node("n1").orElseThrow().isRunning());
 
     var all = lab.onFx(() -> new ActionSearch(lab.window().actions()).find(""));

@@ -81,7 +81,8 @@ public final class CardMenu {
         if (snapshot.isManual() && snapshot.rule().sendsStates()) {
           menu.getItems().add(messageMenu.send(node));
         }
-        menu.getItems().add(lockable(Control.CRASH, crash(node, menu)));
+        var crash = item(TEXTS.get("menu.crash", node), () -> nodes.crash(node));
+        menu.getItems().add(lockable(Control.CRASH, crash));
         if (engine.can(Capability.GOSSIP)
             && !snapshot.isManual()
             && snapshot.rule().hasAntiEntropy()) {
@@ -215,27 +216,6 @@ public final class CardMenu {
     var item = item(TEXTS.get("menu.trace"), () -> found.ifPresent(at -> selectionState.trace(at)));
     item.setDisable(found.isEmpty() || !selectionState.canAnalyse());
     return item;
-  }
-
-  private MenuItem crash(String node, ContextMenu menu) {
-
-    var text = TEXTS.get("menu.crash", node);
-    if (nodes.heldOnlyBy(node).isEmpty()) {
-      return item(text, () -> nodes.crash(node));
-    }
-    var confirm = new ConfirmMenu(text, () -> nodes.crash(node));
-    whileShown(
-        menu,
-        () -> {
-          var held = nodes.heldOnlyBy(node);
-          var isSafe = held.isEmpty() || nodes.isKeptByLog(node);
-          confirm.update(
-              held.isEmpty()
-                  ? TEXTS.get("menu.heard", node)
-                  : held + " · " + nodes.durabilityText(node),
-              isSafe ? TEXTS.get("menu.crash.sure") : TEXTS.get("menu.crash.anyway"));
-        });
-    return confirm;
   }
 
   private MenuItem remove(String node, ContextMenu menu) {

@@ -5,7 +5,6 @@ import hearsay.cluster.settings.Capability;
 import hearsay.journal.description.CartText;
 import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page.Control;
-import hearsay.ui.model.command.UpdatesAtRisk.Durability;
 import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
@@ -72,23 +71,6 @@ public final class NodeCommands {
     gate.requiring(Control.CRASH).take(new Step.Crash(node));
   }
 
-  /// Crashes a node. If the crash could lose updates, asks the user for confirmation first.
-  public void askToCrash(String node) {
-    var loss = atRisk(node).filter(its -> its.durability() != Durability.KEPT);
-    if (loss.isEmpty()) {
-      crash(node);
-    } else if (gate.requiring(Control.CRASH).isOpen()) {
-      gate.confirmation()
-          .ask(
-              () ->
-                  TEXTS.get("held.alone", loss.get().text(), node)
-                      + " · "
-                      + loss.get().durability().text(),
-              () -> TEXTS.get("crash.yes"),
-              () -> crash(node));
-    }
-  }
-
   public void restart(String node) {
     gate.requiring(Control.CRASH)
         .act(
@@ -132,17 +114,6 @@ public final class NodeCommands {
   /// Describes the updates that only this node stores; empty if there are none.
   public String heldOnlyBy(String node) {
     return atRisk(node).map(loss -> TEXTS.get("held.alone", loss.text(), node)).orElse("");
-  }
-
-  /// Whether the updates that only this node stores are protected by its write-ahead log.
-  public boolean isKeptByLog(String node) {
-    return atRisk(node).filter(loss -> loss.durability() == Durability.KEPT).isPresent();
-  }
-
-  /// Describes whether this node's unreplicated updates would survive a crash; empty if it has
-  /// none.
-  public String durabilityText(String node) {
-    return atRisk(node).map(loss -> loss.durability().text()).orElse("");
   }
 
   private Optional<UpdatesAtRisk> atRisk(String node) {

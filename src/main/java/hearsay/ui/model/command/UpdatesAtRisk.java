@@ -3,13 +3,11 @@ package hearsay.ui.model.command;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,28 +16,11 @@ import java.util.stream.Collectors;
 ///
 /// @param cluster the first cluster that would lose updates
 /// @param isTwinOnly whether only the comparison cluster is affected
-public record UpdatesAtRisk(
-    Set<String> nodes, ClusterSnapshot cluster, boolean isTwinOnly, Durability durability) {
+public record UpdatesAtRisk(Set<String> nodes, ClusterSnapshot cluster, boolean isTwinOnly) {
   private static final Texts TEXTS = Texts.of(UpdatesAtRisk.class);
 
   /// The most adds and removes that a text names.
   private static final int MAX_NAMED = 3;
-
-  /// Whether unreplicated updates would survive a crash of their node, and why.
-  enum Durability {
-    /// The updates are in the write-ahead log, except possibly some received from peers.
-    KEPT,
-    /// The updates may not be logged, but messages in flight carry all of them.
-    SENT,
-    UNLOGGED,
-    UNLOGGED_BESIDE,
-    /// The node acknowledges updates before it logs them.
-    LATE;
-
-    String text() {
-      return TEXTS.get("loss." + name().toLowerCase(Locale.ROOT));
-    }
-  }
 
   /// Finds the updates that are stored only on `nodes`. The main cluster must be first in
   /// `clusters`.
@@ -51,26 +32,7 @@ public record UpdatesAtRisk(
     }
 
     var isTwinOnly = clusters.getFirst().heldOnlyBy(nodes).equals(Tally.ZERO);
-    return Optional.of(
-        new UpdatesAtRisk(nodes, losing.getFirst(), isTwinOnly, durability(nodes, losing)));
-  }
-
-  private static Durability durability(Set<String> nodes, List<ClusterSnapshot> losing) {
-    var onDisk = onDisk(losing);
-    return onDisk != Durability.KEPT
-            && losing.stream().allMatch(its -> its.unsentBy(nodes).equals(Tally.ZERO))
-        ? Durability.SENT
-        : onDisk;
-  }
-
-  private static Durability onDisk(List<ClusterSnapshot> losing) {
-    if (!losing.getFirst().environment().isLogged()) {
-      return Durability.UNLOGGED;
-    }
-    if (losing.stream().anyMatch(its -> its.environment().bug() == InjectedBug.EARLY_ACK)) {
-      return Durability.LATE;
-    }
-    return losing.getLast().environment().isLogged() ? Durability.KEPT : Durability.UNLOGGED_BESIDE;
+    return Optional.of(new UpdatesAtRisk(nodes, losing.getFirst(), isTwinOnly));
   }
 
   public String text() {

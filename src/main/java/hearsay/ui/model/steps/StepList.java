@@ -17,21 +17,16 @@ import java.util.stream.IntStream;
 /// @param notes the descriptions of a trace's events, by index
 /// @param processNames the names that a story has given to n1, n2 and so on
 /// @param taken how many of them lie before the moment shown
-/// @param hasEarlierRun whether *Back* leads on from the start, over a *Start over*
-/// @param hasLaterRun whether *Next* leads on from the end, over a *Start over*
 public record StepList(
     List<Command> steps,
     Map<Integer, String> notes,
     List<String> processNames,
     int taken,
-    boolean isManual,
-    boolean hasEarlierRun,
-    boolean hasLaterRun) {
+    boolean isManual) {
   private static final Texts TEXTS = Texts.of(StepList.class);
   private static final Pattern NODE = Pattern.compile("\\bn([1-9]\\d{0,3})\\b");
 
-  static final StepList EMPTY =
-      new StepList(List.of(), Map.of(), List.of(), 0, false, false, false);
+  static final StepList EMPTY = new StepList(List.of(), Map.of(), List.of(), 0, false);
 
   public StepList {
     steps = List.copyOf(steps);

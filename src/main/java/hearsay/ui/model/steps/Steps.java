@@ -220,12 +220,8 @@ public final class Steps {
         run.stepsBefore(
             timeline.isLive() ? showing.snapshot().position() : timeline.place().position());
     boolean isManual = showing.snapshot().isManual();
-    boolean isFree = !lessons.isPlaying();
-    boolean hasEarlier = isFree && run.previous().isPresent();
-    boolean hasLater = isFree && !timeline.isLive() && run.following().isPresent();
     var names = showing.snapshot().environment().processNames();
-    var inputs =
-        List.of(run.steps(), run.script(), names, taken, isManual, isSecret, hasEarlier, hasLater);
+    var inputs = List.of(run.steps(), run.script(), names, taken, isManual, isSecret);
     if (!inputs.equals(listed)) {
       listed = inputs;
       var steps =
@@ -234,15 +230,8 @@ public final class Steps {
               run.script().stream().map(it -> named(it.command(), it.name())));
       list.set(
           isSecret
-              ? new StepList(List.of(), Map.of(), names, 0, isManual, false, false)
-              : new StepList(
-                  steps.toList(),
-                  notes(run.steps()),
-                  names,
-                  taken,
-                  isManual,
-                  hasEarlier,
-                  hasLater));
+              ? new StepList(List.of(), Map.of(), names, 0, isManual)
+              : new StepList(steps.toList(), notes(run.steps()), names, taken, isManual));
     }
   }
 

@@ -51,7 +51,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             SEPARATOR,
             Action.of("nodes.more", lab.choice().shape()::addOne).enabledIf(allows(Control.NODES)),
             nodes(),
-            perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::askToCrash)
+            perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::crash)
                 .enabledIf(allows(Control.CRASH)),
             perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
                 .enabledIf(allows(Control.CRASH)),

@@ -3,7 +3,6 @@ package hearsay.ui.shell.steps;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.event.Command;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.FormControls;
@@ -46,6 +45,7 @@ public final class StepStrip {
   private final Steps steps;
   private final StoryPlayer player;
   private final Lessons lessons;
+  private final Appearance appearance;
   private final Label count = new Label();
   private final Label hint = new Label();
   private final HBox chips =
@@ -68,7 +68,8 @@ public final class StepStrip {
   private final VBox strip;
   private @Nullable Label latest;
 
-  private StepStrip(Steps steps, StoryPlayer player, Lessons lessons) {
+  private StepStrip(Steps steps, StoryPlayer player, Lessons lessons, Appearance appearance) {
+    this.appearance = appearance;
     this.steps = steps;
     this.player = player;
     this.lessons = lessons;
@@ -98,13 +99,14 @@ public final class StepStrip {
     strip.setMinWidth(0);
     strip.widthProperty().subscribe((_, _) -> showCopy());
     count.fontProperty().subscribe((_, _) -> showCopy());
+    appearance.projectorProperty().subscribe((_, _) -> showCopy());
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
   /// Creates the strip, which a preset may hide except while the user types a story.
   public static Region create(
       Steps steps, StoryPlayer player, Lessons lessons, Appearance appearance) {
-    var view = new StepStrip(steps, player, lessons);
+    var view = new StepStrip(steps, player, lessons, appearance);
     var hidden = appearance.hiddenProperty();
     var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
     Visibility.bind(view.strip, isWanted.or(player.enteringProperty()));
@@ -147,22 +149,16 @@ public final class StepStrip {
   private void showCopy() {
     boolean hasRoom = strip.getWidth() >= WIDTH_FOR_COPY_EM * count.getFont().getSize();
     boolean hasSteps = !steps.listProperty().get().steps().isEmpty();
-    Visibility.set(copy, hasRoom && hasSteps && !lessons.isPlaying());
+    boolean isProjected = appearance.projectorProperty().get();
+    Visibility.set(copy, hasRoom && !isProjected && hasSteps && !lessons.isPlaying());
   }
 
   private List<Label> chips(StepList list) {
     var all = new ArrayList<Label>();
-    var startOver = StepList.label(new Command.StartOver(null));
     int first = Math.max(0, list.taken() - REACH);
     int end = Math.min(list.steps().size(), list.taken() + REACH);
-    if (list.hasEarlierRun() && first == 0) {
-      all.add(chip(startOver, true));
-    }
     for (int index = first; index < end; index++) {
       all.add(chip(list.label(index), index < list.taken()));
-    }
-    if (list.hasLaterRun() && end == list.steps().size()) {
-      all.add(chip(startOver, false));
     }
     latest = null;
     all.stream()
@@ -173,7 +169,7 @@ public final class StepStrip {
               chip.getStyleClass().add("latest");
               latest = chip;
             });
-    if (list.steps().isEmpty() && !list.hasLaterRun()) {
+    if (list.steps().isEmpty()) {
       all.add(hint);
     }
     return all;

@@ -5,51 +5,14 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Story;
-import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.narration.UpdateSummaryTest;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class LossTest {
-  private static ClusterSnapshot clicked(boolean isLogged, InjectedBug mistake) {
-    var story = Story.of(Rule.PN);
-    story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, isLogged, mistake, null));
-    return story.start("n1").start("n2").click("n1", 1).snapshot();
-  }
-
-  private static String said(ClusterSnapshot... clusters) {
-    return UpdatesAtRisk.find(Set.of("n1"), List.of(clusters)).orElseThrow().durability().text();
-  }
-
-  @Test
-  void aLogIsPromisedOnlyWhereItKeepsItsPromiseOnBothSides() {
-    var logged = clicked(true, InjectedBug.NONE);
-    var bare = clicked(false, InjectedBug.NONE);
-
-    assertThat(said(logged)).isEqualTo(LAB.text("loss.kept"));
-    assertThat(said(bare, logged)).isEqualTo(LAB.text("loss.unlogged"));
-    assertThat(said(logged, bare)).isEqualTo(LAB.text("loss.unlogged_beside"));
-    assertThat(said(clicked(true, InjectedBug.EARLY_ACK))).isEqualTo(LAB.text("loss.late"));
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"PN", "VERSIONED"})
-  void whatIsSentOutlivesACrashUnlessMoreWasCountedOrItCannotArrive(Rule rule) {
-    var story = Story.of(rule, "n1", "n2").click("n1", 1);
-    story.send("n1", "n2");
-
-    assertThat(said(story.snapshot())).isEqualTo(LAB.text("loss.sent"));
-    assertThat(said(story.click("n1", 1).snapshot())).isEqualTo(LAB.text("loss.unlogged"));
-    story.send("n1", "n2");
-    assertThat(said(story.snapshot())).isEqualTo(LAB.text("loss.sent"));
-    assertThat(said(story.cut("n1", "n2").snapshot())).isEqualTo(LAB.text("loss.unlogged"));
-  }
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})

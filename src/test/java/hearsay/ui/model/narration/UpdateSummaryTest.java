@@ -135,28 +135,16 @@ public class UpdateSummaryTest {
 
     assertThat(told(story))
         .isEqualTo(
-            LAB.text("story.passed", "n2", "n1", 1, EVENT.text("list.and", "n3, n4", "n5"), "n1")
-                + LAB.text("story.again", 1, "n3", 2));
+            LAB.text("story.passed", "n2", "n1", 1, EVENT.text("list.and", "n3, n4", "n5"), "n1"));
   }
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
-  void whoCountedIsNotOneOfThoseWhoHeardItAgain(Rule rule) {
+  void duplicateDeliveriesAreNotNarrated(Rule rule) {
     var story = Story.of(rule, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
     story.tell("n2", "n3").tell("n2", "n1").tell("n3", "n2").tell("n3", "n1");
 
-    assertThat(told(story))
-        .isEqualTo(
-            LAB.text("story.passed", "n1", "n2", 1, "n3", "n2")
-                + LAB.text("story.again", 1, "n2", 2));
-  }
-
-  @Test
-  void underAWrongMergeNobodyIsSaidToHaveHeardItJustTwice() {
-    var story = Story.mistaken(InjectedBug.ADDITION, "n1", "n2").click("n1", 1);
-
-    assertThat(told(story.tell("n1", "n2").tell("n1", "n2")))
-        .isEqualTo(LAB.text("story.told", "n1", "n2", 0));
+    assertThat(told(story)).isEqualTo(LAB.text("story.passed", "n1", "n2", 1, "n3", "n2"));
   }
 
   @Test

@@ -18,7 +18,6 @@ import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.snapshot.UpdateSet;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -178,7 +177,7 @@ final class SpreadText {
     var direct = receivedFrom(origin);
     if (direct.size() == received.size()) {
       return sentence("story.told", originName, namesUnlessAll(received), all(received))
-          .followedBy(unreachable.isEmpty() ? duplicatesText() : cutOff());
+          .followedBy(cutOff());
     }
     if (spread.isPartlyUnseen()) {
       return sentence("story.unseen", originName, namesUnlessAll(received), all(received));
@@ -201,7 +200,7 @@ final class SpreadText {
             forwarders.equals(direct) && direct.size() > 1 ? 2 : 1,
             names(later),
             names(forwarders.isEmpty() ? direct : forwarders))
-        .followedBy(unreachable.isEmpty() ? duplicatesText() : cutOff());
+        .followedBy(cutOff());
   }
 
   private UpdateSummary inProgress() {
@@ -286,21 +285,5 @@ final class SpreadText {
 
   private UpdateSummary cutOff() {
     return unreachable.isEmpty() ? UpdateSummary.NONE : sentence("story.deaf", names(unreachable));
-  }
-
-  /// Describes duplicate deliveries, which occur while the broadcast tree is forming.
-  private UpdateSummary duplicatesText() {
-    var again = new HashMap<>(spread.cost().redundantByNode());
-    again.keySet().retainAll(received);
-    // A buggy merge treats duplicates as new, so the count would be wrong.
-    if (again.isEmpty() || now.environment().bug().affectsMerge()) {
-      return UpdateSummary.NONE;
-    }
-    var times = again.values().stream().distinct().toList();
-    return sentence(
-        "story.again",
-        again.size() > 1 && again.size() == received.size() ? 0 : again.size(),
-        again.size() == 1 ? names(again.keySet()) : UpdateSummary.NONE,
-        times.size() > 1 ? 0 : times.getFirst() + 1);
   }
 }
