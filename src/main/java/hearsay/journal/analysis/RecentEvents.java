@@ -26,6 +26,7 @@ public final class RecentEvents {
   private final Deque<FrameDelivered> merges = new ArrayDeque<>();
   private final Deque<JournalEvent> reads = new ArrayDeque<>();
   private final Map<String, Long> timerStarts = new HashMap<>();
+  private final LinkChanges links = new LinkChanges();
   private long manualSinceNanos;
   private @Nullable ClientRequest request;
   private @Nullable JournalEvent nodeChange;
@@ -52,6 +53,7 @@ public final class RecentEvents {
 
   public void accept(JournalEntry entry) {
     var event = entry.event();
+    links.accept(event);
     if (changesNetwork(event)) {
       isUpdateNewer = false;
       isRequestNewer = false;
@@ -119,6 +121,7 @@ public final class RecentEvents {
   }
 
   private void updated() {
+    links.clear();
     isUpdateNewer = true;
     nodeChange = null;
   }
@@ -152,6 +155,10 @@ public final class RecentEvents {
   /// postponed by the time that it has spent in manual mode.
   public Optional<Long> timerStartNanos(String node) {
     return Optional.ofNullable(timerStarts.get(node));
+  }
+
+  public LinkChanges links() {
+    return links;
   }
 
   /// The starts and ends of the last reads, oldest first.

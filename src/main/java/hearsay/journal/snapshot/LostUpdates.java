@@ -110,7 +110,7 @@ public final class LostUpdates {
   }
 
   /// Returns the operations carried by messages in flight whose state the receiver would adopt.
-  static OperationSet carried(
+  private static OperationSet carried(
       Lineages lineages, Collection<NodeSnapshot> nodes, Collection<InFlightMessage> flights) {
     var receivers = new HashMap<String, NodeSnapshot>();
     nodes.forEach(node -> receivers.put(node.name(), node));

@@ -28,6 +28,7 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.narration.ExternalReports;
+import hearsay.ui.model.narration.FirstHints;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
@@ -107,6 +108,7 @@ public final class LabViewModel implements AutoCloseable {
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
   private final StatusFollower story;
+  private final FirstHints hints;
   private final ObservableMap<String, double[]> positions = FXCollections.observableHashMap();
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
@@ -143,6 +145,7 @@ public final class LabViewModel implements AutoCloseable {
     rate = new PulseRate(messages, System.nanoTime());
     appearance = new Appearance(settings);
     activity = new UserActivity(settings.activity());
+    hints = new FirstHints(activity.followedHints());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     panes = new PaneChoice(settings, appearance.levelProperty());
     links = new LinkCommands(gate, captions);
@@ -198,6 +201,12 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void followLessons() {
+    story.setOnStatus(
+        (input, status) ->
+            hints.accept(
+                input,
+                status,
+                !storyPlayer.ownsRun() && !lessons.isHidden() && lessonOwner.equals(this)));
     lessons.viewProperty().subscribe(this::followLesson);
     // Not only on a change, because the pane of a hidden lesson stays closed when the lesson ends.
     lessons.viewProperty().subscribe(() -> question.follow(lessons));
@@ -411,6 +420,10 @@ public final class LabViewModel implements AutoCloseable {
   /// The request to show at each node, by node name.
   public ObservableValue<Map<String, Badge>> badges() {
     return verdict.badgesProperty();
+  }
+
+  public FirstHints hints() {
+    return hints;
   }
 
   public StatusFollower story() {

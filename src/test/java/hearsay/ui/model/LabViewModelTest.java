@@ -75,8 +75,7 @@ class LabViewModelTest {
 
     assertThat(isSevered(LINK)).isTrue();
     assertThat(isSevered(LINK.reversed())).isTrue();
-    assertThat(lab.caption())
-        .isEqualTo(new Caption(LAB.text("links.cut", "n1–n2"), new Caption.Nothing()));
+    assertThat(lab.caption()).isEqualTo(Caption.NONE);
     assertThat(viewModel.links().somethingToHealProperty().get()).isTrue();
 
     viewModel.links().toggle(LINK);
@@ -100,7 +99,7 @@ class LabViewModelTest {
   void aKnifesCutIsOneStepToUndo() {
     viewModel.links().cut(Set.of(LINK, new Link("n1", "n3")));
     lab.pulse();
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("links.cut", "n1–n2, n1–n3"));
+    assertThat(lab.now().cutLinks()).contains(LINK, new Link("n1", "n3"));
 
     viewModel.steps().back();
     lab.pulse();

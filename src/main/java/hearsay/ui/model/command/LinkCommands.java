@@ -134,13 +134,8 @@ public final class LinkCommands {
     change(
         TEXTS.get("links.changing", link.toString()),
         cluster -> isSevered(cluster, link),
-        sides ->
-            take(sides, new Step.Heal(Set.of(link)), TEXTS.get("links.healed", link.toString())),
-        sides ->
-            take(
-                sides,
-                new Step.Cut(Set.of(link)),
-                TEXTS.get("links.cut.one_way", link.toString())));
+        sides -> take(sides, new Step.Heal(Set.of(link))),
+        sides -> take(sides, new Step.Cut(Set.of(link))));
   }
 
   private void change(
@@ -207,13 +202,20 @@ public final class LinkCommands {
         TEXTS.get("links.healing"),
         sides ->
             sides.all().stream().anyMatch(side -> hasFaults(side.journal().latest()))
-                ? take(sides, new Step.Heal(Set.of()), TEXTS.get("links.healed.all"))
+                ? take(sides, new Step.Heal(Set.of()))
                 : "");
   }
 
-  /// Runs a link change and shows the caption that it returns.
+  /// Runs a link change and shows the caption that it returns. A cut or a heal has none, because
+  /// the message bar reports it from the journal.
   private void act(CommandGate gate, String words, Action<String> change) {
-    gate.act(words + " …", change, captions::showText);
+    gate.act(
+        words + " …",
+        change,
+        caption -> {
+          captions.withdrawOutdated();
+          captions.showText(caption);
+        });
   }
 
   public void onFrame(ShownMoment showing) {
@@ -236,16 +238,14 @@ public final class LinkCommands {
 
   // The methods below run on the command thread, where they see the previous command's effect.
 
-  private static String take(StepTargets sides, Step step, String caption) throws IOException {
+  private static String take(StepTargets sides, Step step) throws IOException {
     sides.take(step);
-    return titled(caption, sides);
+    return "";
   }
 
   private static String cut(StepTargets sides, Set<Link> links) throws IOException {
     var present = bothWays(sides, links);
-    return present.isEmpty()
-        ? TEXTS.get("links.nothing")
-        : take(sides, new Step.Cut(present), TEXTS.get("links.cut", NodeNames.list(names(links))));
+    return present.isEmpty() ? TEXTS.get("links.nothing") : take(sides, new Step.Cut(present));
   }
 
   private static String sever(StepTargets sides, Cut cut) throws IOException {
@@ -254,7 +254,7 @@ public final class LinkCommands {
       return TEXTS.get("links.nothing");
     }
     sides.takeEach(side -> cut.among(links(side)).step());
-    return titled(cut.caption(), sides);
+    return "";
   }
 
   private static String titled(String caption, StepTargets sides) {
@@ -265,10 +265,7 @@ public final class LinkCommands {
 
   private static String heal(StepTargets sides, Collection<Link> links) throws IOException {
     var present = bothWays(sides, links);
-    return present.isEmpty()
-        ? ""
-        : take(
-            sides, new Step.Heal(present), TEXTS.get("links.healed", NodeNames.list(names(links))));
+    return present.isEmpty() ? "" : take(sides, new Step.Heal(present));
   }
 
   private static Set<Link> bothWays(StepTargets sides, Collection<Link> links) {
@@ -291,9 +288,5 @@ public final class LinkCommands {
   private static boolean hasFaults(ClusterSnapshot snapshot) {
     return snapshot.links().values().stream()
         .anyMatch(link -> !link.faults().equals(LinkFaults.NONE));
-  }
-
-  private static Set<String> names(Collection<Link> links) {
-    return links.stream().map(NodeNames::undirected).collect(Collectors.toUnmodifiableSet());
   }
 }

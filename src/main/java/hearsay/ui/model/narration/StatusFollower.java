@@ -15,6 +15,7 @@ import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -28,6 +29,7 @@ public final class StatusFollower {
       new ReadOnlyObjectWrapper<>(UpdateSummary.NONE);
   private final ReadOnlyObjectWrapper<CostText> cost = new ReadOnlyObjectWrapper<>(CostText.NONE);
   private final ArrivalNarrator arrivals;
+  private BiConsumer<StatusInput, Status> listener = (_, _) -> {};
   private LatestUpdates updates = new LatestUpdates();
   private RecentEvents recent = new RecentEvents();
   private List<Spread> spreads = List.of();
@@ -60,6 +62,11 @@ public final class StatusFollower {
   /// The cost of spreading the latest update; empty until the update has reached all nodes.
   public ReadOnlyObjectProperty<CostText> costProperty() {
     return cost.getReadOnlyProperty();
+  }
+
+  /// Sets the listener that is told of each new status and its input.
+  public void setOnStatus(BiConsumer<StatusInput, Status> listener) {
+    this.listener = listener;
   }
 
   /// Forgets the lesson questions, whose positions refer to the previous cluster's journal.
@@ -103,6 +110,7 @@ public final class StatusFollower {
               askedAt,
               audience);
       status = StatusRules.apply(last);
+      listener.accept(last, status);
       setIfChanged(
           text,
           status

@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static hearsay.ui.model.narration.claim.Claim.when;
 
+import hearsay.journal.analysis.LinkChanges;
 import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.ClientRequest;
@@ -16,6 +17,7 @@ import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.ClusterClaim.NoQuorum;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.counter.Convergence;
@@ -49,6 +51,8 @@ final class StatusRules {
   private final Optional<ClusterClaim.Down> down;
   private final Optional<ManualStep> step;
   private final Optional<ManualNarrator> manual;
+  private final Optional<LinkClaim> links;
+  private final boolean hasArrival;
 
   private StatusRules(StatusInput situation, Map<String, Badge> badges) {
     this.badges = badges;
@@ -60,6 +64,8 @@ final class StatusRules {
     down = situation.down();
     step = situation.step();
     manual = step.map(it -> new ManualNarrator(it, situation, data));
+    hasArrival = situation.arrival().isPresent();
+    links = recent.links().latest(now).map(it -> LinkClaim.of(it, now));
   }
 
   static Status apply(StatusInput situation) {
@@ -123,6 +129,9 @@ final class StatusRules {
     var counts = new ClusterClaim.Counts(now.requests().outcomes(), now.requests().pending());
     if (!counts.text().isEmpty()) {
       totals.add(counts);
+    }
+    if (chosen.getKey() != Topic.LINK_CHANGE) {
+      links.map(LinkClaim::brief).ifPresent(totals::add);
     }
     return new Status(
         headline,
@@ -189,11 +198,14 @@ final class StatusRules {
       case BOOKMARK_EDITOR, PROMPT, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
       case STEP_EFFECT -> manual.map(it -> it.line(headline));
       case MERGE_AFTER_HEAL ->
-          isHealed && !recent.isRequestNewer() ? data.claim(Topic.MERGE) : Optional.empty();
+          isHealed && !recent.isRequestNewer() && linkChange(headline).isEmpty()
+              ? data.claim(Topic.MERGE)
+              : Optional.empty();
       case REQUEST -> request(headline);
 
       case TOPOLOGY_LIMIT -> headline instanceof NoQuorum it ? topologyLimit(it) : Optional.empty();
 
+      case LINK_CHANGE -> linkChange(headline);
       case SPREAD -> now.isManual() ? Optional.empty() : data.claim(topic);
       case NODE_CHANGE -> data.claim(topic).or(this::crash);
       case RECONNECTED ->
@@ -204,6 +216,42 @@ final class StatusRules {
       case INTRODUCTION -> data.claim(topic).filter(_ -> isUntouched() && kind == Kind.CONVERGED);
       case SETUP, DELIVERY, IGNORED_UPDATE, LOSS -> Optional.empty();
     };
+  }
+
+  /// A change of links takes the line unless something more important needs explaining. It then
+  /// stands among the totals.
+  private Optional<Claim> linkChange(Claim headline) {
+    return links
+        .filter(it -> !needsExplanation(headline) && !yieldsToMerge(it))
+        .filter(_ -> claim(Topic.SPREAD, headline).isEmpty())
+        .map(
+            it ->
+                claim(Topic.RECONNECTED, headline)
+                    .filter(_ -> isHeal(it))
+                    .map(it::followedBy)
+                    .orElse(it));
+  }
+
+  private static boolean needsExplanation(Claim headline) {
+    return switch (headline.kind()) {
+      case CONVERGED, IN_PROGRESS, AWAITING_USER, INVITATION, REMARK -> false;
+      case PARTITIONED -> headline instanceof NoQuorum;
+      case AGREED, BUFFERING, REDUNDANT, UNAVAILABLE, WRONG_RESULT, DIVERGED, ANOMALY -> true;
+    };
+  }
+
+  /// The merge of two sides matters more, and so does the outcome under any rule but the built-in
+  /// counters. The deliveries of an update that is still spreading do not.
+  private boolean yieldsToMerge(LinkClaim change) {
+    var joinsSides = isHeal(change) && (now.partitionMerge() != null || change.isPartitioned());
+    var isOutcome = !now.rule().isStateBasedCounter() && kind != Kind.IN_PROGRESS;
+    return (joinsSides || isOutcome)
+        && (recent.links().isMergeNewer() || hasArrival)
+        && data.claim(Topic.MERGE).isPresent();
+  }
+
+  private static boolean isHeal(LinkClaim claim) {
+    return claim.change().effect() == LinkChanges.Effect.OPENED;
   }
 
   /// During manual delivery, a result stays until the next step, however soon or late that comes.

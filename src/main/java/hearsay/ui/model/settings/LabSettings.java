@@ -204,18 +204,22 @@ public record LabSettings(
   /// @param lessonScores newest first. Windows that were open together may each have added a score
   ///   for the same lesson.
   /// @param solvedProblems the IDs of the practice problems that were solved without help
+  /// @param followedHints the IDs of the hints for new users that have ended
   public record Activity(
       List<String> recentFiles,
       List<String> completedLessons,
       List<LessonScore> lessonScores,
-      List<String> solvedProblems) {
-    public static final Activity NONE = new Activity(List.of(), List.of(), List.of(), List.of());
+      List<String> solvedProblems,
+      List<String> followedHints) {
+    public static final Activity NONE =
+        new Activity(List.of(), List.of(), List.of(), List.of(), List.of());
 
     public Activity {
       recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();
       completedLessons = completedLessons.stream().filter(Objects::nonNull).toList();
       lessonScores = lessonScores.stream().filter(Objects::nonNull).toList();
       solvedProblems = solvedProblems.stream().filter(Objects::nonNull).toList();
+      followedHints = followedHints.stream().filter(Objects::nonNull).toList();
     }
   }
 

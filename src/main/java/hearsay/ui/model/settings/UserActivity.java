@@ -13,8 +13,8 @@ import javafx.collections.ObservableList;
 import javafx.collections.ObservableMap;
 import javafx.collections.ObservableSet;
 
-/// The recent files and the results of lessons and practice, which are saved between launches.
-/// Application thread only.
+/// The recent files, the hints followed and the results of lessons and practice, which are saved
+/// between launches. Application thread only.
 public final class UserActivity {
   static final int MAX_RECENT_FILES = 8;
 
@@ -26,6 +26,9 @@ public final class UserActivity {
   private final ObservableSet<String> solvedProblems =
       FXCollections.observableSet(new TreeSet<String>());
 
+  private final ObservableSet<String> followedHints =
+      FXCollections.observableSet(new TreeSet<String>());
+
   public UserActivity(LabSettings.Activity saved) {
     saved.recentFiles().reversed().stream()
         .flatMap(UserActivity::parse)
@@ -33,6 +36,7 @@ public final class UserActivity {
     completedLessons.addAll(saved.completedLessons());
     saved.lessonScores().reversed().forEach(this::addScore);
     solvedProblems.addAll(saved.solvedProblems());
+    followedHints.addAll(saved.followedHints());
   }
 
   /// Skips a path that is invalid here, as in settings copied from another operating system.
@@ -83,8 +87,13 @@ public final class UserActivity {
     return solvedProblems;
   }
 
+  /// The modifiable set of the IDs of the hints for new users that have ended.
+  public ObservableSet<String> followedHints() {
+    return followedHints;
+  }
+
   public Stream<Observable> savedProperties() {
-    return Stream.of(recentFiles, completedLessons, scores, solvedProblems);
+    return Stream.of(recentFiles, completedLessons, scores, solvedProblems, followedHints);
   }
 
   public LabSettings.Activity toSettings() {
@@ -92,6 +101,7 @@ public final class UserActivity {
         recentFiles.stream().map(Path::toString).toList(),
         completedLessons.stream().toList(),
         List.copyOf(scores.values()),
-        solvedProblems.stream().toList());
+        solvedProblems.stream().toList(),
+        followedHints.stream().toList());
   }
 }

@@ -69,6 +69,7 @@ public final class VerdictController {
   @FXML private HBox messages;
   @FXML private Label detail;
   @FXML private Label captionText;
+  @FXML private Label firstHint;
   @FXML private Button captionAction;
   @FXML private Button dismiss;
   @FXML private Button fire;
@@ -98,6 +99,11 @@ public final class VerdictController {
             viewModel.captions().currentProperty(),
             viewModel.verdict().lineTopicProperty(),
             viewModel.verdict().restartProperty(),
+            viewModel.verdict().comparedProperty(),
+            viewModel.hints().dueProperty(),
+            viewModel.appearance().projectorProperty(),
+            viewModel.appearance().stageProperty(),
+            viewModel.appearance().hiddenProperty(),
             viewModel.verdict().hiddenProperty(),
             bookmarks.shownProperty(),
             bookmarks.editingProperty())
@@ -214,6 +220,8 @@ public final class VerdictController {
     var action = new Caption("", action(occupant)).actionText();
     captionAction.setText(notice.filter(Notice::hasAction).map(Notice::remedy).orElse(action));
     dismiss.setText(TEXTS.get("dismiss", Math.max(0, viewModel.notices().shown().size() - 1)));
+    firstHint.setText(occupant == statusTopic() ? hintText() : "");
+    Visibility.set(firstHint, !firstHint.getText().isEmpty());
     Visibility.set(detail, occupant == statusTopic());
     Visibility.set(captionText, occupant == Topic.CAPTION || notice.isPresent());
     Visibility.set(captionAction, !captionAction.getText().isEmpty());
@@ -221,6 +229,23 @@ public final class VerdictController {
     Visibility.set(fire, occupant == Topic.QUEUED_UPDATES);
     Visibility.set(note, occupant == Topic.BOOKMARK || occupant == Topic.BOOKMARK_EDITOR);
     why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROMPT);
+  }
+
+  /// A hint needs the graph and the whole toolbar, and is not meant for a class.
+  private String hintText() {
+    var appearance = viewModel.appearance();
+    var isWanted =
+        appearance.stageProperty().get().hasGraph()
+            && appearance.hiddenProperty().get().isEmpty()
+            && !appearance.projectorProperty().get()
+            && !viewModel.verdict().comparedProperty().get();
+    return viewModel
+        .hints()
+        .dueProperty()
+        .get()
+        .filter(_ -> isWanted)
+        .map(Object::toString)
+        .orElse("");
   }
 
   private Caption.Action action(Topic occupant) {

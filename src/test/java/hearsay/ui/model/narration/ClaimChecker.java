@@ -15,6 +15,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.cart.CartClaim;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.claim.VerdictText.Tone;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.counter.CounterClaim;
@@ -88,6 +89,7 @@ final class ClaimChecker {
               switch (claim) {
                 case ClusterClaim it -> check(it, status, now);
                 case CounterClaim it -> check(it, status, now);
+                case LinkClaim it -> check(it, now);
                 case ManualClaim it -> throw new AssertionError("not manual: " + it);
                 case CartClaim it -> throw new AssertionError("not a cart: " + it);
                 case OperationClaim it -> throw new AssertionError("sends states: " + it);
@@ -111,6 +113,18 @@ final class ClaimChecker {
     if (isFinished) {
       assertThat(last.position()).isGreaterThan(Math.max(networkChangedAt, levelChangedAt));
     }
+  }
+
+  private static void check(LinkClaim claim, ClusterSnapshot now) {
+    assertThat(claim.change().links())
+        .map(link -> now.link(link).orElseThrow())
+        .allMatch(
+            link ->
+                switch (claim.change().effect()) {
+                  case CLOSED -> link.faults().isSevered() && link.openSockets() == 0;
+                  case OPENED -> !link.faults().isSevered() && link.openSockets() > 0;
+                  case ADDED_CUT -> link.faults().isSevered();
+                });
   }
 
   private void checkGreen(Status status, ClusterSnapshot now) {

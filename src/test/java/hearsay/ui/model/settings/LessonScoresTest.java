@@ -51,7 +51,11 @@ class LessonScoresTest {
     assertThat(activity.toSettings())
         .isEqualTo(
             new Activity(
-                List.of(), List.of("a", "b"), List.of(new LessonScore("b", 2, 2)), List.of()));
+                List.of(),
+                List.of("a", "b"),
+                List.of(new LessonScore("b", 2, 2)),
+                List.of(),
+                List.of()));
   }
 
   @Test

@@ -1,0 +1,136 @@
+package hearsay.ui.model.narration;
+
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.claim.StatusInput;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/// Leads a new user from the first convergence to a healed partition. A hint ends for good once the
+/// user has done what it asks, in whatever order. Application thread only.
+public final class FirstHints {
+  private static final Texts TEXTS = Texts.of(FirstHints.class);
+
+  /// The largest cluster whose links and buttons are all easy to click.
+  private static final int MAX_NODES = 12;
+
+  /// The settings file stores the lower-case names.
+  private enum Hint {
+    CUT,
+    DETOUR,
+    PARTITION,
+    DIVERGE,
+    HEAL;
+
+    final String id = name().toLowerCase(Locale.ROOT);
+  }
+
+  private final Set<String> followed;
+  private final ReadOnlyObjectWrapper<Optional<Phrase>> due =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+
+  /// @param followed the IDs of the hints that have ended, to which this object adds
+  public FirstHints(Set<String> followed) {
+    this.followed = followed;
+  }
+
+  public ReadOnlyObjectProperty<Optional<Phrase>> dueProperty() {
+    return due.getReadOnlyProperty();
+  }
+
+  /// Follows a new status.
+  ///
+  /// @param isOwnRun whether the steps are the user's own, and not those of a story or a lesson
+  public void accept(StatusInput situation, Status status, boolean isOwnRun) {
+    var now = situation.now();
+    var isOver = isFollowed(Hint.CUT) && isFollowed(Hint.HEAL);
+    var hint = Optional.<Phrase>empty();
+    if (!isOver && isOwnRun && situation.audience().isFree() && now.nodes().size() <= MAX_NODES) {
+      noteProgress(situation);
+      if (isPlainCounter(now)) {
+        hint = next(now, status.headline().kind());
+      }
+    }
+    StatusFollower.setIfChanged(due, hint);
+  }
+
+  private void noteProgress(StatusInput situation) {
+    var now = situation.now();
+    long cuts = now.cutLinks().stream().map(Link::undirected).distinct().count();
+    var isSplit = now.groups().size() > 1;
+    endIf(Hint.CUT, cuts == 1 || (cuts > 1 && !isSplit));
+    endIf(Hint.DETOUR, cuts > 0 && (isSplit || situation.recent().isUpdateNewer()));
+    endIf(Hint.PARTITION, cuts > 0 && isSplit);
+    endIf(Hint.DIVERGE, cuts > 0 && isSplit && !now.isAgreed() && isAtRest(now));
+    endIf(Hint.HEAL, isFollowed(Hint.DIVERGE) && !isSplit && now.partitionMerge() != null);
+  }
+
+  /// Whether the cluster would behave as the hints promise.
+  private static boolean isPlainCounter(ClusterSnapshot now) {
+    return now.rule().isStateBasedCounter()
+        && now.consistency().isEventual()
+        && now.environment().bug() == InjectedBug.NONE
+        && !now.isManual()
+        && !now.links().isEmpty()
+        && now.nodes().values().stream().allMatch(NodeSnapshot::isRunning);
+  }
+
+  private Optional<Phrase> next(ClusterSnapshot now, Kind kind) {
+    var cutEnd = now.cutLinks().stream().map(Link::from).min(NodeNames.ORDER);
+    if (kind == Kind.PARTITIONED && cutEnd.isPresent() && isAtRest(now)) {
+      // In a one-way partition, only an update on the receiving side stays there.
+      var side =
+          Collections.max(now.groups(), Comparator.comparingInt(it -> it.reachableFrom().size()));
+      return offer(Hint.DIVERGE, Collections.min(side.members(), NodeNames.ORDER))
+          .or(() -> offer(Hint.HEAL));
+    }
+    return kind != Kind.CONVERGED
+        ? Optional.empty()
+        : offer(Hint.CUT)
+            .or(() -> cutEnd.flatMap(node -> offer(Hint.DETOUR, node)))
+            .or(() -> offer(Hint.PARTITION));
+  }
+
+  /// Whether the updates have spread as far as the partition lets them.
+  private static boolean isAtRest(ClusterSnapshot now) {
+    return now.groups().stream().allMatch(side -> isAgreed(side, now))
+        && now.flights().values().stream().noneMatch(now::wouldChangeReceiver);
+  }
+
+  private static boolean isAgreed(Group side, ClusterSnapshot now) {
+    return side.members().stream()
+            .flatMap(name -> now.node(name).stream())
+            .map(NodeSnapshot::shownHash)
+            .distinct()
+            .count()
+        == 1;
+  }
+
+  private Optional<Phrase> offer(Hint hint, Object... arguments) {
+    return isFollowed(hint)
+        ? Optional.empty()
+        : Optional.of(TEXTS.phrase("invite." + hint.id, arguments));
+  }
+
+  private boolean isFollowed(Hint hint) {
+    return followed.contains(hint.id);
+  }
+
+  private void endIf(Hint hint, boolean isDone) {
+    if (isDone) {
+      followed.add(hint.id);
+    }
+  }
+}
