@@ -81,6 +81,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Appearance appearance;
   private final UserActivity activity;
   private final PaneChoice panes;
+  private final InspectorOpener inspector;
   private final Sessions sessions;
   private final Captions captions = new Captions();
   private final Notices notices = new Notices();
@@ -151,7 +152,7 @@ public final class LabViewModel implements AutoCloseable {
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
-    pace = new PaceControl(gate, captions, running.settings().hopNanos());
+    pace = new PaceControl(gate, captions, running.settings().hopNanos(), timeline.speedProperty());
     twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
     var savedRule = settings.start().cluster().rule();
     choice =
@@ -194,10 +195,11 @@ public final class LabViewModel implements AutoCloseable {
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     loaded = settings;
+    var compared = twin.shownProperty().map(LabViewModel::selection);
+    inspector = new InspectorOpener(panes, appearance, question, selection, compared);
     followLessons();
     new PracticePlayback(this);
     announceLessonsAndRules();
-    openInspectorOnSelection();
   }
 
   private void followLessons() {
@@ -220,19 +222,6 @@ public final class LabViewModel implements AutoCloseable {
     lessons.practice().attemptProperty().subscribe((_, now) -> announcer.announce(now));
     lessons.practice().markingProperty().subscribe((_, now) -> announcer.announce(now));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
-  }
-
-  private void openInspectorOnSelection() {
-    var inspector = new InspectorOpener(panes, appearance, question);
-    inspector.serve(selection);
-    twin.shownProperty()
-        .map(LabViewModel::selection)
-        .subscribe(
-            other -> {
-              if (other != null) {
-                inspector.serve(other);
-              }
-            });
   }
 
   private void resetWindow() {
@@ -323,6 +312,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public PaneChoice panes() {
     return panes;
+  }
+
+  public InspectorOpener inspector() {
+    return inspector;
   }
 
   public Sessions sessions() {

@@ -352,12 +352,14 @@ public final class Twin implements Comparison, AutoCloseable {
     }
     var place = timeline.place();
     var to = counterpart(place, showing.wallNanos() / 1_000_000).orElseThrow();
-    if (timeline.isPlayingStep()) {
+    beside.speedProperty().set(timeline.speedProperty().get());
+    if (timeline.isPlayingStep() || timeline.isStepPaused()) {
       int taken = to.run().stepsBefore(to.position());
       if (showing.isJump() && taken > 0) {
         beside.show(to);
         beside.playStep(taken - 1);
       }
+      beside.setStepPaused(timeline.isStepPaused());
       return;
     }
     beside.playback().setHoldTime(showing.wallNanos());
@@ -375,7 +377,7 @@ public final class Twin implements Comparison, AutoCloseable {
         || (to.position() < at.position() && (showing.isJump() || !isPlaying))) {
       beside.seek(to.position());
     }
-    beside.speedProperty().set(timeline.speedProperty().get());
+
     if (isPlaying && !beside.isAtEnd()) {
       beside.play();
     } else {

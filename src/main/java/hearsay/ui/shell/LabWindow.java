@@ -104,7 +104,7 @@ public final class LabWindow {
     new LabKeys(viewModel, panels, graph, actions, pen, strip, stage).install(scene);
     pen.install(scene);
     files.acceptDrops(scene, panels.dropHoveredProperty());
-    FocusGuard.install(scene, pictures);
+    FocusGuard.install(scene, pictures, panels);
     var secondClick = new DoubleClickGuard(System::nanoTime);
     secondClick.protect(scene.lookup("#room"));
     secondClick.watchMenu(scene.lookup(".partition-panel"));

@@ -170,6 +170,6 @@ final class TimeBar extends FoldingBar {
     if (speed == Playback.ONE_BY_ONE) {
       return TEXTS.get("speed.changes");
     }
-    return speed < 1 ? "¼×" : "%.0f×".formatted(speed);
+    return TEXTS.get("speed.factor", speed);
   }
 }

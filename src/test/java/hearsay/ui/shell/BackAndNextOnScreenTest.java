@@ -55,6 +55,18 @@ class BackAndNextOnScreenTest {
   }
 
   @Test
+  void theProjectorShowsOnlyTheStepsAndTheFrameOfHistory() {
+    increment(2);
+    push(KeyCode.PAGE_UP);
+    lab.until(() -> lab.isShown("#pastBanner") && lab.isShown("#storyCopy"));
+
+    push(KeyCode.P);
+
+    lab.until(() -> !lab.isShown("#pastBanner") && !lab.isShown("#storyCopy"));
+    assertThat(lab.onFx(() -> lab.isShown(".past-frame"))).isTrue();
+  }
+
+  @Test
   void keysWorkFromTheNotesWindow() {
     increment(2);
     push(KeyCode.N);

@@ -76,13 +76,14 @@ class NavigationTest {
   }
 
   @Test
-  void historyStaysAtTheLectureLevelAndDisablesOnlyTheControlsOfTime() {
+  void historyStaysAtTheLectureLevelAndKeepsItsControls() {
     lab.click("#concurrent");
     lab.until(() -> lab.values().stream().allMatch(value -> value == 2));
 
     lab.robot().type(KeyCode.HOME);
 
-    lab.until(() -> lab.node("#pause").isDisabled());
+    lab.until(
+        () -> lab.text("#pause").equals(SHELL.text("play")) && !lab.node("#pause").isDisabled());
     assertThat(lab.onFx(() -> lab.node("#concurrent").isDisabled())).isFalse();
     assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     lab.run(

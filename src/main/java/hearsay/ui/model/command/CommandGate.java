@@ -192,13 +192,23 @@ public final class CommandGate {
 
   /// Submits a command whose result appears only in the journal.
   void command(String words, Consumer<Engine> command) {
-    command(
-        words,
-        cluster -> {
-          command.accept(cluster);
-          return cluster;
-        },
-        cluster -> {});
+    if (isOpenNow()) {
+      configure(words, command);
+    }
+  }
+
+  /// Changes a setting of the running cluster, if there is one, even while history is shown.
+  void configure(String words, Consumer<Engine> change) {
+    if (running.find().isPresent()) {
+      running.command(
+          words,
+          cluster -> {
+            change.accept(cluster);
+            return cluster;
+          },
+          _ -> {},
+          captions::showText);
+    }
   }
 
   /// Shows a failure that came after its command had returned. Any thread may call this method.

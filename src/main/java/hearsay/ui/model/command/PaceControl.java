@@ -27,13 +27,25 @@ public final class PaceControl {
   private final DoubleProperty position = new SimpleDoubleProperty();
   private final LocalizedProperty text = new LocalizedProperty();
   private final ReadOnlyBooleanWrapper paused = new ReadOnlyBooleanWrapper();
+  private final DoubleProperty replaySpeed;
   private long hopNanos;
   private long shownNanos = -1;
+
+  /// The delay at the past moment shown; 0 in the live view.
+  private long recordedNanos;
+
+  /// Whether the user has chosen a delay in history. Replays then run at the chosen delay, until
+  /// the user chooses a speed on the timeline.
+  private boolean pacesReplays;
 
   /// Whether the slider is being moved programmatically. Such a move must not issue a command.
   private boolean isFollowing;
 
-  public PaceControl(CommandGate gate, Captions captions, long hopNanos) {
+  /// @param replaySpeed the speed of history as a multiple of real time
+  public PaceControl(
+      CommandGate gate, Captions captions, long hopNanos, DoubleProperty replaySpeed) {
+    this.replaySpeed = replaySpeed;
+    replaySpeed.subscribe(speed -> pacesReplays &= speed.doubleValue() == chosenSpeed());
     this.gate = gate;
     this.captions = captions;
     this.hopNanos = hopNanos;
@@ -101,6 +113,10 @@ public final class PaceControl {
   }
 
   public void clusterChanged(long present) {
+    if (pacesReplays) {
+      pacesReplays = false;
+      replaySpeed.set(1);
+    }
     hopNanos = present;
     show(present);
   }
@@ -109,9 +125,20 @@ public final class PaceControl {
     paused.set(snapshot.isPaused());
   }
 
-  /// Shows the message delay that applied at the displayed time.
+  /// Shows the message delay at which the displayed time runs.
   public void shown(ShownMoment showing) {
-    show(showing.isLive() ? hopNanos : showing.snapshot().hopNanos());
+    recordedNanos = showing.isLive() ? 0 : showing.snapshot().hopNanos();
+    var isPaced = pacesReplays && recordedNanos > 0;
+    if (pacesReplays) {
+      replaySpeed.set(chosenSpeed());
+    }
+    show(showing.isLive() || isPaced ? hopNanos : recordedNanos);
+  }
+
+  private double chosenSpeed() {
+    return recordedNanos == 0
+        ? 1
+        : (double) recordedNanos / Math.max(hopNanos, PaceScale.QUICKEST_DELAY_NANOS);
   }
 
   private void show(long nanos) {
@@ -134,11 +161,12 @@ public final class PaceControl {
   }
 
   private void change(long wanted) {
+    pacesReplays |= recordedNanos > 0;
     if (wanted != hopNanos) {
       hopNanos = wanted;
       show(wanted);
       if (gate.can(Capability.TIME)) {
-        gate.command(
+        gate.configure(
             TEXTS.get("pace.changing"), cluster -> cluster.asCluster().time().setHopNanos(wanted));
       }
     }

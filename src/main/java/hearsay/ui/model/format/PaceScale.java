@@ -17,7 +17,7 @@ public final class PaceScale {
   public static final long SLOWEST_NANOS = 5_000_000_000L;
 
   /// The shortest delay at which a message visibly moves.
-  private static final long QUICKEST_DELAY_NANOS = 20_000_000L;
+  public static final long QUICKEST_DELAY_NANOS = 20_000_000L;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final double REAL_TIME_END = 0.06;

@@ -61,6 +61,9 @@ public final class Timeline {
   /// The step that *Next* is playing.
   private @Nullable StepPlayback step;
 
+  /// The step that was being played when the user paused.
+  private @Nullable StepPlayback pausedStep;
+
   /// Whether the next jump shows no fade animation, which would stay frozen.
   private boolean isStill;
 
@@ -248,11 +251,27 @@ public final class Timeline {
 
   private void play(StepPlayback next) {
     step = next;
+    pausedStep = null;
     playing.set(true);
   }
 
   public boolean isPlayingStep() {
     return step != null;
+  }
+
+  public boolean isStepPaused() {
+    return pausedStep != null;
+  }
+
+  /// Pauses or resumes the step that *Next* has begun, if any.
+  public void setStepPaused(boolean isPaused) {
+    var current = step;
+    if (isPaused && current != null) {
+      stopPlaying();
+      pausedStep = current;
+    } else if (!isPaused && pausedStep != null) {
+      play(pausedStep);
+    }
   }
 
   /// Skips to where the step that is being played leads.
@@ -307,12 +326,15 @@ public final class Timeline {
   }
 
   public void stopPlaying() {
+    pausedStep = null;
     step = null;
     playing.set(false);
   }
 
   public void togglePlaying() {
-    if (playing.get()) {
+    if (isPlayingStep() || isStepPaused()) {
+      setStepPaused(isPlayingStep());
+    } else if (playing.get()) {
       stopPlaying();
     } else {
       play();

@@ -1,6 +1,9 @@
 package hearsay.ui.shell.keys;
 
 import hearsay.ui.control.Visibility;
+import hearsay.ui.shell.help.CommandPalette;
+import hearsay.ui.shell.help.HelpController;
+import hearsay.ui.shell.help.Overlays;
 import java.util.stream.Stream;
 import javafx.event.Event;
 import javafx.scene.Node;
@@ -15,18 +18,20 @@ import org.jspecify.annotations.Nullable;
 
 /// A guard that moves the keyboard focus back to the graph. When a clicked button becomes disabled,
 /// JavaFX focuses the next button. Without this guard, pressing Enter after clicking "Heal all"
-/// could activate "Start over".
+/// could activate "Start over". It also keeps the keys away from whatever an overlay covers.
 public final class FocusGuard {
   private final Scene scene;
   private final Node graph;
+  private final Overlays overlays;
 
-  private FocusGuard(Scene scene, Node graph) {
+  private FocusGuard(Scene scene, Node graph, Overlays overlays) {
+    this.overlays = overlays;
     this.scene = scene;
     this.graph = graph;
   }
 
-  public static void install(Scene scene, Node graph) {
-    var home = new FocusGuard(scene, graph);
+  public static void install(Scene scene, Node graph, Overlays overlays) {
+    var home = new FocusGuard(scene, graph, overlays);
     scene.focusOwnerProperty().addListener((property, before, now) -> home.moved(before, now));
     // Use filters, because controls consume their mouse events.
     scene.addEventFilter(MouseEvent.MOUSE_CLICKED, home::clicked);
@@ -38,10 +43,30 @@ public final class FocusGuard {
   /// focused control is disabled or hidden.
   private void moved(@Nullable Node before, @Nullable Node now) {
     if (now != null
+        && !keepInOverlay(before, now)
         && !managesOwnFocus(now)
         && (before == null || before.isDisabled() || !Visibility.isShowing(before))) {
       graph.requestFocus();
     }
+  }
+
+  /// Returns whether an overlay has the focus. The help sheet takes it back, and the Partition menu
+  /// closes when it loses it.
+  private boolean keepInOverlay(@Nullable Node before, Node now) {
+    if (overlays.helpShownProperty().get()) {
+      if (!isWithin(now, scene.lookup(".help-veil"))) {
+        scene
+            .lookup(HelpController.isKeyButton(before) ? "#helpQuery" : ".help-veil #sheet")
+            .requestFocus();
+      }
+      return true;
+    }
+    var menu = overlays.partitionShownProperty();
+    // A click on the menu's own button closes it on release.
+    if (menu.get() && !"partition".equals(now.getId())) {
+      menu.set(isWithin(now, scene.lookup(".partition-panel")));
+    }
+    return menu.get() || CommandPalette.isOpen(scene);
   }
 
   /// Moves the focus back to the graph after a button click. Buttons on node cards keep the focus,
@@ -50,7 +75,8 @@ public final class FocusGuard {
     if (scene.getFocusOwner() instanceof Button button
         && click.getTarget() instanceof Node target
         && isWithin(target, button)
-        && !isWithin(button, graph)) {
+        && !isWithin(button, graph)
+        && !overlays.partitionShownProperty().get()) {
       graph.requestFocus();
     }
   }

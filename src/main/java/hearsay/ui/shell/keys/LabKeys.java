@@ -104,6 +104,9 @@ public final class LabKeys {
 
   private void pressed(Scene scene, KeyEvent event) {
     var code = reader.translate(event);
+    if (Modifiers.isShortcut(event) && actions.find(Shortcut.of(event, code)).isPresent()) {
+      closeMenus();
+    }
     if (panels.unblank()
         || isMenuOpen()
         || isForMenuBar(scene, code)
@@ -202,6 +205,14 @@ public final class LabKeys {
       }
       event.consume();
     }
+  }
+
+  private void closeMenus() {
+    panels.partitionShownProperty().set(false);
+    Window.getWindows().stream()
+        .filter(ContextMenu.class::isInstance)
+        .toList()
+        .forEach(Window::hide);
   }
 
   private static boolean isMenuOpen() {
@@ -410,6 +421,7 @@ public final class LabKeys {
     } else if (!viewModel.operations().armed().isEmpty()) {
       viewModel.operations().disarm();
     } else if (viewModel.selection().clearHighlight()
+        || viewModel.inspector().leave()
         || viewModel.twin().clearSelection()
         || viewModel.panes().restoreLayout()) {
       return;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.css.PseudoClass;
@@ -175,20 +176,22 @@ public final class BarController {
   }
 
   private void bindTime() {
-    var paused = lab.pace().pausedProperty();
+    var paused =
+        Bindings.when(lab.timeline().liveProperty())
+            .then(lab.pace().pausedProperty())
+            .otherwise(lab.timeline().playingProperty().not());
     bind(stepBack, actions.get("command.back"));
     bind(stepNext, actions.get("command.forward"));
-    // In the history, the timeline has its own play button. In manual mode, nothing moves.
+
     bind(
         pause,
         actions
             .get("command.pause")
-            .enabledIf(cluster::controlsTime)
-            .enabledIf(() -> paused.get() || !lab.snapshotProperty().get().isManual())
+            .enabledIf(cluster::canPause)
             .withText(() -> TEXTS.get(paused.get() ? "play" : "pause")),
         paused);
     paused.subscribe(isPaused -> pause.pseudoClassStateChanged(PAUSED, isPaused));
-    paceBox.disableProperty().bind(pause.disableProperty());
+
     pace.valueProperty().bindBidirectional(lab.pace().positionProperty());
     paceText.textProperty().bind(lab.pace().textProperty());
     Tooltips.describe(pace, () -> TEXTS.get("tip.pace"));
@@ -267,6 +270,7 @@ public final class BarController {
             toggle.setSelected(action.isChecked());
           }
         });
+    paceBox.setDisable(pause.isDisable() || !cluster.canSetDelay());
     var hasOrder = cluster.order().isPresent();
     consistency.setDisable(!(hasOrder ? cluster.canChooseRule() : cluster.canChooseConsistency()));
     // It keeps its room, so that a new data type moves no control.

@@ -132,9 +132,18 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return canAct() && lab.engine().can(capability);
   }
 
-  /// Whether the cluster can be paused and slowed, which is no step and needs the live view.
-  boolean controlsTime() {
-    return lab.timeline().isLive() && can(Capability.TIME);
+  /// Whether the messages shown can be paused. In manual mode, nothing moves.
+  boolean canPause() {
+    return !lab.timeline().isLive()
+        || (can(Capability.TIME)
+            && (lab.pace().pausedProperty().get() || !lab.snapshotProperty().get().isManual()));
+  }
+
+  /// Whether the message delay can be changed. A replay needs a recorded delay to stretch.
+  boolean canSetDelay() {
+    return lab.timeline().isLive()
+        ? can(Capability.TIME)
+        : lab.snapshotProperty().get().hopNanos() > 0;
   }
 
   boolean canChooseRule() {

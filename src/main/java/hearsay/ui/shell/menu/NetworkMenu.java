@@ -55,7 +55,7 @@ record NetworkMenu(
                 () ->
                     Action.choices(
                         DELAYS_NANOS, pace.hopNanos(), PaceScale::text, pace::setHopNanos))
-            .enabledIf(cluster::controlsTime),
+            .enabledIf(cluster::canSetDelay),
         Action.of("delivery.manual", lab.delivery()::toggle)
             .checkedIf(() -> lab.snapshotProperty().get().isManual())
             .enabledIf(() -> lab.delivery().refusal().isEmpty()),

@@ -11,11 +11,13 @@ import hearsay.ui.model.command.PartitionOffers;
 import hearsay.ui.shell.help.Overlays;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
@@ -65,11 +67,32 @@ public final class PartitionController {
     others.managedProperty().bind(others.visibleProperty());
     LocalizedBindings.bind(knife.textProperty(), () -> TEXTS.get("partition.knife"));
     Visibility.bind(oneWay, supportsOneWay);
+    root.addEventFilter(KeyEvent.KEY_PRESSED, this::navigate);
     var shown = panels.partitionShownProperty();
     Visibility.bind(root, shown);
     root.widthProperty().addListener(changed -> place());
     panels.partitionCornerProperty().addListener(changed -> place());
     shown.addListener((property, before, now) -> opened(now));
+  }
+
+  /// Cycles through the items. JavaFX would move to the nearest control, even one behind the menu.
+  private void navigate(KeyEvent key) {
+    int step =
+        switch (key.getCode()) {
+          case DOWN, RIGHT -> 1;
+          case UP, LEFT -> -1;
+          case TAB -> key.isShiftDown() ? -1 : 1;
+          default -> 0;
+        };
+    if (step != 0) {
+      var items =
+          Stream.concat(Stream.of(halves, oneWay, random), isolations.getChildren().stream())
+              .filter(Node::isVisible)
+              .toList();
+      int focused = items.indexOf(root.getScene().getFocusOwner());
+      items.get(Math.floorMod(focused + step, items.size())).requestFocus();
+      key.consume();
+    }
   }
 
   private void place() {

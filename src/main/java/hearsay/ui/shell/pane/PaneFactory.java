@@ -4,9 +4,11 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.ui.chart.TrafficChart;
 import hearsay.ui.chart.ValuesChart;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.control.PaneTabs.Tab;
+import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.faults.FaultsPane;
 import hearsay.ui.faults.FaultsViewModel;
@@ -23,6 +25,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -100,13 +103,24 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     placeholder.getStyleClass().addAll("quiet", "pane-hidden");
     LocalizedBindings.bind(placeholder.textProperty(), () -> TEXTS.get("pane.hidden"));
     Visibility.bind(placeholder, isPredicting);
-    var pane = new VBox(header, placeholder, tabs.content());
+    HBox.setHgrow(header, Priority.ALWAYS);
+    var top = new HBox(header, closeButton());
+    top.getStyleClass().add("pane-head");
+    var pane = new VBox(top, placeholder, tabs.content());
     VBox.setVgrow(tabs.content(), Priority.ALWAYS);
     pane.setId("rightPane");
     pane.getStyleClass().add("right-pane");
     tabs.content().setVisible(false);
     tabs.content().visibleProperty().bind(pane.visibleProperty().and(isPredicting.not()));
     return pane;
+  }
+
+  private Region closeButton() {
+    var close = FormControls.button(() -> "×", "closeInspector", model.inspector()::close);
+    close.setMinWidth(Region.USE_PREF_SIZE);
+    Tooltips.install(close, () -> TEXTS.get("pane.close"));
+    LocalizedBindings.bind(close.accessibleTextProperty(), () -> TEXTS.get("pane.close"));
+    return close;
   }
 
   private Region faults(LabViewModel side) {

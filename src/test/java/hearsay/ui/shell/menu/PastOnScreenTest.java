@@ -63,7 +63,7 @@ class PastOnScreenTest {
             lab.isShown("#pastBanner") && lab.text("#livePill").equals(TIMELINE.text("live.back")));
     lab.until(() -> lab.shownValues().equals(List.of("0", "0", "0", "0", "0")));
     assertThat(lab.text("#pastWords")).matches(TIMELINE.pattern("past.at", "0:0" + ANY));
-    assertThat(lab.node("#pause").isDisabled()).isTrue();
+    assertThat(lab.node("#pause").isDisabled()).isFalse();
 
     lab.click("#livePill");
     lab.until(() -> !lab.isShown("#pastBanner"));
