@@ -40,6 +40,9 @@ public final class LinkChanges {
   /// Whether a fault event would belong to the same change, whose events are consecutive.
   private boolean isInChange;
 
+  /// Whether the cluster has yet to get its first topology, whose links are not news.
+  private boolean isStarting;
+
   private boolean isRewiring;
   private boolean isMergeNewer;
 
@@ -52,10 +55,12 @@ public final class LinkChanges {
           (cut.contains(it.link()) ? closed : closedEarly).add(it.link());
       case JournalEvent.SocketOpened it -> socketOpened(it);
       case JournalEvent.FrameDelivered it -> isMergeNewer |= it.reception() == Reception.CHANGED;
+      case JournalEvent.ClusterStarted _ -> isStarting = true;
       case JournalEvent.TopologyChanged _ -> {
         clear();
         closedEarly.clear();
-        isRewiring = true;
+        isRewiring = !isStarting;
+        isStarting = false;
       }
       case JournalEvent.RequestStarted _,
           JournalEvent.Moved _,

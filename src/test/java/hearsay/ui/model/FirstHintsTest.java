@@ -74,7 +74,7 @@ class FirstHintsTest {
   @Test
   void aStoryNeitherShowsNorEndsHints() throws Exception {
     try (var lab = new PulsedLab()) {
-      lab.model().storyPlayer().play(Story.parse("add 1 at n3\ncut n1-n2"));
+      lab.model().storyPlayer().play(Story.parse("manual off\nadd 1 at n3\ncut n1-n2"));
       lab.pulse();
       lab.model().steps().next();
       lab.until(() -> lab.value("n1") == 1 && lab.now().isAgreed());

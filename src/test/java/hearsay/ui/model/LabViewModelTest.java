@@ -369,8 +369,8 @@ class LabViewModelTest {
   }
 
   @Test
-  void aClickAfterACutTakesTheCaptionAwayThatWouldHideItsStory() {
-    viewModel.links().apply(viewModel.partitions().halves().cut());
+  void anUpdateRemovesTheCaptionThatWouldHideItsStory() {
+    viewModel.nodes().runRound("n1");
     lab.until(() -> lab.caption().isShown());
 
     viewModel.operations().operate("n1", 1);

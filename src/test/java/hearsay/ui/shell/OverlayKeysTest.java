@@ -36,7 +36,7 @@ class OverlayKeysTest {
   @Test
   void aShortcutClosesAnyMenuAndRuns() {
     for (var menu : List.of("#partition", "#rule", "#consistency")) {
-      lab.click(menu);
+      lab.choose(menu);
       lab.until(this::isMenuOpen);
       lab.robot().push(KeyCode.SHORTCUT, KeyCode.K);
       lab.until(() -> !isMenuOpen() && lab.isShown("#commandQuery"));

@@ -73,7 +73,9 @@ public final class FirstHints {
     endIf(Hint.CUT, cuts == 1 || (cuts > 1 && !isSplit));
     endIf(Hint.DETOUR, cuts > 0 && (isSplit || situation.recent().isUpdateNewer()));
     endIf(Hint.PARTITION, cuts > 0 && isSplit);
-    endIf(Hint.DIVERGE, cuts > 0 && isSplit && !now.isAgreed() && isAtRest(now));
+    var isTwoWay = now.groups().stream().allMatch(it -> it.reachableFrom().isEmpty());
+    var staysApart = isSplit && ((isTwoWay && situation.recent().isUpdateNewer()) || isAtRest(now));
+    endIf(Hint.DIVERGE, cuts > 0 && staysApart && !now.isAgreed());
     endIf(Hint.HEAL, isFollowed(Hint.DIVERGE) && !isSplit && now.partitionMerge() != null);
   }
 
@@ -88,12 +90,15 @@ public final class FirstHints {
   }
 
   private Optional<Phrase> next(ClusterSnapshot now, Kind kind) {
-    var cutEnd = now.cutLinks().stream().map(Link::from).min(NodeNames.ORDER);
+    // A node's first update floods. A later one follows its broadcast tree, and may wait at a cut.
+    var unusedFirst =
+        Comparator.comparing((String node) -> hasUpdated(node, now)).thenComparing(NodeNames.ORDER);
+    var cutEnd = now.cutLinks().stream().map(Link::from).min(unusedFirst);
     if (kind == Kind.PARTITIONED && cutEnd.isPresent() && isAtRest(now)) {
       // In a one-way partition, only an update on the receiving side stays there.
       var side =
           Collections.max(now.groups(), Comparator.comparingInt(it -> it.reachableFrom().size()));
-      return offer(Hint.DIVERGE, Collections.min(side.members(), NodeNames.ORDER))
+      return offer(Hint.DIVERGE, Collections.min(side.members(), unusedFirst))
           .or(() -> offer(Hint.HEAL));
     }
     return kind != Kind.CONVERGED
@@ -101,6 +106,10 @@ public final class FirstHints {
         : offer(Hint.CUT)
             .or(() -> cutEnd.flatMap(node -> offer(Hint.DETOUR, node)))
             .or(() -> offer(Hint.PARTITION));
+  }
+
+  private static boolean hasUpdated(String node, ClusterSnapshot now) {
+    return now.operations().acknowledged().keySet().stream().anyMatch(it -> it.name().equals(node));
   }
 
   /// Whether the updates have spread as far as the partition lets them.

@@ -62,8 +62,10 @@ public final class FocusGuard {
       return true;
     }
     var menu = overlays.partitionShownProperty();
-    // A click on the menu's own button closes it on release.
-    if (menu.get() && !"partition".equals(now.getId())) {
+    if (menu.get() && "partition".equals(now.getId())) {
+      // The menu's own button would open it again on release.
+      scene.lookup("#halves").requestFocus();
+    } else if (menu.get()) {
       menu.set(isWithin(now, scene.lookup(".partition-panel")));
     }
     return menu.get() || CommandPalette.isOpen(scene);
@@ -75,8 +77,7 @@ public final class FocusGuard {
     if (scene.getFocusOwner() instanceof Button button
         && click.getTarget() instanceof Node target
         && isWithin(target, button)
-        && !isWithin(button, graph)
-        && !overlays.partitionShownProperty().get()) {
+        && !isWithin(button, graph)) {
       graph.requestFocus();
     }
   }

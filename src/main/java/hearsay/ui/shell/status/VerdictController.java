@@ -222,6 +222,8 @@ public final class VerdictController {
     dismiss.setText(TEXTS.get("dismiss", Math.max(0, viewModel.notices().shown().size() - 1)));
     firstHint.setText(occupant == statusTopic() ? hintText() : "");
     Visibility.set(firstHint, !firstHint.getText().isEmpty());
+    // The hint stays at the right edge while the line changes.
+    detail.setMaxWidth(firstHint.isVisible() ? Double.MAX_VALUE : Region.USE_COMPUTED_SIZE);
     Visibility.set(detail, occupant == statusTopic());
     Visibility.set(captionText, occupant == Topic.CAPTION || notice.isPresent());
     Visibility.set(captionAction, !captionAction.getText().isEmpty());
