@@ -103,19 +103,19 @@ class GestureTest {
 
   @Test
   void anOpenMenuStopsWarningOfALossOnceOthersHaveHeard() {
-    lab.run(() -> lab.viewModel().links().isolate("n3"));
+    lab.run(() -> lab.viewModel().links().isolate("n1"));
     lab.until(() -> lab.severed().size() == 8);
-    lab.click("#plus-n3");
+    lab.click("#plus-n1");
     lab.until(() -> lab.shownValues().contains("1"));
-    openMenu("n3");
-    lab.robot().clickOn(GRAPH.text("menu.remove", "n3") + "…");
+    openMenu("n1");
+    lab.robot().clickOn(GRAPH.text("menu.remove", "n1") + "…");
     lab.until(() -> LabOnScreen.item(GRAPH.text("menu.remove.anyway")).isPresent());
 
     lab.run(() -> lab.viewModel().links().healAll());
 
-    lab.until(() -> LabOnScreen.item(GRAPH.text("menu.heard", "n3")).isPresent());
-    lab.robot().clickOn(GRAPH.text("menu.remove", "n3"), Motion.HORIZONTAL_FIRST);
-    lab.until(() -> lab.now().node("n3").isEmpty());
+    lab.until(() -> LabOnScreen.item(GRAPH.text("menu.heard", "n1")).isPresent());
+    lab.robot().clickOn(GRAPH.text("menu.remove", "n1"), Motion.HORIZONTAL_FIRST);
+    lab.until(() -> lab.now().node("n1").isEmpty());
   }
 
   private Lifecycle lifecycle(String node) {

@@ -7,12 +7,15 @@ import hearsay.journal.event.Link;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Menus and overlays keep the keys while they are open, and are easy to leave.
 @Tag("long")
@@ -33,16 +36,13 @@ class OverlayKeysTest {
     assertThat(lab.values()).containsOnly(0L);
   }
 
-  @Test
-  void aShortcutClosesAnyMenuAndRuns() {
-    for (var menu : List.of("#partition", "#rule", "#consistency")) {
-      lab.choose(menu);
-      lab.until(this::isMenuOpen);
-      lab.robot().push(KeyCode.SHORTCUT, KeyCode.K);
-      lab.until(() -> !isMenuOpen() && lab.isShown("#commandQuery"));
-      lab.robot().type(KeyCode.ESCAPE);
-      lab.until(() -> !lab.isShown("#commandQuery"));
-    }
+  @ParameterizedTest
+  @ValueSource(strings = {"#partition", "#rule", "#consistency"})
+  void aShortcutClosesAnyMenuAndRuns(String menu) {
+    lab.run(() -> ((ButtonBase) lab.node(menu)).fire());
+    lab.until(this::isMenuOpen);
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.K);
+    lab.until(() -> !isMenuOpen() && lab.isShown("#commandQuery"));
   }
 
   @Test

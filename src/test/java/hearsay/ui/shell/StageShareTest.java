@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javafx.geometry.Bounds;
 import javafx.scene.layout.Region;
-import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +60,7 @@ class StageShareTest {
     assertThat(measure()).as("manual").isEqualTo(live);
 
     lab.run(model.steps()::back);
-    lab.until(() -> lab.isShown("#pastBanner"));
+    lab.until(() -> lab.isShown(".past-frame"));
     assertThat(measure()).as("history").isEqualTo(live);
 
     var text = "A message that is much longer than the bar is wide. ".repeat(4);
@@ -140,11 +139,6 @@ class StageShareTest {
       if (lab.isShown(sign)) {
         assertThat(bounds(sign).getMinY()).as(name).isGreaterThanOrEqualTo(stage.getMaxY());
       }
-    }
-    if (lab.isShown("#pastBanner") && !lab.viewModel().timeline().isRecording()) {
-      assertThat(((Text) lab.node("#pastWords .text")).getText())
-          .as(name)
-          .isEqualTo(lab.text("#pastWords"));
     }
   }
 

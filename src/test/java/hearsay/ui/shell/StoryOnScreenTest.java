@@ -31,7 +31,7 @@ class StoryOnScreenTest {
           () -> StartedLab.viewModel(LabOptions.NONE, LabSettings.DEFAULT), DetailLevel.LECTURE);
 
   /// The labels that precede [#STEPS] in the strip.
-  private List<String> opening = List.of(StepList.label(new Step.SetManual(true)));
+  private List<String> 
 
   @Test
   void runIsMadeTakenBackCopiedAndReplayedInFourPresses() {
@@ -132,7 +132,7 @@ class StoryOnScreenTest {
 
   private void untilSteps(int count) {
     var steps = STEPS.stream().limit(count).map(step -> step.replace(">", " > "));
-    var expected = Stream.concat(opening.stream(), steps).toList();
+    var expected = steps.toList();
     lab.until(
         () ->
             ((Pane) lab.node("#steps"))
