@@ -2,16 +2,12 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.event.Command;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.steps.StepList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -31,7 +27,6 @@ class StoryOnScreenTest {
           () -> StartedLab.viewModel(LabOptions.NONE, LabSettings.DEFAULT), DetailLevel.LECTURE);
 
   /// The labels that precede [#STEPS] in the strip.
-  private List<String> 
 
   @Test
   void runIsMadeTakenBackCopiedAndReplayedInFourPresses() {
@@ -67,7 +62,6 @@ class StoryOnScreenTest {
     lab.run(lab.window().actions().get("story.play")::run);
     lab.until(() -> lab.node("#storyText").isFocused());
     lab.robot().type(KeyCode.DELETE).push(KeyCode.SHORTCUT, KeyCode.V).type(KeyCode.ENTER);
-    opening = List.of(StepList.label(new Command.StartOver(null)));
     untilSteps(0);
     untilValues("0", "0", "0");
     for (int press = 1; press <= 4; press++) {
