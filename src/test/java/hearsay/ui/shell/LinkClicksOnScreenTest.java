@@ -49,17 +49,29 @@ class LinkClicksOnScreenTest {
     lab.until(() -> lab.isShown("#inspectorPane") == (level == DetailLevel.EXPLORE));
     var places = places();
     var clock = lab.viewModel().cluster().clock();
+    var time = lab.viewModel().cluster().time();
     var cut = new HashSet<Link>();
 
     for (var click = 0; click < CLICKS; click++) {
       var link = LINKS.get(random.nextInt(LINKS.size()));
       var point = lab.middle(link);
       lab.robot().moveTo(point);
+      time.pause();
       lab.run(() -> lab.viewModel().operations().operate(link.from(), 1));
-      var moment = clock.nowNanos() + random.nextLong(clock.hopClusterNanos());
-      lab.until(() -> clock.nowNanos() >= moment);
+      var updates = click + 1;
+      lab.untilSnapshot(now -> now.operations().value().intValue() == updates);
+      // On a slow machine, only a message that is stopped halfway is sure to be under the mouse.
+      var isStopped = click % 3 == 0;
+      var hop = clock.hopClusterNanos();
+      var moment = clock.nowNanos() + (isStopped ? hop / 2 : random.nextLong(hop));
+      if (isStopped) {
+        clock.at(moment, time::pause);
+      }
+      time.resume();
+      lab.until(() -> isStopped ? clock.isStopped() : clock.nowNanos() >= moment);
 
       lab.click(point);
+      time.resume();
 
       var directions = Set.of(link, link.reversed());
       if (!cut.removeAll(directions)) {
