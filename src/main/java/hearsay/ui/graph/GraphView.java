@@ -114,7 +114,8 @@ public final class GraphView extends Region {
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
-    getChildren().addAll(hulls, pixels, gestures.crossed(), hulls.labels(), server, notes);
+    getChildren().addAll(hulls, gestures.hovered(), pixels, gestures.crossed());
+    getChildren().addAll(hulls.labels(), server, notes);
     getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.labels());
     getChildren().addAll(viewportPane, waiting.controls(), gestures, nodes.popover);
     var viewportGestures = new ViewportGestures(camera, this);

@@ -35,7 +35,9 @@ public final class GesturePane extends Pane {
     tip.setId("graph-tip");
     crossed.setMouseTransparent(true);
     crossed.setManaged(false);
-    getChildren().addAll(hovered, knife, tip);
+    hovered.setMouseTransparent(true);
+    hovered.setManaged(false);
+    getChildren().addAll(knife, tip);
     clear();
   }
 
@@ -53,6 +55,11 @@ public final class GesturePane extends Pane {
     hovered.setVisible(hovered.equals(shape));
     knife.setVisible(knife.equals(shape));
     crossed.getChildren().clear();
+  }
+
+  /// The highlight of the hovered link. It lies behind the link, its mark and its messages.
+  public Line hovered() {
+    return hovered;
   }
 
   /// The layer that previews the links to be cut. It lies behind the cards to keep names readable.

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// the lines to that card are ignored, because each of them represents many links.
 public final class LinkHits {
   /// The hit distance on either side of a link, in pixels.
-  static final double HIT_DISTANCE = 8;
+  static final double HIT_DISTANCE = 12;
 
   private static final double LONG_STROKE_CARDS = 1.5;
   private static final double BEYOND_GRAPH_PIXELS = 1e6;

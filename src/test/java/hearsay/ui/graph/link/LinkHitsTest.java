@@ -26,9 +26,9 @@ class LinkHitsTest {
   private static final CardPlan NOWHERE = new CardPlan(CardMetrics.full(16), Map.of());
 
   @Test
-  void linkIsHitInAZoneOfSixteenPixels() {
-    assertThat(LinkHits.at(FRAME, new Point(50, -8))).contains(UPPER);
-    assertThat(LinkHits.at(FRAME, new Point(50, -8.5))).isEmpty();
+  void linkIsHitInAZoneOfTwentyFourPixels() {
+    assertThat(LinkHits.at(FRAME, new Point(50, -12))).contains(UPPER);
+    assertThat(LinkHits.at(FRAME, new Point(50, -12.5))).isEmpty();
   }
 
   @Test
