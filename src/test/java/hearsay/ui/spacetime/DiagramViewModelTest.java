@@ -14,10 +14,12 @@ import hearsay.ui.spacetime.layout.Viewport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("long")
 class DiagramViewModelTest {
   private final DiagramLoad load = new DiagramLoad(5, 100_000, 1);
   private final DiagramReader reader = new DiagramReader();

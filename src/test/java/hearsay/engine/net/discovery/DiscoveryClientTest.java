@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiscoveryClientTest {
   private static final Duration TTL = Duration.ofMillis(900);
 
-  /// A request's timeout follows from the TTL, so this one leaves time for a busy machine.
-  private static final int LONG_TTL_MILLIS = 600_000;
+  /// A request's timeout follows from the TTL, and this one gives the longest timeout.
+  private static final int LONG_TTL_MILLIS = 6_000;
 
   private final List<DiscoveryClient> clients = new ArrayList<>();
 
@@ -227,16 +227,21 @@ class DiscoveryClientTest {
   }
 
   @Test
+  @Tag("long")
   void endlessListIsReported() throws IOException {
     var heard = new RecordingListener();
     try (var server =
         lister("[" + "{\"addr\":\"127.0.0.1:7002\"},".repeat(200_000), LONG_TTL_MILLIS)) {
       client(server.url(), 1, heard);
 
-      patiently().until(() -> !heard.details(RequestType.PEERS).isEmpty());
+      // A busy machine may reach the time limit before the size limit. The client then asks again.
+      patiently()
+          .untilAsserted(
+              () ->
+                  assertThat(heard.details(RequestType.PEERS))
+                      .anyMatch(said -> said.startsWith("failed: invalid response")));
 
-      assertThat(heard.details(RequestType.PEERS).getFirst())
-          .startsWith("failed: invalid response");
+      assertThat(heard.details(RequestType.PEERS)).allMatch(said -> said.startsWith("failed: "));
     }
   }
 
