@@ -2,12 +2,15 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.steps.StepList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -27,6 +30,7 @@ class StoryOnScreenTest {
           () -> StartedLab.viewModel(LabOptions.NONE, LabSettings.DEFAULT), DetailLevel.LECTURE);
 
   /// The labels that precede [#STEPS] in the strip.
+  private List<String> opening = List.of(StepList.label(new Step.SetManual(true)));
 
   @Test
   void runIsMadeTakenBackCopiedAndReplayedInFourPresses() {
@@ -62,6 +66,7 @@ class StoryOnScreenTest {
     lab.run(lab.window().actions().get("story.play")::run);
     lab.until(() -> lab.node("#storyText").isFocused());
     lab.robot().type(KeyCode.DELETE).push(KeyCode.SHORTCUT, KeyCode.V).type(KeyCode.ENTER);
+    opening = List.of();
     untilSteps(0);
     untilValues("0", "0", "0");
     for (int press = 1; press <= 4; press++) {
@@ -126,7 +131,7 @@ class StoryOnScreenTest {
 
   private void untilSteps(int count) {
     var steps = STEPS.stream().limit(count).map(step -> step.replace(">", " > "));
-    var expected = steps.toList();
+    var expected = Stream.concat(opening.stream(), steps).toList();
     lab.until(
         () ->
             ((Pane) lab.node("#steps"))
