@@ -59,7 +59,8 @@ class EveryActionTest {
       var isBridged =
           now.groups().stream().anyMatch(side -> side.members().containsAll(Set.of("n1", "n3")));
       var isReplaced = !cluster.equals(lab.onFx(lab.viewModel()::cluster));
-      if (isReplaced ? !isRestoredByBack() : isBridged || !cluster.isRunning("n1")) {
+      var isCrash = title.endsWith("node.crash > n1");
+      if (isReplaced || isCrash ? !isRestoredByBack() : isBridged || !cluster.isRunning("n1")) {
         surprises.add(title);
       }
       lab.run(lab.viewModel().gate().confirmation()::dismiss);

@@ -6,6 +6,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.shell.help.CommandPalette;
 import java.util.List;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ContextMenu;
@@ -56,6 +57,20 @@ class OverlayKeysTest {
     lab.robot().push(KeyCode.SHORTCUT, KeyCode.K);
 
     lab.until(() -> lab.isShown("#commandQuery") && lab.node("#commandQuery").isFocused());
+  }
+
+  @Test
+  void theHelpDoesNotTakeTheFocusFromASearchAboveIt() {
+    var keepsFocus =
+        lab.onFx(
+            () -> {
+              lab.window().actions().get("help.title").run();
+              var scene = lab.stage().getScene();
+              CommandPalette.ask(scene, "", _ -> true);
+              return scene.lookup("#commandQuery").equals(scene.getFocusOwner());
+            });
+
+    assertThat(keepsFocus).isTrue();
   }
 
   @Test

@@ -2,7 +2,6 @@ package hearsay.ui.shell.keys;
 
 import hearsay.ui.control.Visibility;
 import hearsay.ui.shell.help.CommandPalette;
-import hearsay.ui.shell.help.HelpController;
 import hearsay.ui.shell.help.Overlays;
 import java.util.stream.Stream;
 import javafx.event.Event;
@@ -43,7 +42,7 @@ public final class FocusGuard {
   /// focused control is disabled or hidden.
   private void moved(@Nullable Node before, @Nullable Node now) {
     if (now != null
-        && !keepInOverlay(before, now)
+        && !keepInOverlay(now)
         && !managesOwnFocus(now)
         && (before == null || before.isDisabled() || !Visibility.isShowing(before))) {
       graph.requestFocus();
@@ -52,12 +51,13 @@ public final class FocusGuard {
 
   /// Returns whether an overlay has the focus. The help sheet takes it back, and the Partition menu
   /// closes when it loses it.
-  private boolean keepInOverlay(@Nullable Node before, Node now) {
+  private boolean keepInOverlay(Node now) {
+    if (CommandPalette.isOpen(scene)) {
+      return true; // it lies above the others, and takes the focus back itself
+    }
     if (overlays.helpShownProperty().get()) {
       if (!isWithin(now, scene.lookup(".help-veil"))) {
-        scene
-            .lookup(HelpController.isKeyButton(before) ? "#helpQuery" : ".help-veil #sheet")
-            .requestFocus();
+        scene.lookup(".help-veil #sheet").requestFocus();
       }
       return true;
     }
@@ -68,7 +68,7 @@ public final class FocusGuard {
     } else if (menu.get()) {
       menu.set(isWithin(now, scene.lookup(".partition-panel")));
     }
-    return menu.get() || CommandPalette.isOpen(scene);
+    return menu.get();
   }
 
   /// Moves the focus back to the graph after a button click. Buttons on node cards keep the focus,
