@@ -29,12 +29,15 @@ class FirstHintsTest {
       model.links().toggle(new Link("n2", "n3"));
       assertThat(awaitHint(lab, "invite.detour").arguments()).containsExactly("n2");
       model.operations().operate("n2", 1);
+      awaitHint(lab, "invite.reconnect");
+      model.links().toggle(new Link("n2", "n3"));
       awaitHint(lab, "invite.partition");
       model.links().apply(model.partitions().halves().cut());
       model
           .operations()
           .operate((String) awaitHint(lab, "invite.diverge").arguments().getFirst(), 1);
       awaitHint(lab, "invite.heal");
+      assertThat(lab.now().groups()).hasSize(2);
       assertThat(lab.now().isAgreed()).isFalse();
       model.links().healAll();
       lab.until(() -> lab.now().isAgreed());

@@ -52,6 +52,7 @@ public final class Legend extends Pane {
   /// Creates the legend for an exported image or animation. It lists all symbols of the cluster.
   public static Region row(ClusterSnapshot cluster) {
     var symbols = EnumSet.allOf(Symbol.class);
+    symbols.remove(Symbol.BEHIND); // the row is full, and a card's badge explains its colour
     if (cluster.trackedRequests() == null) {
       symbols.remove(Symbol.REPLY);
     }
@@ -101,6 +102,7 @@ public final class Legend extends Pane {
       case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
       case BUFFERED -> type == null ? null : new Item("buffered", "");
       case BEHIND -> type == null ? null : new Item("behind", "");
+      case CUT -> new Item("cut", "×");
       case LOST -> new Item("lost", "");
       case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
       case DIGEST -> type == null ? null : new Item(hasDigests(type) ? "digest" : "pull", "");
@@ -115,7 +117,7 @@ public final class Legend extends Pane {
     return switch (symbol) {
       case VERSION -> new Item("delivered", "count", "(1, 0, 0)");
       case MESSAGE -> new Item("operation", "entry", "+1");
-      case BEHIND, BUFFERED, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE, DISCOVERY ->
+      case BEHIND, BUFFERED, CUT, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE, DISCOVERY ->
           item(symbol, DataType.PN, true);
     };
   }

@@ -26,6 +26,7 @@ public final class SeenSymbols {
     BEHIND,
     MESSAGE,
     BUFFERED,
+    CUT,
     LOST,
     REPLY,
     DIGEST,
@@ -76,6 +77,7 @@ public final class SeenSymbols {
     next = entry.position() + 1;
     for (var symbol : symbols(entry.event())) {
       if (symbol == Symbol.VERSION
+          || symbol == Symbol.CUT
           || symbol == Symbol.REPLY
           || firstPositions.containsKey(Symbol.VERSION)) {
         firstPositions.putIfAbsent(symbol, entry.position());
@@ -106,6 +108,9 @@ public final class SeenSymbols {
     }
     if (event instanceof JournalEvent.OperationsApplied) {
       return List.of(Symbol.VERSION);
+    }
+    if (event instanceof JournalEvent.LinkFaultsChanged it && it.faults().isSevered()) {
+      return List.of(Symbol.CUT);
     }
     return event instanceof JournalEvent.FrameLost ? List.of(Symbol.LOST) : List.of();
   }

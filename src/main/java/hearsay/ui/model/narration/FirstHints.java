@@ -30,6 +30,7 @@ public final class FirstHints {
   private enum Hint {
     CUT,
     DETOUR,
+    RECONNECT,
     PARTITION,
     DIVERGE,
     HEAL;
@@ -72,6 +73,7 @@ public final class FirstHints {
     var isSplit = now.groups().size() > 1;
     endIf(Hint.CUT, cuts == 1 || (cuts > 1 && !isSplit));
     endIf(Hint.DETOUR, cuts > 0 && (isSplit || situation.recent().isUpdateNewer()));
+    endIf(Hint.RECONNECT, isFollowed(Hint.DETOUR) && (cuts == 0 || isSplit));
     endIf(Hint.PARTITION, cuts > 0 && isSplit);
     var isTwoWay = now.groups().stream().allMatch(it -> it.reachableFrom().isEmpty());
     var staysApart = isSplit && ((isTwoWay && situation.recent().isUpdateNewer()) || isAtRest(now));
@@ -105,6 +107,8 @@ public final class FirstHints {
         ? Optional.empty()
         : offer(Hint.CUT)
             .or(() -> cutEnd.flatMap(node -> offer(Hint.DETOUR, node)))
+            // A cut inside one half would split the cluster into three.
+            .or(() -> cutEnd.flatMap(_ -> offer(Hint.RECONNECT)))
             .or(() -> offer(Hint.PARTITION));
   }
 

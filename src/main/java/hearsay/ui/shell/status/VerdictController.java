@@ -6,6 +6,7 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.narration.Headline;
@@ -101,6 +102,7 @@ public final class VerdictController {
             viewModel.verdict().restartProperty(),
             viewModel.verdict().comparedProperty(),
             viewModel.hints().dueProperty(),
+            viewModel.lessons().viewProperty(),
             viewModel.appearance().projectorProperty(),
             viewModel.appearance().stageProperty(),
             viewModel.appearance().hiddenProperty(),
@@ -233,13 +235,14 @@ public final class VerdictController {
     why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROMPT);
   }
 
-  /// A hint needs the graph and the whole toolbar, and is not meant for a class.
+  /// A hint needs the graph and the whole toolbar, and is not meant for a class or beside a lesson.
   private String hintText() {
     var appearance = viewModel.appearance();
     var isWanted =
         appearance.stageProperty().get().hasGraph()
             && appearance.hiddenProperty().get().isEmpty()
             && !appearance.projectorProperty().get()
+            && viewModel.lessons().viewProperty().get() instanceof Lessons.View.Closed
             && !viewModel.verdict().comparedProperty().get();
     return viewModel
         .hints()

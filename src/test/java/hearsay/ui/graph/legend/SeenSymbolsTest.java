@@ -33,6 +33,13 @@ class SeenSymbolsTest {
   }
 
   @Test
+  void aCutIsExplainedEvenBeforeTheFirstUpdate() {
+    var journal = story.cut("n1", "n2").spread(1);
+
+    assertThat(seen.before(journal.end(), journal)).containsExactly(Symbol.CUT);
+  }
+
+  @Test
   void anotherJournalStartsWithoutSymbols() {
     var idle = story.spread(1);
     var busy = story.click("n1", 1).spread(1);
