@@ -90,6 +90,19 @@ public final class Exercise {
     return boxes;
   }
 
+  /// Returns the questions that follow the boxes, which only vector times and versions have. After
+  /// a crash, an entry of a version is a sum over the node's lives, and no longer tells the order.
+  public List<Pair> pairs() {
+    return topic == null || (hasCrash && !labels.isClock())
+        ? List.of()
+        : topic.pairs(events, marker.answers());
+  }
+
+  /// Says what to do with the [#pairs].
+  public String pairTask() {
+    return TEXTS.get(labels.isClock() ? "task.pairs.events" : "task.pairs.versions");
+  }
+
   /// Returns the index of the box of a node's last event.
   public OptionalInt lastBox(String node) {
     return IntStream.range(0, boxes.size())

@@ -3,6 +3,8 @@ package hearsay.teach.practice;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.teach.lesson.expression.Value;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -71,6 +73,11 @@ public enum Topic {
   /// Returns the name in the current language.
   public String title() {
     return TEXTS.get("topic." + keyword);
+  }
+
+  /// Returns the questions that follow the boxes.
+  List<Pair> pairs(List<Event> events, List<Value> answers) {
+    return this == VECTOR || this == VERSION_VECTORS ? PairChoice.of(events, answers) : List.of();
   }
 
   /// @param played the rule of the run, which decides the order of delivery
