@@ -21,7 +21,7 @@ final class Opening {
       List.of(
           "rule",
           "nodes",
-          ProcessNames.VERB,
+          NodeWords.VERB,
           "topology",
           "seed",
           "log",
@@ -38,7 +38,7 @@ final class Opening {
   private InjectedBug bug = InjectedBug.NONE;
   private Consistency consistency = Consistency.EVENTUAL;
   private boolean isManual = true;
-  private ProcessNames names = ProcessNames.LETTERS;
+  private NodeWords names = NodeWords.LETTERS;
 
   boolean accepts(String verb) {
     return VERBS.contains(verb) && !given.contains(verb);
@@ -48,12 +48,12 @@ final class Opening {
     return given.isEmpty();
   }
 
-  ProcessNames names() {
+  NodeWords names() {
     return names;
   }
 
-  void read(ProcessNames given) {
-    this.given.add(ProcessNames.VERB);
+  void read(NodeWords given) {
+    this.given.add(NodeWords.VERB);
     names = given;
   }
 
@@ -102,7 +102,7 @@ final class Opening {
       commands.add("nodes " + setup.nodes());
     }
     if (!setup.names().isEmpty()) {
-      commands.add(ProcessNames.VERB + " " + String.join(" ", setup.names()));
+      commands.add(NodeWords.VERB + " " + String.join(" ", setup.names()));
     }
     if (setup.topology() != Topology.MESH) {
       commands.add(new Step.Rewire(setup.topology()).toString());

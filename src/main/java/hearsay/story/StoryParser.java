@@ -111,7 +111,7 @@ final class StoryParser {
     }
     if (command.isEmpty()) {
       throw StoryException.of("story.meanwhile").inLine(line);
-    } else if (verb.group().equals(ProcessNames.VERB)) {
+    } else if (verb.group().equals(NodeWords.VERB)) {
       readNames(AROUND.matcher(plain).replaceAll(""), line);
     } else if (startsWithVerb(VERB.matcher(command))) {
       readCommand(command, line, isConcurrent);
@@ -126,10 +126,10 @@ final class StoryParser {
 
   private void readNames(String command, int line) throws StoryException {
     try {
-      if (!steps.isEmpty() || !opening.accepts(ProcessNames.VERB)) {
+      if (!steps.isEmpty() || !opening.accepts(NodeWords.VERB)) {
         throw StoryException.of("story.opening", Printable.shortened(command));
       }
-      opening.read(ProcessNames.parse(command.substring(ProcessNames.VERB.length()), VERBS));
+      opening.read(NodeWords.parse(command.substring(NodeWords.VERB.length()), VERBS));
     } catch (StoryException wrong) {
       throw wrong.inLine(line);
     }
@@ -180,7 +180,7 @@ final class StoryParser {
       var tokens = new TokenStream(text);
       var parser = new CommandParser(text, tokens, this::node);
       var verb = tokens.oneOf(VERBS);
-      if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(ProcessNames.VERB)) {
+      if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(NodeWords.VERB)) {
         opening.read(verb, parser, tokens);
       } else if (verb.equals(KEEP)) {
         readKeep(parser, tokens, shown);

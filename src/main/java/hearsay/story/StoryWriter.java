@@ -111,7 +111,7 @@ public final class StoryWriter {
         start.environment().bug(),
         start.consistency(),
         start.isManual(),
-        start.environment().processNames());
+        start.names().list());
   }
 
   private Text write(Story.Setup setup, ClusterSnapshot end) {

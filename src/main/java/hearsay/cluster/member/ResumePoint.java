@@ -119,7 +119,7 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
         moment.consistency(),
         code,
         moment.isManual(),
-        moment.environment().processNames());
+        moment.names().list());
   }
 
   private static void check(NodeSnapshot node, Rule rule, @Nullable CustomRule code) {

@@ -3,6 +3,7 @@ package hearsay.journal.analysis;
 import static java.util.stream.Collectors.joining;
 
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -28,7 +29,7 @@ public final class StepText {
               it.node() + it.operation() + (it.message() == null ? "" : " > " + it.message());
           case Step.Send _, Step.Deliver _, Step.DeliverCopy _, Step.Merge _ ->
               step.toString().replace(">", " > ");
-          case Step.Local(var node, var name) -> node + " = " + name;
+          case Step.Local(var node, var name) -> node + " = " + ProcessNames.verbatim(name);
           case Step _ -> of(step);
         });
   }
@@ -54,7 +55,8 @@ public final class StepText {
           case Step.Merge it -> TEXTS.get("move.merge", it.from(), it.to());
           case Step.Intercept(var action, var link, _) ->
               TEXTS.get("move.moving." + action.name().toLowerCase(Locale.ROOT), link.toString());
-          case Step.Local(var node, var name) -> TEXTS.get("move.local", node, name);
+          case Step.Local(var node, var name) ->
+              TEXTS.get("move.local", node, ProcessNames.verbatim(name));
           case Step.Read(var node) -> TEXTS.get("move.read", node);
           case Step.Round(var node) ->
               node == null ? TEXTS.get("move.round.all") : TEXTS.get("move.round", node);

@@ -131,7 +131,7 @@ public final class Replicas {
 
   public String label(ActorId actor) {
     int index = incarnations.getOrDefault(actor, 0);
-    return NodeNames.printable(snapshot.environment().processName(actor.name()))
+    return NodeNames.printable(snapshot.names().name(actor.name()))
         + switch (index) {
           case 0 -> "";
           case 1 -> "′";

@@ -1,6 +1,7 @@
 package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -114,6 +115,11 @@ public record ClusterSnapshot(
 
   public Optional<NodeSnapshot> node(String name) {
     return Optional.ofNullable(nodes.get(name));
+  }
+
+  /// Returns what the run's story calls its nodes.
+  public ProcessNames names() {
+    return environment.processNames();
   }
 
   /// Returns a node's display name. An external node is shown by its address if it has not reported

@@ -1,5 +1,6 @@
 package hearsay.journal.snapshot;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
@@ -64,18 +65,8 @@ public record Environment(
         : departed.stream().filter(node -> node.address().equals(address)).toList();
   }
 
-  public List<String> processNames() {
-    return Objects.requireNonNullElse(names, List.of());
-  }
-
-  /// Returns the name that a story has given to a node, or else `node`.
-  public String processName(String node) {
-    for (int i = 0; names != null && i < names.size(); i++) {
-      if (node.equals("n" + (i + 1))) {
-        return names.get(i);
-      }
-    }
-    return node;
+  ProcessNames processNames() {
+    return names == null ? ProcessNames.NONE : new ProcessNames(names);
   }
 
   /// Returns the active injected bug. Only the amnesia bug can be toggled while the cluster runs.

@@ -413,7 +413,7 @@ public final class DiagramIndex {
       return;
     }
     classifiedAt = snapshot.position();
-    titles = node -> snapshot.environment().processName(lifetimes.title(node, snapshot));
+    titles = node -> snapshot.names().name(lifetimes.title(node, snapshot));
     for (var flight : snapshot.flights().values()) {
       var arrow = open.inFlight(flight.frame());
       if (arrow != null) {

@@ -56,7 +56,8 @@ public final class Exercise {
         new Marker(
             boxes.stream().map(Box::name).toList(),
             boxes.stream().map(Box::answer).toList(),
-            topic == null ? null : Moves.of(topic.solver(nodes, rule), events));
+            topic == null ? null : Moves.of(topic.solver(nodes, rule), events),
+            cluster.names());
   }
 
   /// Reads the events before the position `end`.

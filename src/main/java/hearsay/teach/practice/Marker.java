@@ -1,5 +1,6 @@
 package hearsay.teach.practice;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.TypedAnswer;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Marks a student's boxes, and explains the first mistake.
 ///
 /// @param moves the run under its topic's rule, or null if no topic explains these answers
-record Marker(List<String> names, List<Value> answers, @Nullable Moves<?> moves) {
+record Marker(
+    List<String> names, List<Value> answers, @Nullable Moves<?> moves, ProcessNames processes) {
   private static final Texts TEXTS = Texts.of(Marker.class);
 
   /// In a box, unlike in a file of answers, a dash cannot mean that the answer was left out.
@@ -50,14 +52,10 @@ record Marker(List<String> names, List<Value> answers, @Nullable Moves<?> moves)
 
   Optional<Value> parse(String text) {
     var answer = answers.getFirst();
-    if (answer instanceof Value.Vector(var entries)
-        && text.strip().matches("\\d{" + entries.size() + "}")) {
-      // With one digit for each entry, 210 can only mean (2, 1, 0).
-      return TypedAnswer.like(answer).parse(text.strip().replace("", " "));
-    }
+
     return answer instanceof Value.Cart && EMPTY_SET.matcher(text.strip()).matches()
         ? Optional.of(new Value.Cart(Set.of()))
-        : TypedAnswer.like(answer).parse(text);
+        : TypedAnswer.like(answer, processes).parse(text);
   }
 
   /// Says how to write an answer.

@@ -148,7 +148,7 @@ record AnswerForm(
         .textProperty()
         .subscribe(
             text -> {
-              var typed = TypedVector.parse(text, size);
+              var typed = TypedVector.parse(text, size, cluster.names());
               draft.set(typed.vector());
               error.setText(text.isBlank() ? "" : typed.problem());
             });

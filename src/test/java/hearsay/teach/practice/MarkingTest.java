@@ -3,6 +3,7 @@ package hearsay.teach.practice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.story.Story;
@@ -64,7 +65,7 @@ class MarkingTest {
 
   private static Marker marker(Problem problem) {
     var moves = Problem.moves(problem.topic(), problem.difficulty(), problem.seed());
-    return new Marker(problem.steps(), problem.answers(), moves);
+    return new Marker(problem.steps(), problem.answers(), moves, ProcessNames.NONE);
   }
 
   private static Exercise exercise(String story, EventLabels labels) throws Exception {

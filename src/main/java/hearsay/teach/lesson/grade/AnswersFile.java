@@ -146,7 +146,7 @@ final class AnswersFile {
     }
     var readings =
         written.stream()
-            .filter(line -> line.isExplicit() || parser.parse(line.text()).isPresent())
+            .filter(line -> line.isExplicit() || isAnswer(line.text(), parser, key))
             .map(line -> parser.parse(line.text()))
             .distinct()
             .toList();
@@ -160,6 +160,13 @@ final class AnswersFile {
     return !comment.isEmpty() && lesson.dependsOnStudent(page - 1)
         ? Criterion.byHand(name, TEXTS.get("own_actions", shown(question, answer), right))
         : new Criterion(name, comment);
+  }
+
+  /// Whether the text after a mere number is an answer. In "3. 2026", it may be a year as well as a
+  /// vector, so it counts only if it is right.
+  private static boolean isAnswer(String text, TypedAnswer parser, AnswerKey key) {
+    boolean isDoubtful = parser.form() == Page.Form.VECTOR && text.matches("\\d[\\d.]+(?: \\D.*)?");
+    return parser.parse(text).filter(it -> !isDoubtful || key.accepts(it)).isPresent();
   }
 
   /// Whether the file may contain the answer for `page` in a nonstandard form, such as in prose.

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.grade;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Item;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.LocalizedText;
@@ -22,7 +23,9 @@ import java.util.stream.Stream;
 ///
 /// @param options the option texts of a multiple-choice or ordering question
 /// @param vectorSize the number of entries that an answer to a vector question must have
-public record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize) {
+/// @param processes what the entries of a vector may be called, besides n1, n2 and so on
+public record TypedAnswer(
+    Form form, List<LocalizedText> options, int vectorSize, ProcessNames processes) {
   private static final Pattern REMARK =
       Pattern.compile(
           "(?iu)\\s{2,}|\\t|\\s(?:\\(|#|//|-+\\s)|[.;]\\s(?=\\p{L}{2})"
@@ -52,10 +55,15 @@ public record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize
           "none|nobody|no (?:nodes?|links?)|niemand|kein(?:er?)?(?: knoten| verbindung)?"
               + "|hiçbiri|(?:düğüm |bağlanti )?yok");
 
+  private static final Pattern WORD = Pattern.compile(ProcessNames.WORD + "[₀-₉]*");
   private static final Pattern NODE_NAME = Pattern.compile("\\bn\\d+");
 
   private static final Pattern EMPTY_CART =
       Pattern.compile("empty|nothing|none|leer|nichts|boş|bos|hiçbir şey|hiçbiri");
+
+  TypedAnswer(Form form, List<LocalizedText> options, int vectorSize) {
+    this(form, options, vectorSize, ProcessNames.NONE);
+  }
 
   static TypedAnswer to(Page.Task.Question question, AnswerKey key) {
     return to(question, key.right() instanceof Value.Vector(var entries) ? entries.size() : 0);
@@ -67,15 +75,17 @@ public record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize
   }
 
   /// Returns the parser for answers of the same kind as a number, a cart or a vector.
-  public static TypedAnswer like(Value example) {
+  public static TypedAnswer like(Value example, ProcessNames names) {
     return example instanceof Value.Vector(var entries)
-        ? new TypedAnswer(Form.VECTOR, List.of(), entries.size())
+        ? new TypedAnswer(Form.VECTOR, List.of(), entries.size(), names)
         : new TypedAnswer(example instanceof Value.Cart ? Form.CART : Form.NUMBER, List.of(), 0);
   }
 
   /// Parses an answer, ignoring a trailing remark. Returns empty for invalid or ambiguous input.
   public Optional<Value> parse(String typed) {
-    var text = TypedText.plain(typed);
+    var text =
+        WORD.matcher(TypedText.plain(typed))
+            .replaceAll(word -> processes.node(word.group()).orElse(word.group()));
     var whole = value(text);
     if (whole.isPresent()) {
       return whole;
@@ -127,7 +137,7 @@ public record TypedAnswer(Form form, List<LocalizedText> options, int vectorSize
       case CHOICE -> option(text).map(number -> new Value.Count(BigInteger.valueOf(number)));
       case ORDER -> order(text).map(Value.Ranking::new);
       case CART -> cart(text).map(Value.Cart::new);
-      case VECTOR -> Optional.ofNullable(TypedVector.parse(text, vectorSize).vector());
+      case VECTOR -> Optional.ofNullable(TypedVector.parse(text, vectorSize, processes).vector());
       case NODE ->
           nodes(text)
               .filter(names -> names.size() <= 1)

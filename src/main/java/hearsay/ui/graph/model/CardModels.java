@@ -165,7 +165,7 @@ public final class CardModels {
 
   /// A story's name for a process keeps the node's own beside it, which the message bar uses.
   private static String title(ClusterSnapshot snapshot, String node) {
-    var process = snapshot.environment().processName(node);
+    var process = snapshot.names().name(node);
     return process.equals(node) ? snapshot.displayName(node) : process + " (" + node + ")";
   }
 

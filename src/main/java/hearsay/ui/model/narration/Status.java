@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.narration.cart.CartClaim;
 import hearsay.ui.model.narration.claim.Claim;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 /// @param badges the request to show at each node, by node name
 /// @param heal the undirected links to heal in order to reconnect the cluster
 /// @param restart the node that has just gone down
+/// @param names replace the IDs in every text, so a claim speaks of n1 and n2
 public record Status(
     Claim headline,
     Optional<Claim> line,
@@ -28,7 +30,8 @@ public record Status(
     List<Claim> totals,
     Map<String, Badge> badges,
     List<Link> heal,
-    Optional<String> restart) {
+    Optional<String> restart,
+    ProcessNames names) {
   public static final String TOTALS_SEPARATOR = " · ";
 
   static final Status NONE =
@@ -39,12 +42,16 @@ public record Status(
           List.of(),
           Map.of(),
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          ProcessNames.NONE);
 
   /// Returns the headline and the line in the current language, with the headline's kind.
   public VerdictText text() {
-    return new VerdictText(
-        headline.kind(), headline.text(), line.map(Claim::text).orElse(""), heal);
+    return new VerdictText(headline.kind(), say(headline), line.map(this::say).orElse(""), heal);
+  }
+
+  private String say(Claim claim) {
+    return names.in(claim::text);
   }
 
   /// Whether the line spells out a merge.
@@ -69,10 +76,10 @@ public record Status(
             it -> isStep || it instanceof CartClaim.Outcome || it instanceof CustomClaim.Evidence);
     return headline.kind() == Kind.IN_PROGRESS && !isStep
         ? ""
-        : text.text() + reason.map(it -> ". " + it.text()).orElse("");
+        : text.text() + reason.map(it -> ". " + say(it)).orElse("");
   }
 
   public String totalsText() {
-    return totals.stream().map(Claim::text).collect(Collectors.joining(TOTALS_SEPARATOR));
+    return totals.stream().map(this::say).collect(Collectors.joining(TOTALS_SEPARATOR));
   }
 }

@@ -71,7 +71,7 @@ final class StatusRules {
   static Status apply(StatusInput situation) {
     var badges = badges(situation);
     if (!situation.audience().isStatusHidden()) {
-      return new StatusRules(situation, badges).status();
+      return situation.now().names().draft(() -> new StatusRules(situation, badges).status());
     }
     // A question may depend on the rule, and a preset may have hidden the toolbar.
     var setup =
@@ -83,7 +83,8 @@ final class StatusRules {
         List.of(),
         badges,
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        situation.now().names());
   }
 
   private static DataNarrator narrator(StatusInput situation) {
@@ -140,7 +141,8 @@ final class StatusRules {
         totals,
         badges,
         data.verdict() instanceof Verdict.Partitioned cut ? cut.heal() : List.of(),
-        down.map(ClusterClaim.Down::node));
+        down.map(ClusterClaim.Down::node),
+        now.names());
   }
 
   /// A step takes the line from the verdict's details, which name a counter's lost updates.

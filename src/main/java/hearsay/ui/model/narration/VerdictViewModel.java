@@ -104,8 +104,10 @@ public final class VerdictViewModel {
     } else if (isExplanationDue(showing)) {
       isExplained = true;
       explainedAtNanos = showing.wallNanos();
-      why.set(
-          WhyText.of(showing.snapshot(), times, showing.wallNanos() / 1_000_000).withStep(status));
+      var names = status.names();
+      var millis = showing.wallNanos() / 1_000_000;
+      var draft = names.draft(() -> WhyText.of(showing.snapshot(), times, millis).withStep(status));
+      why.set(new WhyText(draft.lines().stream().map(names::in).toList(), draft.nodes()));
     }
   }
 

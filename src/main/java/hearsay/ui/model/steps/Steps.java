@@ -220,7 +220,7 @@ public final class Steps {
         run.stepsBefore(
             timeline.isLive() ? showing.snapshot().position() : timeline.place().position());
     boolean isManual = showing.snapshot().isManual();
-    var names = showing.snapshot().environment().processNames();
+    var names = showing.snapshot().names();
     var inputs = List.of(run.steps(), run.script(), names, taken, isManual, isSecret);
     if (!inputs.equals(listed)) {
       listed = inputs;

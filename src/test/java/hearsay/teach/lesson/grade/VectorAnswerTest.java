@@ -2,6 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Value;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VectorAnswerTest {
@@ -26,6 +28,11 @@ class VectorAnswerTest {
         "[2,1,0]",
         "<2 1 0>",
         "2,1,0",
+        "210",
+        "(210)",
+        "２１０",
+        "2.1.0",
+        "(2.1.0).",
         " 2  1\t0 ",
         "(2; 1; 0).",
         "(2|1|0)",
@@ -43,7 +50,7 @@ class VectorAnswerTest {
         "n2: [2, 1, 0]"
       })
   void readsAVectorAsPeopleTypeIt(String typed) {
-    assertThat(TypedVector.parse(typed, 3).vector()).isEqualTo(VECTOR);
+    assertThat(TypedVector.parse(typed, 3, ProcessNames.NONE).vector()).isEqualTo(VECTOR);
     assertThat(IN_FILE.parse(typed)).contains(VECTOR);
     assertThat(IN_FILE.parse(typed.strip() + " (the maximum, plus one)")).contains(VECTOR);
   }
@@ -52,11 +59,18 @@ class VectorAnswerTest {
   @ValueSource(
       strings = {
         "",
-        "210",
+        "21",
+        "2100",
+        "21 0",
+        "P:2 Q:1",
         "2,1",
         "(2, 1, 0, 0)",
         "2,,1,0",
-        "2.1.0",
+        "2.1",
+        "2.1,0",
+        "2.100.000",
+        "2.01.26",
+        "2.1.2026",
         "2-1-0",
         "(−2, 1, 0)",
         "2, 1.5, 0",
@@ -74,17 +88,55 @@ class VectorAnswerTest {
         "99999999999999999999, 1, 0"
       })
   void refusesAnAmbiguousVector(String typed) {
-    assertThat(TypedVector.parse(typed, 3).problem()).isNotEmpty();
+    assertThat(TypedVector.parse(typed, 3, ProcessNames.NONE).problem()).isNotEmpty();
     assertThat(IN_FILE.parse(typed)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "P Q R|P:2 Q:1",
+        "P Q R|q=1, p=2, r=0",
+        "P Q R|n1:2 Q:1",
+        "B A C|A:1 B:2",
+        "P1 P2 P3|P₁:2 P₂:1",
+        "Işık Groß Ayşe|IŞIK:2 GROSS:1",
+        "Kır Kir X|Kir:1 Kır:2",
+        "राम सीता 東京|{राम: 2, सीता: 1}",
+        "Ayşe Q R|V(Ayşe) = (2, 1, 0)"
+      })
+  void readsEntriesByAStorysNames(String declared, String typed) {
+    var names = new ProcessNames(List.of(declared.split(" ")));
+
+    assertThat(TypedVector.parse(typed, 3, names).vector()).isEqualTo(VECTOR);
+    assertThat(TypedAnswer.like(VECTOR, names).parse(typed)).contains(VECTOR);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"P:2 n1:1", "P:2 S:1", "P:2 (and Q:1)", "P:2; Q is 1"})
+  void refusesDoubtfulNamedEntries(String typed) {
+    var names = new ProcessNames(List.of("P", "Q", "R"));
+
+    assertThat(TypedAnswer.like(VECTOR, names).parse(typed)).isEmpty();
+  }
+
+  @Test
+  void digitsThatMayBeNoAnswerAreNotMarkedWrong() throws IOException {
+    var answers = new AnswersFile("3. 232\n4. 101\n5: 999\n6: C");
+
+    assertThat(marks(answers, 0)).containsExactly("met", "unclear", "wrong", "met");
   }
 
   @Test
   void messageNamesTheCause() {
     var texts = Texts.of(TypedVector.class);
 
-    assertThat(TypedVector.parse("2,1", 3).problem()).isEqualTo(texts.get("vector.size", 3, 2));
-    assertThat(TypedVector.parse("n4:1", 3).problem()).isEqualTo(texts.get("vector.unknown", "n4"));
-    assertThat(TypedVector.parse("n2:1 n2:1", 3).problem())
+    assertThat(TypedVector.parse("2,1", 3, ProcessNames.NONE).problem())
+        .isEqualTo(texts.get("vector.size", 3, 2));
+    assertThat(TypedVector.parse("n4:1", 3, ProcessNames.NONE).problem())
+        .isEqualTo(texts.get("vector.unknown", "n4"));
+    assertThat(TypedVector.parse("n2:1 n2:1", 3, ProcessNames.NONE).problem())
         .isEqualTo(texts.get("vector.twice", "n2"));
   }
 

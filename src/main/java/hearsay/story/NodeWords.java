@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 
 /// What a story may write for n1, n2 and so on: the names of its `names` command in any case, or
 /// else the letters A to L.
-record ProcessNames(List<String> names) {
+record NodeWords(List<String> names) {
   static final String VERB = "names";
-  static final ProcessNames LETTERS = new ProcessNames(List.of());
+  static final NodeWords LETTERS = new NodeWords(List.of());
 
   private static final String NAME = "\\p{L}[\\p{L}\\p{Nd}_]*";
 
@@ -24,7 +24,7 @@ record ProcessNames(List<String> names) {
       Pattern.compile("[nm]\\d+|adds|removes|restarts|at|to|every(?:thing|where)");
 
   /// Reads what follows the verb, which is separated by spaces or commas.
-  static ProcessNames parse(String text, List<String> verbs) throws StoryException {
+  static NodeWords parse(String text, List<String> verbs) throws StoryException {
     var names = List.of(text.strip().split("[\\h,]+", -1));
     var used = new HashSet<>(verbs);
     for (var name : names) {
@@ -38,7 +38,7 @@ record ProcessNames(List<String> names) {
         throw StoryException.of("story.names.taken", name);
       }
     }
-    return new ProcessNames(names);
+    return new NodeWords(names);
   }
 
   /// Returns the node that a word in lower case stands for.

@@ -1,0 +1,112 @@
+package hearsay.base.text;
+
+import java.text.Bidi;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// The names that a story gives to n1, n2 and so on. Only this type turns a node's ID into its
+/// name, or a typed word into an ID.
+///
+/// Sentences are written with IDs, and a view passes all its finished text through [#in], so that
+/// no sentence needs to know the names. A sentence that quotes the user, such as an event's name or
+/// a rule's output, wraps that part in [#verbatim]. Without names, no text is searched.
+public record ProcessNames(List<String> list) {
+  public static final ProcessNames NONE = new ProcessNames(List.of());
+
+  /// A regular expression for a name, in any alphabet.
+  public static final String WORD = "\\p{L}[\\p{L}\\p{M}\\p{Nd}_]*+";
+
+  /// An ID that is no part of a longer word, such as the file name `n1.wal`.
+  private static final Pattern ID =
+      Pattern.compile(
+          "(?<![\\p{L}\\p{M}\\p{N}_])n([1-9]\\d{0,3})(?![\\p{L}\\p{M}\\p{N}_]|\\.\\p{Ll})");
+
+  /// The start of an ID that must stay. The word joiner is invisible, and hides it from [#ID].
+  private static final String KEPT = "n\u2060";
+
+  private static final String LEFT_TO_RIGHT = "\u200e";
+  private static final ScopedValue<Boolean> DRAFTING = ScopedValue.newInstance();
+
+  public ProcessNames {
+    list = List.copyOf(list);
+  }
+
+  public boolean isEmpty() {
+    return list.isEmpty();
+  }
+
+  /// Returns the name to display for a node, which is its ID if it has no other. A Hebrew or Arabic
+  /// name gets direction marks, or the two names in "n1→n2" would change places on the screen.
+  public String name(String node) {
+    for (int i = 0; i < list.size(); i++) {
+      if (node.equals(id(i))) {
+        var name = list.get(i);
+        return Bidi.requiresBidi(name.toCharArray(), 0, name.length())
+            ? LEFT_TO_RIGHT + name + LEFT_TO_RIGHT
+            : name;
+      }
+    }
+    return node;
+  }
+
+  /// Returns the ID of the node with this name, in any case and Unicode normal form. IŞIK finds
+  /// Işık and GROSS finds Groß, unless they fit several names equally well.
+  public Optional<String> node(String word) {
+    return only(word, ProcessNames::lowerCase).or(() -> only(word, ProcessNames::capitals));
+  }
+
+  /// Writes a text, with names in place of the IDs outside its [#verbatim] parts.
+  public String in(Supplier<String> writer) {
+    return in(draft(writer));
+  }
+
+  /// Puts names in place of the IDs in a text that quotes no user, or that comes from a [#draft].
+  public String in(String text) {
+    if (isEmpty()) {
+      return text;
+    }
+    var named = ID.matcher(text).replaceAll(id -> Matcher.quoteReplacement(name(id.group())));
+    return DRAFTING.isBound() ? named : named.replace(KEPT, "n");
+  }
+
+  /// Builds a value with several texts, each of which must then pass through [#in(String)].
+  public <T> T draft(Supplier<T> writer) {
+    return isEmpty() ? writer.get() : ScopedValue.where(DRAFTING, true).call(writer::get);
+  }
+
+  /// Protects the user's own words in the text that this thread is drafting, if any.
+  public static String verbatim(String text) {
+    return DRAFTING.isBound() ? ID.matcher(text).replaceAll(KEPT + "$1") : text;
+  }
+
+  private Optional<String> only(String word, UnaryOperator<String> fold) {
+    var found =
+        IntStream.range(0, list.size())
+            .filter(i -> fold.apply(list.get(i)).equals(fold.apply(word)))
+            .toArray();
+    return found.length == 1 ? Optional.of(id(found[0])) : Optional.empty();
+  }
+
+  private static String id(int index) {
+    return "n" + (index + 1);
+  }
+
+  private static String lowerCase(String word) {
+    return Normalizer.normalize(word.replaceAll("\\p{Cf}", ""), Normalizer.Form.NFKC)
+        .toLowerCase(Locale.ROOT)
+        .replace("i\u0307", "i");
+  }
+
+  /// Greek capitals are written without their accents.
+  private static String capitals(String word) {
+    return Normalizer.normalize(lowerCase(word).toUpperCase(Locale.ROOT), Normalizer.Form.NFD)
+        .replaceAll("(?<=\\p{IsGreek})\\p{M}+", "");
+  }
+}
