@@ -2,6 +2,7 @@ package hearsay.cli.rule;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
+import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.DiagramEvent;
@@ -49,10 +50,10 @@ final class ClockTable {
                 column("name", it -> it.event().name()),
                 column("lamport", it -> Long.toString(it.time().lamport())),
                 column("vector", it -> it.time().vectorText(run.nodes())),
-                column("version", it -> version(it).map(Timestamp::text).orElse("?")),
-                column("value", it -> value(it).text()),
+                stateColumn("version", it -> version(it).map(Timestamp::text).orElse("?")),
+                stateColumn("value", it -> value(it).text()),
                 column("operation", it -> handling(it.event())),
-                column("detail", it -> hasDetail ? String.join("; ", detail(it)) : ""))
+                stateColumn("detail", it -> hasDetail ? String.join("; ", detail(it)) : ""))
             .filter(column -> !column.isEmpty())
             .toList();
     return IntStream.rangeClosed(0, rows.size())
@@ -60,6 +61,11 @@ final class ClockTable {
             line -> columns.stream().map(it -> it.get(line)).collect(Collectors.joining("  ")))
         .map(String::stripTrailing)
         .toList();
+  }
+
+  /// Returns a column with cells only for the events that the diagram labels with their state.
+  private List<String> stateColumn(String key, Function<Row, String> text) {
+    return column(key, it -> it.event().hasLabel(EventLabels.STATE) ? text.apply(it) : "");
   }
 
   /// Returns a heading and its cells with equal widths, or nothing if all the cells are empty.
@@ -100,9 +106,12 @@ final class ClockTable {
     return row.state().description().lines();
   }
 
+  /// Unlike the table, JSON gives each delivery from a buffer a state of its own.
   void addTo(ObjectNode json) {
     var events = json.putArray("events");
-    for (var row : rows) {
+    for (var whole : rows) {
+      var state = run.index().states().beforeNextDelivery(whole.event()).orElse(whole.state());
+      var row = new Row(whole.event(), whole.time(), state);
       var event = events.addObject().put("node", row.event().node());
       if (!row.event().name().isEmpty()) {
         event.put("name", row.event().name());

@@ -1,5 +1,6 @@
 package hearsay.journal.spacetime;
 
+import hearsay.journal.analysis.EventLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +51,13 @@ public record DiagramEvent(
 
   boolean isFollowUp() {
     return mark != null && mark.isFollowUp();
+  }
+
+  /// Whether the event has a label of this kind, and therefore a box in a question. Clocks count
+  /// each delivery from a buffer. Otherwise an arrival has one label, for the [state after all that
+  /// it releases][EventStates#after], and those deliveries have none.
+  public boolean hasLabel(EventLabels kind) {
+    return kind.isClock() || !isFollowUp();
   }
 
   /// Whether the journal entry at `position` is a part of this event.

@@ -10,7 +10,7 @@ import hearsay.journal.snapshot.UpdateCounts;
 import java.util.List;
 import java.util.Optional;
 
-/// A node right after one of its events. Each delivery from a buffer has a state of its own.
+/// A node right after one of its events.
 public record EventState(ClusterSnapshot cluster, NodeSnapshot node) {
   /// Describes the state as the node's card does. A node of a trace has only a value.
   public Description description() {

@@ -15,14 +15,11 @@ public final class EventStates {
   /// More than the number of events and arrows that fit in a window with their labels.
   private static final int MAX_CACHED = 1_024;
 
-  /// A journal entry, and the place of an event among the deliveries that the entry causes.
-  private record Key(long position, int index) {}
-
   private final LongFunction<ClusterSnapshot> snapshotAt;
-  private final Map<Key, ClusterSnapshot> cache =
+  private final Map<Long, ClusterSnapshot> cache =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, ClusterSnapshot> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Long, ClusterSnapshot> eldest) {
           return size() > MAX_CACHED;
         }
       };
@@ -31,14 +28,21 @@ public final class EventStates {
     this.snapshotAt = snapshotAt;
   }
 
-  /// Returns the node's state after the event, or empty if the journal does not tell it.
+  /// Returns the node's state after the event and all that it releases from the buffer, or empty if
+  /// the journal does not tell it.
   public Optional<EventState> after(DiagramEvent event) {
+    return state(event, after(event.last()));
+  }
+
+  /// Returns the state after the event alone, when more may be about to leave the buffer. No label
+  /// shows it.
+  public Optional<EventState> beforeNextDelivery(DiagramEvent event) {
     var step = event.mark() == null ? null : event.mark().step();
     var part = step == null ? null : step.part();
-    var cluster =
-        step == null || part == null
-            ? after(event.last())
-            : cache.computeIfAbsent(new Key(part.position(), step.index()), _ -> snapshotAt(part));
+    return part == null ? after(event) : state(event, snapshotAt(part));
+  }
+
+  private static Optional<EventState> state(DiagramEvent event, ClusterSnapshot cluster) {
     return cluster
         .node(event.node())
         .filter(node -> cluster.position() == event.last() + 1)
@@ -54,7 +58,7 @@ public final class EventStates {
   }
 
   private ClusterSnapshot after(long position) {
-    return cache.computeIfAbsent(new Key(position, -1), _ -> snapshotAt.apply(position + 1));
+    return cache.computeIfAbsent(position, _ -> snapshotAt.apply(position + 1));
   }
 
   private ClusterSnapshot snapshotAt(JournalEntry part) {

@@ -15,6 +15,9 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
 
   /// Returns the lines of an event's label; none if it has no label.
   public List<String> of(DiagramEvent event) {
+    if (!event.hasLabel(kind)) {
+      return List.of();
+    }
     return switch (kind) {
       case NONE -> List.of();
       case STATE ->

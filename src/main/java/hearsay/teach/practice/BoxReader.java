@@ -35,20 +35,9 @@ record BoxReader(Vectors nodes, boolean hasCrash, List<Event> events, List<Box> 
     var read = new BoxReader(new Vectors(titles), hasCrash, new ArrayList<>(), new ArrayList<>());
     for (var stamped : run.events()) {
       var answer = answer(run, stamped, labels);
-      var mark = stamped.event().mark();
       if (answer.isEmpty()) {
         return Optional.empty();
-      } else if (!labels.isClock() && mark != null && mark.isFollowUp()) {
-        // An arrival has one box, for the state after all that it releases.
-        var arrival = read.boxes.removeLast();
-        read.boxes.add(
-            new Box(
-                arrival.key(),
-                arrival.position(),
-                arrival.name(),
-                arrival.description(),
-                answer.get()));
-      } else {
+      } else if (stamped.event().hasLabel(labels)) {
         read.add(run, stamped.event(), answer.get());
       }
     }

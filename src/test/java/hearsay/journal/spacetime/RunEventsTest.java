@@ -67,16 +67,29 @@ class RunEventsTest {
   }
 
   @Test
-  void eachDeliveryFromABufferHasItsOwnValueVersionAndBuffer() throws Exception {
+  void anArrivalHasOneLabelForTheStateAfterAllThatItReleases() throws Exception {
     var story = "n1+10>m1 n1-1>m2 n1-2>m3 m3>n2 m2>n2 m1>n2";
     var journal = Stories.record(Rule.OPERATIONS_FIFO, story).journal();
 
-    assertThat(Labels.ofEvents(journal, EventLabels.STATE)).endsWith("0", "0", "10", "9", "7");
+    assertThat(Labels.ofEvents(journal, EventLabels.STATE)).endsWith("0", "0", "7", "", "");
     assertThat(Labels.ofEvents(journal, EventLabels.VERSION))
-        .endsWith("(0, 0)", "(0, 0)", "(1, 0)", "(2, 0)", "(3, 0)");
+        .endsWith("(0, 0)", "(0, 0)", "(3, 0)", "", "");
     assertThat(Labels.ofEvents(journal, EventLabels.DETAIL))
         .map(text -> Stream.of("m2", "m3").filter(text::contains).collect(Collectors.joining()))
-        .endsWith("m3", "m2m3", "m2m3", "m3", "");
+        .endsWith("m3", "m2m3", "", "", "");
+  }
+
+  @Test
+  void theTableGivesAnArrivalTheSameStateAsTheDiagram() {
+    var out = new StringWriter();
+    var writer = new PrintWriter(out, true);
+    var story = "n1+10>m1 n1-1>m2 m2>n2 m1>n2=last";
+    RootCommand.execute(
+        writer, writer, "rule", "play", Rule.OPERATIONS_FIFO.keyword(), story, "--clocks");
+
+    assertThat(out.toString())
+        .containsPattern("last +4 +\\(2, 2\\) +\\(2, 0\\) +9 ")
+        .containsPattern(" 5 +\\(2, 3\\) +m2");
   }
 
   @Test
@@ -122,9 +135,11 @@ class RunEventsTest {
         .as(story)
         .isEqualTo(oracle.events.stream().map(it -> Timestamp.text(it.vector())).toList());
     assertThat(Labels.ofEvents(journal, EventLabels.VERSION))
-        .map(text -> certain(rule, parsed(text)))
+        .map(text -> text.isEmpty() ? "" : certain(rule, parsed(text)).toString())
         .as(story)
-        .isEqualTo(oracle.events.stream().map(it -> certain(rule, it.version())).toList());
+        .isEqualTo(
+            perArrival(
+                oracle, oracle.events.stream().map(it -> certain(rule, it.version()).toString())));
     assertThat(Labels.ofArrows(journal, EventLabels.VERSION))
         .as(story)
         .isNotEmpty()
@@ -134,6 +149,18 @@ class RunEventsTest {
               var carried = StoryOracle.list(oracle.messages.get(number - 1).version());
               assertThat(certain(rule, parsed(text))).isEqualTo(certain(rule, carried));
             });
+  }
+
+  /// Moves the last text of each step to its first event, and leaves its other events without one.
+  private static List<String> perArrival(StoryOracle oracle, Stream<String> perEvent) {
+    var texts = perEvent.toArray(String[]::new);
+    for (int i = texts.length - 1; i > 0; i--) {
+      if (oracle.events.get(i).step() == oracle.events.get(i - 1).step()) {
+        texts[i - 1] = texts[i];
+        texts[i] = "";
+      }
+    }
+    return List.of(texts);
   }
 
   /// Equal states of the versioned counter can come from different updates. Once all nodes have
@@ -206,18 +233,17 @@ class RunEventsTest {
                             it.vector(),
                             certain(rule, it.version())))
                 .toList());
-    assertThat(events)
-        .map(it -> Timestamp.text(numbers(it.get("version"))))
+    assertThat(
+            perArrival(
+                oracle, events.stream().map(it -> Timestamp.text(numbers(it.get("version"))))))
         .as(oracle.story())
         .isEqualTo(Labels.ofEvents(journal, EventLabels.VERSION));
-    assertThat(events)
-        .map(it -> shown(it.get("value")))
+    assertThat(perArrival(oracle, events.stream().map(it -> shown(it.get("value")))))
         .as(oracle.story())
         .isEqualTo(Labels.ofEvents(journal, EventLabels.STATE));
-    assertThat(events)
-        .map(
-            it ->
-                String.join("\n", it.get("detail").valueStream().map(JsonNode::asString).toList()))
+    var details =
+        events.stream().map(it -> it.get("detail").valueStream().map(JsonNode::asString).toList());
+    assertThat(perArrival(oracle, details.map(it -> String.join("\n", it))))
         .as(oracle.story())
         .isEqualTo(Labels.ofEvents(journal, EventLabels.DETAIL));
   }

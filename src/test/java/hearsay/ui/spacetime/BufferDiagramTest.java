@@ -82,13 +82,13 @@ class BufferDiagramTest {
   }
 
   @Test
-  void everyMarkerIsAnEventWithItsOwnTimeAndValue() throws Exception {
+  void everyMarkerHasItsOwnTimeButAnArrivalHasOneValue() throws Exception {
     var session = causal(TWO_RELEASED);
 
     assertThat(Figures.eventLabels(Figures.frame(session, EventLabels.LAMPORT)))
         .containsExactly("1", "2", "2", "3", "4", "5", "6", "7", "8");
     assertThat(Figures.eventLabels(Figures.frame(session, EventLabels.STATE)))
-        .containsExactly("10", "10", "9", "8", "0", "0", "10", "8", "7");
+        .containsExactly("10", "10", "9", "8", "0", "0", "7");
     assertThat(Figures.texts(Figures.frame(session, EventLabels.VECTOR)))
         .contains("(2, 2, 5)", EVENTS.text("caveat"));
   }

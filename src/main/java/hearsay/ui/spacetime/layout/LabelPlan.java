@@ -89,11 +89,9 @@ public final class LabelPlan {
     return index.isManual() || labelling.kind() != EventLabels.NONE;
   }
 
-  /// Whether the event is drawn. Clocks count deliveries from a buffer, but under other labels they
-  /// are the answer, so a question has one box for each arrival.
+  /// Whether the event is drawn. In a question, a delivery without a box would give an answer away.
   boolean shows(DiagramEvent event) {
-    var isDelivery = event.mark() != null && event.mark().isFollowUp();
-    return !(isDelivery && labelling.isBlank() && !labelling.hasClocks());
+    return !labelling.isBlank() || event.hasLabel(labelling.kind());
   }
 
   /// Whether the marker has a caption. The start of one of the first nodes needs none.
