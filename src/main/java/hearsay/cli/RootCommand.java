@@ -1,6 +1,7 @@
 package hearsay.cli;
 
 import hearsay.cli.lesson.LessonCommand;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberConverters;
 import hearsay.cli.option.PathConverter;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /// `hearsay`, the root of all commands.
@@ -96,12 +98,22 @@ public final class RootCommand implements Callable<Integer> {
           .setCaseInsensitiveEnumValuesAllowed(true)
           .setOut(out)
           .setErr(err)
+          .setExecutionStrategy(RootCommand::run)
           .setParameterExceptionHandler(Failures::badUsage)
           .setExecutionExceptionHandler(Failures::failed)
           .execute(args);
     } catch (OutOfMemoryError e) { // picocli handles only exceptions
       return Failures.failed("hearsay", e, err);
     }
+  }
+
+  private static int run(ParseResult parsed) {
+    var helpExitCode = CommandLine.executeHelpRequest(parsed);
+    if (helpExitCode != null) {
+      return helpExitCode;
+    }
+    CommandFiles.check(parsed);
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /// Returns the full command tree, from which the build generates the manual.

@@ -98,7 +98,7 @@ public final class AtomicFile {
   }
 
   /// Resolves all symbolic links. The returned path may refer to a file that does not exist.
-  private static Path target(Path file) throws IOException {
+  static Path target(Path file) throws IOException {
     var target = file.toAbsolutePath();
     for (int links = 0; links <= MAX_LINKS; links++) {
       var directory = Objects.requireNonNull(target.getParent(), "a root is a directory");

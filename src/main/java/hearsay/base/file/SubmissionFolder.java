@@ -159,7 +159,7 @@ public final class SubmissionFolder implements AutoCloseable {
   }
 
   /// A link to a folder is followed only at the top, where the teacher made it.
-  private static void checkSearchable(Path container, int depth) throws IOException {
+  static void checkSearchable(Path container, int depth) throws IOException {
     if (Files.exists(container.resolve(ENVIRONMENT_MARKER))) {
       throw new IOException(TEXTS.get("submissions.environment"));
     }

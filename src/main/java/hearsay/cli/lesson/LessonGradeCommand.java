@@ -1,6 +1,7 @@
 package hearsay.cli.lesson;
 
 import hearsay.base.text.Printable;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.LessonArgument;
 import hearsay.cli.support.MarksWriter;
 import hearsay.teach.lesson.grade.Grade;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Spec;
 
 /// `hearsay lesson grade`: grades a directory of homework submissions.
 @Command(name = "grade")
-final class LessonGradeCommand implements Callable<Integer> {
+final class LessonGradeCommand implements Callable<Integer>, CommandFiles.User {
   @Spec private CommandSpec spec;
   @Mixin private LessonArgument lesson;
 
@@ -28,6 +29,12 @@ final class LessonGradeCommand implements Callable<Integer> {
 
   @Option(names = "--excel", paramLabel = "FILE")
   private @Nullable Path excel;
+
+  @Override
+  public void declare(CommandFiles files) {
+    files.readsAll(directory);
+    files.writesMarks(excel, Grade.COLUMNS);
+  }
 
   @Override
   public Integer call() throws IOException {

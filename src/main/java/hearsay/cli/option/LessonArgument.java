@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /// Command-line argument that names a built-in lesson or a lesson file.
-public final class LessonArgument {
+public final class LessonArgument implements CommandFiles.User {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -31,6 +31,11 @@ public final class LessonArgument {
 
   /// The warnings that have been printed, which other variants of the lesson would repeat.
   private final Set<Problem> reported = ConcurrentHashMap.newKeySet();
+
+  @Override
+  public void declare(CommandFiles files) {
+    files.reads(CommandFiles.path(lesson));
+  }
 
   /// Reads the lesson variant that the seed selects, and warns about text that YAML may misread.
   ///

@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// A check that the name of an output file does not promise another format than its content.
-public final class OutputExtension {
+final class OutputExtension {
   /// Extensions that name a format. A file with any other extension, or none, may hold anything.
   private static final Set<String> KNOWN =
       Set.of(
           ("png apng gif svg jpg jpeg webp bmp tif tiff eps pdf mp4 webm csv tsv xls xlsx ods doc"
                   + " docx odt ppt pptx odp json jsonl xml yaml yml html htm dot gv graphml log txt"
-                  + " zip gz hearsay")
+                  + " zip gz hearsay story preset py java class jar pem crt key")
               .split(" "));
 
   /// For a format's usual extension, the other known extensions that also describe it.
@@ -38,8 +37,8 @@ public final class OutputExtension {
   /// Throws a usage error if `file` has the extension of another format.
   ///
   /// @param extension the usual extension of the content, such as `.csv`
-  public static void check(CommandSpec spec, @Nullable Path file, String extension) {
-    if (file != null && !fits(String.valueOf(file.getFileName()), extension.substring(1))) {
+  static void check(CommandSpec spec, Path file, String extension) {
+    if (!fits(String.valueOf(file.getFileName()), extension.substring(1))) {
       throw Usage.error(spec, "out.extension", file, extension);
     }
   }

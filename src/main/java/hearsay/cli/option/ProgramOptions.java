@@ -2,10 +2,12 @@ package hearsay.cli.option;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault;
+import hearsay.verify.rule.program.RuleInputs;
 import hearsay.verify.rule.program.RuleSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -13,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// The options that choose the program that runs a user's rule.
-public final class ProgramOptions {
+public final class ProgramOptions implements CommandFiles.User {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -22,6 +24,15 @@ public final class ProgramOptions {
 
   @Option(names = "--command", paramLabel = "COMMAND", descriptionKey = "program-command")
   private @Nullable String command;
+
+  @Override
+  public void declare(CommandFiles files) {
+    Stream.ofNullable(command)
+        .flatMap(RuleInputs::namedBy)
+        .map(CommandFiles::path)
+        .forEach(files::runs);
+    files.reads(CommandFiles.path(python));
+  }
 
   public @Nullable String python() {
     return python;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The three TLS options, which must be given together.
-public final class TlsOptions {
+public final class TlsOptions implements CommandFiles.User {
   @Option(names = "--tls-cert", required = true, paramLabel = "FILE")
   private Path certificate;
 
@@ -17,6 +17,13 @@ public final class TlsOptions {
 
   @Option(names = "--tls-ca", required = true, paramLabel = "FILE")
   private Path authority;
+
+  @Override
+  public void declare(CommandFiles files) {
+    files.reads(certificate);
+    files.reads(key);
+    files.reads(authority);
+  }
 
   /// Loads the TLS identity, or returns null if the options were not given.
   public static @Nullable Identity open(@Nullable TlsOptions options) throws IOException {

@@ -1,5 +1,6 @@
 package hearsay.cli.rule;
 
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.ProgressLine;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Spec;
 
 /// `hearsay rule check`: searches for a short story in which a rule goes wrong.
 @Command(name = "check")
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand implements Callable<Integer>, CommandFiles.User {
   @Spec private CommandSpec spec;
 
   @Parameters(arity = "0..*", paramLabel = "RULE", descriptionKey = "rules")
@@ -48,6 +49,16 @@ final class CheckCommand implements Callable<Integer> {
 
   @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
+
+  @Override
+  public void declare(CommandFiles files) {
+    for (var word : words) {
+      files.runs(NamedRule.path(word));
+      files.readsAll(NamedRule.path(word));
+    }
+    files.runs(NamedRule.path(like));
+    files.writesMarks(excel, OutcomeData.COLUMNS);
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

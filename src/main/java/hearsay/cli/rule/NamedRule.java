@@ -2,6 +2,7 @@ package hearsay.cli.rule;
 
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.CommandTexts;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -40,6 +42,11 @@ sealed interface NamedRule {
   }
 
   record Custom(String name, RuleSource source, List<String> words) implements NamedRule {}
+
+  /// Returns the path that a word may name, or null if it names a built-in rule or is no path.
+  static @Nullable Path path(@Nullable String word) {
+    return word == null || Rule.parse(word).isPresent() ? null : CommandFiles.path(word);
+  }
 
   /// Returns the rule that `--command` runs without a file.
   static NamedRule ofCommand(CommandSpec spec, ProgramOptions options) {

@@ -1,7 +1,7 @@
 package hearsay.cli.rule;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.cli.option.OutputExtension;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.support.Display;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// The options that print a result as JSON, record a story and show it in the window.
-final class OutputOptions {
+final class OutputOptions implements CommandFiles.User {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -31,6 +31,11 @@ final class OutputOptions {
   @Option(names = "--save", paramLabel = "FILE.hearsay", descriptionKey = "story-save")
   private @Nullable Path save;
 
+  @Override
+  public void declare(CommandFiles files) {
+    files.writes(save, SessionFile.EXTENSION);
+  }
+
   boolean isJson() {
     return isJson;
   }
@@ -41,7 +46,6 @@ final class OutputOptions {
 
   /// Refuses what would fail later. It is a usage error, because exit code 1 means a broken rule.
   void check() {
-    OutputExtension.check(spec, save, SessionFile.EXTENSION);
     checkDestination(spec, save);
     if (isOpened && !Display.isConfigured()) {
       throw RuleTexts.usage(spec, "open.display");

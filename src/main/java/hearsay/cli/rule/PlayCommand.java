@@ -1,5 +1,6 @@
 package hearsay.cli.rule;
 
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
 
 /// `hearsay rule play`: prints what each node shows at the end of a story.
 @Command(name = "play")
-final class PlayCommand implements Callable<Integer> {
+final class PlayCommand implements Callable<Integer>, CommandFiles.User {
   private static final Pattern NAMES_ITS_RULE = Pattern.compile("(?i)\\s*rule\\s[^;\\n]+[;\\n]");
 
   /// The table always has the version. `detail` adds a column.
@@ -65,6 +66,12 @@ final class PlayCommand implements Callable<Integer> {
   @Mixin private DeliveryOption delivery;
   @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
+
+  @Override
+  public void declare(CommandFiles files) {
+    files.runs(NamedRule.path(first));
+    rest.forEach(word -> files.runs(NamedRule.path(word)));
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package hearsay.cli.server;
 
 import hearsay.base.text.Printable;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.HttpUrlConverter;
@@ -22,6 +23,7 @@ import hearsay.engine.protocol.Introduction;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.server.StandaloneNode;
 import hearsay.engine.server.StandaloneSettings;
+import hearsay.engine.wal.WriteAheadLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -44,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /// `hearsay node`: runs a standalone node.
 @Command(name = "node")
-public final class NodeCommand implements Callable<Integer> {
+public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
   private static final int MAX_FANOUT = 4_096;
 
   @Spec private CommandSpec spec;
@@ -123,6 +125,15 @@ public final class NodeCommand implements Callable<Integer> {
 
   @Option(names = "--name", paramLabel = "NAME")
   private @Nullable String name;
+
+  @Override
+  public void declare(CommandFiles files) {
+    files.reads(tokenFile);
+    if (tls != null) {
+      tls.declare(files);
+    }
+    files.writesInto(dataDirectory, WriteAheadLog.FILE_NAMES);
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ import hearsay.base.text.Texts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import picocli.CommandLine.ParameterException;
 /// program.
 public final class MarksWriter implements AutoCloseable {
   private static final Texts MESSAGES = Texts.of(MarksWriter.class, "marks");
+  private static final int HEADER_BYTES = 256;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /// Where the CSV goes.
@@ -74,6 +76,20 @@ public final class MarksWriter implements AutoCloseable {
         isPrinted ? csv : null,
         excel,
         warning -> command.getErr().println(Printable.line(warning)));
+  }
+
+  /// Whether a file begins like a table with these columns, even if a spreadsheet has saved it.
+  public static boolean isTable(Path file, List<String> columns) {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (var in = Files.newInputStream(file)) {
+      // Dropping all else removes the differences between encodings and separators.
+      var letters = new String(in.readNBytes(HEADER_BYTES), UTF_8).replaceAll("\\W", "");
+      return letters.startsWith(String.join("", columns.subList(0, 3)).replaceAll("\\W", ""));
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /// Adds a row, whose first cell names it in warnings.

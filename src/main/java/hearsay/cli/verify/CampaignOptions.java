@@ -3,9 +3,9 @@ package hearsay.cli.verify;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberRange;
-import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.LogConfiguration;
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Options for the default mode of `hearsay simulate`, which checks invariants under faults.
-final class CampaignOptions {
+final class CampaignOptions implements CommandFiles.User {
   private static final long DEFAULT_SCHEDULES = 1_000;
 
   @Spec(Spec.Target.MIXEE)
@@ -228,7 +228,6 @@ final class CampaignOptions {
     }
     if (save != null) {
       AtomicFile.checkDestination(save);
-      OutputExtension.check(spec, save, SessionFile.EXTENSION);
     }
   }
 
@@ -286,6 +285,11 @@ final class CampaignOptions {
         + (hasQuorums ? " --quorums" : "")
         + (rule == null ? "" : " --rule " + rule.keyword())
         + (bug == InjectedBug.NONE ? "" : " --bug " + bug.keyword());
+  }
+
+  @Override
+  public void declare(CommandFiles files) {
+    files.writes(save, SessionFile.EXTENSION);
   }
 
   /// Handles `--real`, `--json`, `--save` and `--open`. `--open` is handled last because it blocks.

@@ -1,8 +1,8 @@
 package hearsay.cli.verify;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.NumberRange;
-import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ProgressLine;
 import hearsay.cli.support.Usage;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /// `hearsay simulate --dissemination`: measures how an update spreads through very large clusters.
-final class DisseminationOptions {
+final class DisseminationOptions implements CommandFiles.User {
   private static final NumberRange NODES = new NumberRange(ScaleSweep.MIN_NODES, 100_000);
 
   @Spec(Spec.Target.MIXEE)
@@ -47,6 +47,11 @@ final class DisseminationOptions {
 
   boolean isWanted() {
     return isWanted;
+  }
+
+  @Override
+  public void declare(CommandFiles files) {
+    files.writes(csv, ".csv");
   }
 
   /// Throws a usage error if `--kill` or `--csv` was given without `--dissemination`.
@@ -89,7 +94,6 @@ final class DisseminationOptions {
     }
     if (csv != null) {
       AtomicFile.checkDestination(csv);
-      OutputExtension.check(spec, csv, ".csv");
     }
   }
 

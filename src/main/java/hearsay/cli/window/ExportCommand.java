@@ -1,7 +1,7 @@
 package hearsay.cli.window;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.cli.option.OutputExtension;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.PointInTimeConverter;
 import hearsay.cli.option.StoryArgument;
 import hearsay.cli.support.CommandTexts;
@@ -26,7 +26,6 @@ import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import hearsay.ui.spacetime.layout.Labelling;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +42,7 @@ import picocli.CommandLine.Spec;
 
 /// `hearsay export`: converts a recording or a story to an image, a web page or a text format.
 @Command(name = "export")
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand implements Callable<Integer>, CommandFiles.User {
   private static final String STANDARD_OUTPUT = "-";
 
   private static final int MAX_SCALE = 8;
@@ -96,6 +95,12 @@ public final class ExportCommand implements Callable<Integer> {
   private double scale = 1;
 
   @Override
+  public void declare(CommandFiles files) {
+    files.reads(file);
+    files.writes(isToOutput() ? null : target(), format.extension());
+  }
+
+  @Override
   public Integer call() throws IOException {
     var revoke = StopSignal.onInterrupt(AtomicFile::abandonAll);
     try {
@@ -106,11 +111,11 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   private int export() throws IOException {
-    var isToOutput = out != null && out.toString().equals(STANDARD_OUTPUT);
+    var isToOutput = isToOutput();
     check(isToOutput);
-    var target = out == null ? defaultTarget() : out;
+    var target = target();
     if (!isToOutput) {
-      checkTarget(target);
+      AtomicFile.checkDestination(target);
     }
     var session = read();
     if (!session.warnings().isEmpty()) {
@@ -186,12 +191,8 @@ public final class ExportCommand implements Callable<Integer> {
     return pixels == null ? 0 : pixels == 0 ? -1 : pixels;
   }
 
-  private void checkTarget(Path target) throws IOException {
-    AtomicFile.checkDestination(target);
-    if (Files.exists(target) && Files.exists(file) && Files.isSameFile(target, file)) {
-      throw Usage.error(spec, "out.session");
-    }
-    OutputExtension.check(spec, target, format.extension());
+  private boolean isToOutput() {
+    return out != null && out.toString().equals(STANDARD_OUTPUT);
   }
 
   /// Returns the first journal position to export. The `--from` time is inclusive.
@@ -226,8 +227,8 @@ public final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  private Path defaultTarget() {
-    return file.resolveSibling(baseName() + format.extension());
+  private Path target() {
+    return out != null ? out : file.resolveSibling(baseName() + format.extension());
   }
 
   private String baseName() {

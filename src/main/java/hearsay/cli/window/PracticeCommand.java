@@ -1,6 +1,7 @@
 package hearsay.cli.window;
 
 import hearsay.base.text.Printable;
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.StoryArgument;
 import hearsay.cli.support.CommandTexts;
@@ -39,7 +40,7 @@ import tools.jackson.databind.node.ArrayNode;
 
 /// `hearsay practice`: opens, prints or writes out generated problems or a teacher's story.
 @Command(name = "practice")
-public final class PracticeCommand implements Callable<Integer> {
+public final class PracticeCommand implements Callable<Integer>, CommandFiles.User {
   /// The labels that a student can type.
   private enum Labels {
     LAMPORT,
@@ -70,6 +71,15 @@ public final class PracticeCommand implements Callable<Integer> {
 
   @Option(names = "--out", paramLabel = "FILE.html")
   private @Nullable Path out;
+
+  @Override
+  public void declare(CommandFiles files) {
+    if (subject != null && StoryFile.isStory(subject)) {
+      files.reads(CommandFiles.path(subject));
+    }
+    files.writes(out, ".html");
+    files.writes(out == null ? null : PracticeSheets.solutions(out), ".html");
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -1,7 +1,6 @@
 package hearsay.cli.window;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.ProgressLine;
 import hearsay.cli.support.Usage;
@@ -30,12 +29,16 @@ final class PracticeSheets {
     if (name.isEmpty() || name.equals("-") || AtomicFile.isStream(problems)) {
       throw Usage.error(spec, "out.file");
     }
-    OutputExtension.check(spec, problems, ".html");
     this.spec = spec;
     this.problems = problems;
-    solutions = problems.resolveSibling(name.replaceFirst("(?i)(\\.html?)?$", "-solutions$1"));
+    solutions = solutions(problems);
     AtomicFile.checkDestination(problems);
     AtomicFile.checkDestination(solutions);
+  }
+
+  static Path solutions(Path problems) {
+    var name = Objects.toString(problems.getFileName(), "");
+    return problems.resolveSibling(name.replaceFirst("(?i)(\\.html?)?$", "-solutions$1"));
   }
 
   /// @param namesFiles whether to print the paths of the files

@@ -1,7 +1,7 @@
 package hearsay.cli.window;
 
+import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
-import hearsay.cli.option.OutputExtension;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.Rule;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 
 /// `hearsay tour`: runs a scripted demo without a display and saves screenshots.
 @Command(name = "tour")
-public final class TourCommand implements Callable<Integer> {
+public final class TourCommand implements Callable<Integer>, CommandFiles.User {
   @Spec private CommandSpec spec;
 
   @Option(names = "--out", required = true, paramLabel = "DIR")
@@ -43,9 +43,14 @@ public final class TourCommand implements Callable<Integer> {
   private boolean isOfLooks;
 
   @Override
+  public void declare(CommandFiles files) {
+    files.writesInto(out, ".*\\.png");
+    files.writes(save, SessionFile.EXTENSION);
+  }
+
+  @Override
   public Integer call() throws IOException {
     Usage.checkRange(spec, "--nodes", Tour.MIN_NODES, Tour.MAX_NODES, nodes);
-    OutputExtension.check(spec, save, SessionFile.EXTENSION);
     if (out.toString().isEmpty()) {
       throw Usage.error(spec, "out.directory");
     }

@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
 /// and still report success for the next fsync (Rebello et al.: "Can Applications Recover from
 /// fsync Failures?", 2020).
 public final class WriteAheadLog implements Log {
+  /// A regular expression for the names of the files that a log writes in its directory.
+  public static final String FILE_NAMES =
+      DirectoryLock.FILE + "|" + SegmentFiles.PREFIX + "[0-9]+[.]log.*";
+
   private static final Logger LOG = LoggerFactory.getLogger(WriteAheadLog.class);
 
   /// How long a successful check of the directory lock stays valid (a lease; Gray and Cheriton

@@ -217,7 +217,7 @@ class ExportCommandTest {
         run("export", session.toString(), "--as", "csv", "--out", directory + "/./lesson.hearsay");
 
     assertThat(exitCode).isEqualTo(2);
-    assertThat(err.toString()).containsPattern(CLI.pattern("out.session"));
+    assertThat(err.toString()).containsPattern(CLI.pattern("out.input", ANY, ANY));
     assertThat(Files.readAllBytes(session)).isEqualTo(before);
   }
 
