@@ -2,6 +2,7 @@ package hearsay.journal.description;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
+import hearsay.journal.event.CartNames;
 
 /// The notation for clocks, timestamps, dots and version vectors in all views.
 public final class CartText {
@@ -10,9 +11,9 @@ public final class CartText {
 
   private CartText() {}
 
-  /// Returns "0:09 by n2".
+  /// Returns "0:09.250 by n2".
   public static String timestamp(Basis.Timestamp stamp, Replicas replicas) {
-    return CART.get("stamp", replicas.time(stamp.timeMillis()), replicas.label(stamp.writer()));
+    return CART.get("stamp", CartNames.time(stamp.timeMillis()), replicas.label(stamp.writer()));
   }
 
   /// Returns "10 s slow", "correct" or "12 h fast".

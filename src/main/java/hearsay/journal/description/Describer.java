@@ -128,12 +128,12 @@ record Describer(Replicas replicas, boolean isAligned) {
       var why = Cell.of(ROWS.get("tie.why", own, other), Cell.NEUTRAL);
       return new Row(Kind.WARNING, tie, tie, List.of(why));
     }
-    var time = replicas.time(update.timeMillis());
+    var time = CartNames.time(update.timeMillis());
     var verb = write.hadSeenWinner() ? "ignored" : "discarded";
     return new Row(
         Kind.WARNING,
         ROWS.get(verb, CartNames.operation(update.operation()), time),
-        ROWS.get(verb + ".brief", time, replicas.time(winner.timeMillis())),
+        ROWS.get(verb + ".brief", time, CartNames.time(winner.timeMillis())),
         List.of());
   }
 

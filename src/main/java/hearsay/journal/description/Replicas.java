@@ -3,11 +3,8 @@ package hearsay.journal.description;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.crdt.Update;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.protocol.Message;
-import hearsay.journal.event.CartLedger;
-import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -138,21 +135,6 @@ public final class Replicas {
           case 2 -> "″";
           default -> "′" + index;
         };
-  }
-
-  /// Returns a timestamp in whole seconds, unless milliseconds decide between updates of that
-  /// second. They do not if one replica made those updates in the order of their timestamps.
-  public String time(long millis) {
-    var close =
-        snapshot.cartLedger().entries().stream()
-            .map(CartLedger.Entry::update)
-            .filter(it -> Math.floorDiv(it.timeMillis(), 1_000) == Math.floorDiv(millis, 1_000))
-            .toList();
-    var times = close.stream().map(Update::timeMillis).distinct().toList();
-    var isInOrder =
-        close.stream().map(Update::replica).distinct().count() == 1
-            && times.equals(times.stream().sorted().toList());
-    return times.size() > 1 && !isInOrder ? CartNames.time(millis) : CartNames.wholeSeconds(millis);
   }
 
   /// Whether rows show a later incarnation of the node, such as n2′, that has made no update yet.

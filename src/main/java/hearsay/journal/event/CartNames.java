@@ -51,7 +51,8 @@ public final class CartNames {
     };
   }
 
-  /// Returns a timestamp as "1:05.250", or "−0:30.000" from a clock that is slow at the start.
+  /// Returns a timestamp as "1:05.250", or "−0:30.000" from a clock that is slow at the start. It
+  /// always has milliseconds, because they may decide against a write that is yet to come.
   public static String time(long millis) {
     var size = Math.abs(millis);
     return (millis < 0 ? "−" : "")
@@ -59,7 +60,7 @@ public final class CartNames {
         + String.format(Locale.ROOT, ".%03d", size % MILLIS_PER_SECOND);
   }
 
-  /// Returns a timestamp rounded down to whole seconds, such as "1:05" or "12:01:05".
+  /// Returns a clock's reading rounded down to whole seconds, such as "1:05" or "12:01:05".
   public static String wholeSeconds(long millis) {
     return (millis < 0 ? "−" : "") + clock(Math.abs(Math.floorDiv(millis, MILLIS_PER_SECOND)));
   }

@@ -34,7 +34,7 @@ class DescriptionTest {
   @Test
   void cartsNameTheirItemsAndWhatTheRuleDecidesBy() throws Exception {
     assertThat(lines(Rule.LWW, "n2+eggs@7000 n2>n1"))
-        .containsExactly("eggs", Texts.of(CartText.class, "cart").get("stamp", "0:07", "n2"));
+        .containsExactly("eggs", Texts.of(CartText.class, "cart").get("stamp", "0:07.000", "n2"));
     assertThat(lines(Rule.SIBLINGS, CONFLICT))
         .containsExactlyInAnyOrder("empty (n1:2)", "milk, eggs (n1:1 n2:1)");
     assertThat(lines(Rule.OR_SET, CONFLICT))

@@ -93,6 +93,14 @@ class RunEventsTest {
   }
 
   @Test
+  void aWriteHasTheSameTimestampBeforeAndAfterItGetsARival() throws Exception {
+    var journal = Stories.record(Rule.LWW, "n1+milk@20 n2+eggs@10 n2>n1 n1>n2").journal();
+
+    assertThat(Labels.ofEvents(journal, EventLabels.DETAIL))
+        .allMatch(it -> it.contains(it.contains("n1") ? "0:00.020" : "0:00.010"));
+  }
+
+  @Test
   void aRestartIsNoEventAndKeepsTheClocksButNotTheVersion() throws Exception {
     var journal = Stories.record(Rule.PN, "n1+1>m1 n1:restart n1>n2 m1>n2").journal();
 

@@ -20,7 +20,8 @@ class CartBadgeTest {
     var most = Replicas.MAX_ROW_ENTRIES;
 
     assertThat(lines(Rule.LWW, most))
-        .containsExactly("milk, eggs", Texts.of(CartText.class, "cart").get("stamp", "0:02", "n2"));
+        .containsExactly(
+            "milk, eggs", Texts.of(CartText.class, "cart").get("stamp", "0:02.000", "n2"));
     assertThat(lines(Rule.SIBLINGS, most)).containsExactly("milk, eggs", "n1:1 n2:1");
     assertThat(lines(Rule.OR_SET, most))
         .containsExactly("milk n1·1", "eggs n2·1", ROWS.get("seen.brief") + " n1:1 n2:1");

@@ -30,12 +30,13 @@ class CartContentsTest {
   void timestampNamesTheWinnerAndTheDiscardedCart() {
     var world = new CartWorld(Rule.LWW, 3).play(CONFLICT);
 
-    var written = ROWS.get("written", Texts.of(CartText.class, "cart").get("stamp", "0:03", "n2"));
+    var written =
+        ROWS.get("written", Texts.of(CartText.class, "cart").get("stamp", "0:03.000", "n2"));
 
     assertThat(cart(world, "n1").slots()).map(Slot::isInCart).containsExactly(true, true, false);
     assertThat(content(world, "n1").notes(3))
         .map(Row::label)
-        .containsExactly(written, ROWS.get("discarded", "−milk", "0:02"));
+        .containsExactly(written, ROWS.get("discarded", "−milk", "0:02.000"));
     assertThat(content(world, "n2").notes(3)).map(Row::label).containsExactly(written);
   }
 
@@ -54,8 +55,9 @@ class CartContentsTest {
     var slow = content(world, "n2");
 
     assertThat(cart(world, "n2").clock()).contains(CartText.clockName(-10_000));
-    assertThat(slow.notes(3).getLast().label()).isEqualTo(ROWS.get("ignored", "+eggs", "−0:08"));
-    assertThat(slow.notes(1).getFirst().label()).contains("−0:08", "0:01");
+    assertThat(slow.notes(3).getLast().label())
+        .isEqualTo(ROWS.get("ignored", "+eggs", "−0:08.000"));
+    assertThat(slow.notes(1).getFirst().label()).contains("−0:08.000", "0:01.000");
     assertThat(content(world, "n1").notes(3)).noneMatch(row -> row.kind() == Kind.WARNING);
   }
 

@@ -10,6 +10,7 @@ import hearsay.engine.rule.CartRules;
 import hearsay.journal.Journal;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.Arrow;
@@ -77,7 +78,7 @@ class CartViewsPropertyTest {
             .anyMatch(
                 time ->
                     time == winner
-                        || (time < winner && warning.label().contains(replicas.time(time))));
+                        || (time < winner && warning.label().contains(CartNames.time(time))));
       }
     }
   }

@@ -45,7 +45,7 @@ public final class CartSentences {
   public String sentence(CartReason reason) {
     return switch (reason) {
       case CartReason.Latest(var stamp) ->
-          CART.get("latest", replicas.label(stamp.writer()), replicas.time(stamp.timeMillis()));
+          CART.get("latest", replicas.label(stamp.writer()), CartNames.time(stamp.timeMillis()));
       case CartReason.Replaced(var winner, var loser) ->
           contest(winner.writer().equals(loser.writer()) ? "rewritten" : "replaced", winner, loser);
       case CartReason.Outdated(var winner, var loser) -> contest("outdated", winner, loser);
@@ -53,8 +53,8 @@ public final class CartSentences {
           CART.get(
               write.timeMillis() == held.timeMillis() ? "ignored.tie" : "ignored",
               update(write),
-              replicas.time(write.timeMillis()),
-              replicas.time(held.timeMillis()),
+              CartNames.time(write.timeMillis()),
+              CartNames.time(held.timeMillis()),
               tieBreak(held.writer(), write.replica()));
       case CartReason.Sole(var vector) -> CART.get("sole", vector(vector, vector));
       case CartReason.Dominates(var newer, var older) ->
@@ -92,8 +92,8 @@ public final class CartSentences {
     var isTie = winner.timeMillis() == loser.timeMillis();
     return CART.get(
         isTie ? "tie" : key,
-        replicas.time(winner.timeMillis()),
-        replicas.time(loser.timeMillis()),
+        CartNames.time(winner.timeMillis()),
+        CartNames.time(loser.timeMillis()),
         replicas.label(winner.writer()),
         replicas.label(loser.writer()),
         tieBreak(winner.writer(), loser.writer()));
