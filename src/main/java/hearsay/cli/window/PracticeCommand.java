@@ -12,19 +12,21 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.net.http.Json;
 import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventLabels;
-import hearsay.journal.event.Step;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
+import hearsay.teach.practice.Pair;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.lesson.Practice;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -37,6 +39,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `hearsay practice`: opens, prints or writes out generated problems or a teacher's story.
 @Command(name = "practice")
@@ -94,16 +97,17 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
     var topic = subject == null && isWindow ? Topic.LAMPORT : topic();
     refuse("practice.topic", "--labels");
     Usage.checkRange(spec, "--count", 1, Problem.MAX_COUNT, count);
-    var first = seed == null ? Problem.randomSeed() : seed;
-    if (first.isBlank()
-        || first.length() > Problem.MAX_SEED_CHARS
-        || first.chars().anyMatch(Character::isISOControl)) {
+    if (seed != null && !Problem.isSeed(seed)) {
       throw Usage.error(spec, "practice.seed", Problem.MAX_SEED_CHARS);
     }
     if (isWindow) {
-      return open(practice -> practice.open(topic, difficulty, first, count));
+      return open(practice -> show(practice, topic));
     }
-    var problems = Problem.series(topic, difficulty, first, count).toList();
+    var problems =
+        (seed == null
+                ? Problem.random(topic, difficulty, count, new Random())
+                : Problem.series(topic, difficulty, seed, count))
+            .toList();
     if (sheets != null) {
       sheets.write(problems.size(), index -> Handout.of(problems.get(index)), !isJson);
     }
@@ -111,6 +115,19 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
       problems.forEach(this::print);
     }
     return ExitCode.OK;
+  }
+
+  /// Whatever the command line leaves open is as the student left it.
+  private void show(Practice practice, Topic topic) {
+    if (seed != null) {
+      practice.open(topic, difficulty, seed, count);
+    } else if (spec.commandLine().getParseResult().hasMatchedOption("--difficulty")) {
+      practice.choose(topic, difficulty);
+    } else if (subject != null) {
+      practice.open(topic);
+    } else {
+      practice.open();
+    }
   }
 
   private Topic topic() {
@@ -143,9 +160,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
     } catch (StoryException wrong) {
       throw StoryArgument.error(spec, file, wrong);
     }
-    if (!story.setup().isManual()
-        || story.entries().stream()
-            .anyMatch(it -> it.command().equals(new Step.SetManual(false)))) {
+    if (Handout.hasGossip(story)) {
       var warning = CommandTexts.get("practice.timing");
       spec.commandLine().getErr().println(spec.qualifiedName() + ": " + warning);
     }
@@ -179,6 +194,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
     problem.steps().forEach(json.putArray("steps")::add);
     var boxes = json.putArray("boxes");
     problem.answers().forEach(answer -> addBox(boxes, boxes.size() + 1, answer));
+    addPairs(json, problem.pairs());
     ConsoleWriter.printJson(spec.commandLine().getOut(), json);
   }
 
@@ -192,7 +208,18 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
       long earlier = steps.stream().filter(step -> step.position() <= box.position()).count();
       addBox(boxes, Math.min(earlier + 1, steps.size()), box.answer());
     }
+    addPairs(json, handout.exercise().pairs());
     ConsoleWriter.printJson(spec.commandLine().getOut(), json);
+  }
+
+  private static void addPairs(ObjectNode json, List<Pair> pairs) {
+    for (var pair : pairs) {
+      json.withArrayProperty("pairs")
+          .addObject()
+          .put("first", pair.first() + 1)
+          .put("second", pair.second() + 1)
+          .put("answer", pair.answer().keyword());
+    }
   }
 
   private static void addBox(ArrayNode boxes, long step, Value answer) {

@@ -226,6 +226,10 @@ public final class Arrow {
         : Math.clamp((double) (atNanos - sentNanos) / (dueNanos - sentNanos), 0.0, 1.0);
   }
 
+  public MessageKind kind() {
+    return kind;
+  }
+
   public FrameKey key() {
     return key;
   }

@@ -4,8 +4,10 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Operation;
+import hearsay.journal.Journal;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.CartNames;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.spacetime.DiagramClocks.Stamped;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.EventState;
@@ -20,19 +22,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the events of a diagram that get a box, and their labels.
-record BoxReader(Vectors nodes, boolean hasCrash, List<Event> events, List<Box> boxes) {
+///
+/// @param restarts the markers at which a node starts again after a crash
+/// @param forgets whether a node then starts without what the boxes ask for
+record BoxReader(
+    Journal journal,
+    Vectors nodes,
+    List<NodeMark> restarts,
+    boolean forgets,
+    List<Event> events,
+    List<Box> boxes) {
   private static final Texts TEXTS = Texts.of(BoxReader.class);
 
   /// Returns empty if there is no event, or one has no such label.
-  static Optional<BoxReader> read(RunEvents run, EventLabels labels) {
+  static Optional<BoxReader> read(Journal journal, long end, EventLabels labels) {
+    var run = RunEvents.of(journal, end);
     var titles = run.nodes().stream().map(run.index()::title).toList();
     var marks = new ArrayList<NodeMark>();
     run.index().marks(run.index().begin(), run.index().end(), marks::add);
-    boolean hasCrash = marks.stream().anyMatch(NodeMark::isDown);
-    var read = new BoxReader(new Vectors(titles), hasCrash, new ArrayList<>(), new ArrayList<>());
+    var restarts = marks.stream().filter(it -> isRestart(it, marks)).toList();
+    boolean forgets = !labels.isClock() && !journal.snapshotAt(end).environment().isLogged();
+    var read =
+        new BoxReader(
+            journal, new Vectors(titles), restarts, forgets, new ArrayList<>(), new ArrayList<>());
     for (var stamped : run.events()) {
       var answer = answer(run, stamped, labels);
       if (answer.isEmpty()) {
@@ -42,6 +58,15 @@ record BoxReader(Vectors nodes, boolean hasCrash, List<Event> events, List<Box> 
       }
     }
     return Optional.of(read).filter(it -> !it.boxes.isEmpty());
+  }
+
+  private static boolean isRestart(NodeMark mark, List<NodeMark> marks) {
+    return mark.kind() == NodeMark.Kind.STARTED
+        && marks.stream().anyMatch(it -> it.isDown() && isBefore(it, mark.node(), mark.position()));
+  }
+
+  private static boolean isBefore(NodeMark mark, String node, long position) {
+    return mark.node().equals(node) && mark.position() < position;
   }
 
   private static Optional<Value> answer(RunEvents run, Stamped stamped, EventLabels labels) {
@@ -79,9 +104,37 @@ record BoxReader(Vectors nodes, boolean hasCrash, List<Event> events, List<Box> 
     long place = 1 + events.stream().filter(it -> it.node() == node).count();
     var name =
         drawn.name().isEmpty() ? TEXTS.get("event.place", place, nodes.title(node)) : drawn.name();
-    var event = new Event(name, node, update(drawn.mark()), !drawn.sent().isEmpty(), source);
+    int life =
+        (int)
+            restarts.stream()
+                .filter(it -> forgets && isBefore(it, drawn.node(), drawn.first()))
+                .count();
+    var event =
+        new Event(
+            name,
+            node,
+            life,
+            update(drawn.mark()),
+            timeMillis(drawn),
+            !drawn.sent().isEmpty(),
+            source,
+            message(drawn));
     events.add(event);
     boxes.add(new Box(drawn.key(), drawn.first(), name, description(event), answer));
+  }
+
+  private long timeMillis(DiagramEvent drawn) {
+    return journal.entry(drawn.position()).event() instanceof JournalEvent.OperationsApplied it
+            && it.update() != null
+        ? it.update().timeMillis()
+        : 0;
+  }
+
+  private static Event.Message message(DiagramEvent drawn) {
+    return Stream.concat(drawn.received().stream(), drawn.sent().stream())
+        .map(arrow -> new Event.Message(arrow.name(), arrow.isQuorum() ? arrow.kind() : null))
+        .findFirst()
+        .orElse(Event.Message.UNNAMED);
   }
 
   private static @Nullable Operation update(@Nullable NodeMark mark) {

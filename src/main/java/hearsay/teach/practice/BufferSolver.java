@@ -1,5 +1,6 @@
 package hearsay.teach.practice;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.DeliveryBuffer;
 import hearsay.engine.crdt.DeliveryBuffer.Result;
 import hearsay.engine.crdt.DeliveryOrder;
@@ -11,13 +12,15 @@ import hearsay.teach.lesson.expression.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The vector D of the operation-based counter, after an arrival and all that it releases.
-record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<DeliveryBuffer.Result> {
+record BufferSolver(Vectors nodes, DeliveryOrder order)
+    implements TopicSolver<DeliveryBuffer.Result> {
   /// An easy problem leaves no operation in a buffer, a medium one up to one, and a hard one two.
   private static final int EVENTS_PER_LEFTOVER = 7;
 
@@ -29,8 +32,9 @@ record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<Delive
   @Override
   public Result next(Event event, Result own, @Nullable Result message) {
     var buffer = own.buffer();
-    if (event.update() != null) {
-      return buffer.receive(buffer.stamp(nodes.replica(event.node()), 1));
+    if (event.update() instanceof Operation.OnCounter update) {
+      return buffer.receive(
+          buffer.stamp(nodes.replica(event), Math.toIntExact(update.signedAmount())));
     }
     return message == null || message.handled().isEmpty()
         ? new Result(buffer, List.of())
@@ -43,32 +47,19 @@ record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<Delive
   }
 
   @Override
-  public void slips(Move<Result> move, BiConsumer<Slip, Value> results) {
-    var handled = move.after().handled();
-    if (move.source() == null || handled.isEmpty()) {
-      return;
+  public void rules(List<Event> events, Consumer<String> keys) {
+    keys.accept("buffer");
+    keys.accept(order.keyword());
+    var arrivals =
+        events.stream().filter(Event::receives).map(it -> List.of(it.source(), it.node())).toList();
+    if (order != DeliveryOrder.ARRIVAL && Set.copyOf(arrivals).size() < arrivals.size()) {
+      keys.accept("duplicates");
     }
-    var before = move.before().buffer().vector();
-    var arrived = handled.getFirst().operation();
-    var counted = move.after().buffer().vector().plus(nodes.replica(move.node()), 1, 0);
-    results.accept(Slip.RECEIVE_COUNTED, nodes.value(counted));
-    if (handled.getFirst().outcome() == Outcome.BUFFERED) {
-      // Students raise the sender's entry, copy it from V, or take the maximum with all of V.
-      var own = arrived.vector().only(List.of(arrived.author()));
-      Stream.of(
-              before.plus(arrived.author(), 1, 0),
-              before.merge(own),
-              before.merge(arrived.vector()))
-          .forEach(early -> results.accept(Slip.TOO_EARLY, nodes.value(early)));
-    }
-    var stopped = before;
-    for (var handling : handled) {
-      var slip = handling.outcome() == Outcome.RELEASED ? Slip.BUFFER_NOT_SEARCHED : Slip.HELD;
-      if (handling.isApplied()) {
-        results.accept(slip, nodes.value(stopped));
-        stopped = stopped.plus(handling.operation().author(), 1, 0);
-      }
-    }
+  }
+
+  @Override
+  public List<WrongRule<Result>> wrongRules() {
+    return BufferSlips.of(nodes, order);
   }
 
   @Override
@@ -82,7 +73,8 @@ record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<Delive
       var key = handled.isEmpty() ? "working.version.send" : "working.version.update";
       return TEXTS.get(key, node, before, after);
     }
-    var v = nodes.entries(handled.getFirst().operation().vector());
+    var arrived = handled.getFirst().operation();
+    var v = nodes.entries(arrived.vector());
     var d = nodes.entries(move.before().buffer().vector());
     int sender = source.node();
     // The entry that decides is the sender's or, if that is right, the first that is too large.
@@ -98,10 +90,44 @@ record BufferSolver(Vectors nodes, DeliveryOrder order) implements Solver<Delive
           case BUFFERED, OVERFLOWED -> entry == sender ? "not_next" : "depends";
           case DISCARDED -> "discarded";
         };
-    var decision =
-        TEXTS.get("working.buffer." + kind, node, nodes.title(entry), v.get(entry), d.get(entry));
-    return TEXTS.get(
-        "working.buffer", Timestamp.text(v), before, decision, handled.size() - 1, after);
+    var name = name(move, arrived.author(), arrived.number());
+    var awaited = name(move, nodes.replica(entry), d.get(entry) + 1);
+    var decisions = new StringJoiner(" ");
+    decisions.add(
+        TEXTS.get(
+            "working.buffer." + kind,
+            node,
+            nodes.title(entry),
+            v.get(entry),
+            d.get(entry),
+            name,
+            awaited));
+    var released =
+        handled.stream()
+            .skip(1)
+            .map(it -> name(move, it.operation().author(), it.operation().number()))
+            .toList();
+    if (!released.isEmpty()) {
+      var key = released.size() == 1 ? "working.buffer.released" : "working.buffer.released_all";
+      decisions.add(TEXTS.get(key, String.join(", ", released), name));
+    }
+    return TEXTS.get("working.buffer", Timestamp.text(v), before, decisions, name, after);
+  }
+
+  /// Names an operation by its message or, if that has no name, by its event. The name is empty if
+  /// the operation does not happen before `move`.
+  private String name(Move<Result> move, ActorId author, long number) {
+    return move.past()
+        .filter(it -> it.event().update() != null && nodes.replica(it.event()).equals(author))
+        .filter(it -> it.after().buffer().delivered(author) == number)
+        .map(Move::event)
+        .map(
+            it ->
+                it.message().name().isEmpty()
+                    ? TEXTS.get("event.update", it.name())
+                    : it.message().name())
+        .findFirst()
+        .orElse("");
   }
 
   /// The student's buffer holds what has arrived and is not in the student's D. Only an arrival

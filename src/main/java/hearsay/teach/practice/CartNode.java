@@ -8,6 +8,9 @@ import hearsay.engine.crdt.Update;
 import hearsay.engine.rule.MergeRule;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A node with a cart.
@@ -42,12 +45,26 @@ record CartNode(Object state, Set<Item> items, PnCounter version, Set<Past> upda
     if (!(event.update() instanceof Operation.OnCart operation)) {
       return this;
     }
-    var replica = nodes.replica(event.node());
+    var replica = nodes.replica(event);
     var raised = version.plus(replica, 1, 0);
-    var update = new Update(operation, replica, raised.tally(replica).increments(), 0);
+    var update =
+        new Update(operation, replica, raised.tally(replica).increments(), event.timeMillis());
     var applied = rule.apply(state, update);
     seen.add(new Past(event, operation, raised));
     return new CartNode(applied, rule.value(applied).items(), raised, seen);
+  }
+
+  CartNode with(PnCounter otherVersion) {
+    return new CartNode(state, items, otherVersion, updates);
+  }
+
+  /// Returns this node with the items that pass a test in its cart.
+  CartNode showing(Predicate<Item> isInCart) {
+    return new CartNode(
+        state,
+        Stream.of(Item.values()).filter(isInCart).collect(Collectors.toSet()),
+        version,
+        updates);
   }
 
   /// Whether a move is a receive without news, or sends nothing that the node has not sent before.

@@ -1,88 +1,105 @@
 package hearsay.teach.practice;
 
 import hearsay.engine.crdt.Operation;
-import hearsay.journal.analysis.LogicalClocks;
-import hearsay.journal.analysis.Timestamp;
 import hearsay.teach.lesson.expression.Value;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongBinaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lamport times or vector times. A Lamport time is treated as a vector with one entry.
-final class ClockSolver implements Solver<Timestamp> {
-  private final Vectors nodes;
-  private final boolean isVector;
-  private final LogicalClocks clocks = new LogicalClocks();
-
-  ClockSolver(Vectors nodes, boolean isVector) {
-    this.nodes = nodes;
-    this.isVector = isVector;
+record ClockSolver(Vectors nodes, boolean isVector, boolean hasBuffer)
+    implements TopicSolver<List<Long>> {
+  @Override
+  public List<Long> start() {
+    return Collections.nCopies(isVector ? nodes.size() : 1, 0L);
   }
 
   @Override
-  public Timestamp start() {
-    return Timestamp.ZERO;
+  public List<Long> next(Event event, List<Long> own, @Nullable List<Long> message) {
+    return tick(event, message == null ? own : Vectors.combined(own, message, Math::max));
   }
 
   @Override
-  public Timestamp next(Event event, Timestamp own, @Nullable Timestamp message) {
-    return clocks.after(nodes.title(event.node()), own, Stream.ofNullable(message).toList());
-  }
-
-  @Override
-  public Value answer(Timestamp time) {
-    return value(entries(time));
-  }
-
-  private List<Long> entries(Timestamp time) {
-    return isVector ? time.vector(nodes.titles()) : List.of(time.lamport());
-  }
-
-  private Value value(List<Long> entries) {
+  public Value answer(List<Long> entries) {
     return isVector
         ? new Value.Vector(entries)
         : new Value.Count(BigInteger.valueOf(entries.getFirst()));
   }
 
-  private int ownEntry(Move<?> move) {
-    return isVector ? move.node() : 0;
+  private List<Long> tick(Event event, List<Long> time) {
+    return Vectors.raised(time, isVector ? event.node() : 0);
   }
 
-  private List<Long> maximum(Move<Timestamp> move) {
-    var message = move.source() == null ? start() : move.source().after();
-    return Vectors.combined(entries(move.before()), entries(message), Math::max);
+  private List<Long> merged(Move<List<Long>> move, LongBinaryOperator operator) {
+    return Vectors.combined(
+        move.before(), move.source() == null ? start() : move.source().after(), operator);
   }
 
   @Override
-  public void slips(Move<Timestamp> move, BiConsumer<Slip, Value> results) {
-    int entry = ownEntry(move);
-    var own = entries(move.before());
-    var maximum = maximum(move);
-    IntStream.range(0, own.size())
-        .filter(other -> other != entry)
-        .forEach(other -> results.accept(Slip.WRONG_ENTRY, value(Vectors.raised(maximum, other))));
-    if (move.source() == null) {
-      if (move.event().sends()) {
-        results.accept(Slip.SEND_NOT_COUNTED, value(own));
-      }
-      return;
-    }
-    var message = entries(move.source().after());
-    var sum = Vectors.combined(own, message, Long::sum);
-    results.accept(Slip.NO_INCREMENT, value(maximum));
-    results.accept(Slip.MESSAGE_IGNORED, value(Vectors.raised(own, entry)));
-    results.accept(Slip.OWN_TIME_IGNORED, value(Vectors.raised(message, entry)));
-    results.accept(Slip.ADDED, value(Vectors.raised(sum, entry)));
-    if (!sum.equals(maximum)) {
-      results.accept(Slip.ADDED, value(sum));
+  public void rules(List<Event> events, Consumer<String> keys) {
+    keys.accept(isVector ? "vector" : "lamport");
+    keys.accept(hasBuffer ? "deliveries" : "events");
+    if (events.stream().anyMatch(it -> it.sendsUpdate() || (it.sends() && it.receives()))) {
+      keys.accept("one_event");
     }
   }
 
   @Override
-  public String working(Move<Timestamp> move, Value typed) {
+  public List<WrongRule<List<Long>>> wrongRules() {
+    var rules =
+        new ArrayList<>(
+            List.of(
+                uncounted(Slip.NO_INCREMENT, Math::max),
+                counted(Slip.MESSAGE_IGNORED, (own, _) -> own),
+                counted(Slip.OWN_TIME_IGNORED, (_, message) -> message),
+                uncounted(Slip.OWN_TIME_IGNORED, (_, message) -> message).variant(),
+                counted(Slip.ADDED, Long::sum),
+                uncounted(Slip.ADDED, Long::sum).variant(),
+                skipped(Slip.SEND_NOT_COUNTED).where(it -> it.event().sends()),
+                skipped(Slip.STARTED_AT_ZERO).where(it -> it.previous() == null)));
+    if (!isVector) {
+      rules.add(uncounted(Slip.NO_INCREMENT, (own, message) -> Math.max(own + 1, message)));
+      return rules;
+    }
+    rules.add(
+        WrongRule.atReceive(
+            Slip.SENDER_ONLY,
+            (move, send) -> {
+              var time = new ArrayList<>(move.before());
+              time.set(send.node(), move.after().get(send.node()));
+              return tick(move.event(), time);
+            }));
+    rules.add(
+        WrongRule.atReceive(
+            Slip.WRONG_ENTRY, (move, send) -> tick(send.event(), merged(move, Math::max))));
+    IntStream.range(0, nodes.size())
+        .forEach(
+            entry ->
+                rules.add(
+                    WrongRule.of(
+                        Slip.WRONG_ENTRY, move -> Vectors.raised(merged(move, Math::max), entry))));
+    return rules;
+  }
+
+  private WrongRule<List<Long>> counted(Slip slip, LongBinaryOperator merge) {
+    return WrongRule.atReceive(slip, (move, _) -> tick(move.event(), merged(move, merge)));
+  }
+
+  private WrongRule<List<Long>> uncounted(Slip slip, LongBinaryOperator merge) {
+    return WrongRule.atReceive(slip, (move, _) -> merged(move, merge));
+  }
+
+  private static WrongRule<List<Long>> skipped(Slip slip) {
+    return WrongRule.of(slip, move -> move.event().receives() ? move.after() : move.before());
+  }
+
+  @Override
+  public String working(Move<List<Long>> move, Value typed) {
     var kind = isVector ? "working.vector." : "working.lamport.";
     var source = move.source();
     return TEXTS.get(
@@ -91,14 +108,14 @@ final class ClockSolver implements Solver<Timestamp> {
         answer(move.before()).text(),
         answer(move.after()).text(),
         source == null ? "" : answer(source.after()).text(),
-        value(maximum(move)).text());
+        answer(merged(move, Math::max)).text());
   }
 
   @Override
-  public boolean follows(Move<Timestamp> move, Boxes typed) {
+  public boolean follows(Move<List<Long>> move, Boxes typed) {
     var own = Vectors.entries(typed.at(move.previous()));
-    var maximum = Vectors.combined(own, Vectors.entries(typed.at(move.source())), Math::max);
-    return typed.at(move).equals(value(Vectors.raised(maximum, ownEntry(move))));
+    return Vectors.entries(typed.at(move))
+        .equals(next(move.event(), own, Vectors.entries(typed.at(move.source()))));
   }
 
   @Override
@@ -107,19 +124,19 @@ final class ClockSolver implements Solver<Timestamp> {
   }
 
   @Override
-  public List<Operation> updates(Timestamp state) {
+  public List<Operation> updates(List<Long> state) {
     return List.of();
   }
 
   /// Each message has one receiver, as in textbooks.
   @Override
-  public boolean isIdle(Move<Timestamp> move, List<Move<Timestamp>> earlier) {
+  public boolean isIdle(Move<List<Long>> move, List<Move<List<Long>>> earlier) {
     return move.event().receives()
         && earlier.stream().anyMatch(it -> it.event().source() == move.event().source());
   }
 
   @Override
-  public boolean isProblem(List<Move<Timestamp>> moves) {
+  public boolean isProblem(List<Move<List<Long>>> moves) {
     return isVector
         ? moves.stream().anyMatch(it -> differs(it, 1) && differs(it, -1))
         : moves.stream().anyMatch(it -> differs(it, 1))
@@ -127,9 +144,8 @@ final class ClockSolver implements Solver<Timestamp> {
   }
 
   /// Whether an entry of the arriving message is ahead of the receiver's (1) or behind it (-1).
-  private boolean differs(Move<Timestamp> move, long sign) {
+  private boolean differs(Move<List<Long>> move, long sign) {
     return move.source() != null
-        && Vectors.combined(entries(move.source().after()), entries(move.before()), Long::compare)
-            .contains(sign);
+        && Vectors.combined(move.source().after(), move.before(), Long::compare).contains(sign);
   }
 }

@@ -2,6 +2,8 @@ package hearsay.teach.practice;
 
 import hearsay.base.text.Texts;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The size of a problem.
 public enum Difficulty {
@@ -15,6 +17,11 @@ public enum Difficulty {
   Difficulty(int nodes, int leastEvents) {
     this.nodes = nodes;
     this.leastEvents = leastEvents;
+  }
+
+  /// Parses a [#keyword].
+  public static Optional<Difficulty> parse(String text) {
+    return Stream.of(values()).filter(it -> it.keyword().equals(text)).findFirst();
   }
 
   public int nodes() {

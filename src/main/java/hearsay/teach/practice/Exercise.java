@@ -9,15 +9,14 @@ import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.DiagramEvent;
-import hearsay.journal.spacetime.RunEvents;
 import hearsay.teach.lesson.expression.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A run whose labels are boxes to fill in. The answers are what the diagram's labels show.
@@ -36,35 +35,60 @@ public final class Exercise {
       DiagramEvent.Key key, long position, String name, String description, Value answer) {}
 
   private final EventLabels labels;
-  private final Rule rule;
   private final Vectors nodes;
-  private final boolean hasCrash;
-  private final List<Event> events;
+  private final List<String> ruleKeys = new ArrayList<>();
+  private final List<Pair> pairs;
   private final List<Box> boxes;
   private final @Nullable Topic topic;
   private final Marker marker;
 
   private Exercise(EventLabels labels, ClusterSnapshot cluster, BoxReader run) {
     this.labels = labels;
-    rule = cluster.rule();
     nodes = run.nodes();
-    hasCrash = run.hasCrash();
-    events = run.events();
     boxes = run.boxes();
     topic = topic(labels, cluster).orElse(null);
+    var rule = cluster.rule();
+    var solver =
+        Topic.of(labels, rule)
+            .<Solver<?>>map(it -> it.solver(nodes, rule))
+            .or(() -> StorySolvers.of(labels, rule, nodes))
+            .orElse(null);
     marker =
         new Marker(
             boxes.stream().map(Box::name).toList(),
             boxes.stream().map(Box::answer).toList(),
-            topic == null ? null : Moves.of(topic.solver(nodes, rule), events),
+            solver == null ? null : Moves.of(solver, run.events()),
             cluster.names());
+    if (solver != null) {
+      solver.rules(run.events(), ruleKeys::add);
+    }
+    if (!run.restarts().isEmpty()) {
+      ruleKeys.addAll(restartRules(run, rule));
+    }
+    // An entry that is a sum over a node's lives does not tell the order of two versions.
+    boolean hasSums = run.events().stream().anyMatch(it -> it.life() > 0);
+    pairs =
+        topic == null || hasSums || boxes.size() > MAX_BOXES
+            ? List.of()
+            : topic.pairs(run.events(), marker.answers());
+  }
+
+  private List<String> restartRules(BoxReader run, Rule rule) {
+    if (!run.forgets()) {
+      return List.of(labels.isClock() ? "restart_clock" : "restart_log");
+    } else if (labels == EventLabels.VERSION) {
+      return List.of("restart_state", "restart_entry", "restart_sum");
+    }
+    return rule.isDefault() || rule.isOperationBased()
+        ? List.of("restart_state", "restart_entry")
+        : List.of("restart_state");
   }
 
   /// Reads the events before the position `end`.
   ///
   /// @return empty if there is no event, or one has no such label that could be typed
   public static Optional<Exercise> of(Journal journal, long end, EventLabels labels) {
-    return BoxReader.read(RunEvents.of(journal, end), labels)
+    return BoxReader.read(journal, end, labels)
         .map(read -> new Exercise(labels, journal.snapshotAt(end), read));
   }
 
@@ -91,12 +115,9 @@ public final class Exercise {
     return boxes;
   }
 
-  /// Returns the questions that follow the boxes, which only vector times and versions have. After
-  /// a crash, an entry of a version is a sum over the node's lives, and no longer tells the order.
+  /// Returns the questions that follow the boxes, which only vector times and versions have.
   public List<Pair> pairs() {
-    return topic == null || (hasCrash && !labels.isClock())
-        ? List.of()
-        : topic.pairs(events, marker.answers());
+    return pairs;
   }
 
   /// Says what to do with the [#pairs].
@@ -117,6 +138,14 @@ public final class Exercise {
     return marker.mark(typed);
   }
 
+  /// Marks the boxes and, once they are all right, the orders chosen for the [#pairs].
+  ///
+  /// @param orders for each pair, the keyword of an order or an empty string
+  public Marking check(List<String> typed, List<String> orders) {
+    var marking = check(typed);
+    return marking.isSolved() ? marker.markPairs(pairs, orders) : marking;
+  }
+
   /// Whether a text is an answer of the right kind.
   public boolean canRead(String typed) {
     return marker.parse(typed).isPresent();
@@ -129,22 +158,15 @@ public final class Exercise {
     return TEXTS.get("task." + kind, Timestamp.text(nodes.titles()));
   }
 
-  /// States the counting rules, which differ between textbooks.
+  /// States all the rules that decide the answers. Textbooks differ in them.
   public String rules() {
-    boolean sendsUpdates = events.stream().anyMatch(it -> it.update() != null && it.sends());
-    var keys =
-        switch (topic) {
-          case null -> List.of("named");
-          case LAMPORT, VECTOR ->
-              List.of(topic.keyword(), rule.deliveryOrder().isPresent() ? "deliveries" : "events");
-          case MERGE -> List.of("merge", sendsUpdates ? "merge_own" : "merge_all");
-          case VERSION_VECTORS, OR_SET -> List.of(topic.keyword());
-          case FIFO, CAUSAL -> List.of("buffer", rule.deliveryOrder().orElseThrow().keyword());
-        };
-    var restart = labels.isClock() ? "restart_clock" : "restart_state";
-    return Stream.concat(keys.stream(), Stream.of(restart).filter(_ -> hasCrash))
-        .map(key -> TEXTS.get("rules." + key, rule.notation()))
-        .collect(Collectors.joining(" "));
+    return ruleKeys.stream().map(key -> TEXTS.get("rules." + key)).collect(Collectors.joining(" "));
+  }
+
+  /// Returns the answers that follow from the figure and the [#rules], or empty if there are no
+  /// rules for these labels.
+  Optional<List<Value>> answersByRules() {
+    return Optional.ofNullable(marker.moves()).map(Moves::answers);
   }
 
   /// Says how to write an answer.

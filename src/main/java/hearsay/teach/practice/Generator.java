@@ -1,6 +1,6 @@
 package hearsay.teach.practice;
 
-import hearsay.teach.practice.Solver.Kind;
+import hearsay.teach.practice.TopicSolver.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -29,17 +29,17 @@ final class Generator<S> {
   /// The weight of a receive beside the solver's kinds, each of which has the weight 1.
   private static final int RECEIVE_WEIGHT = 4;
 
-  private final Solver<S> solver;
+  private final TopicSolver<S> solver;
   private final int nodes;
   private final Random random;
 
-  private Generator(Solver<S> solver, int nodes, long seed) {
+  private Generator(TopicSolver<S> solver, int nodes, long seed) {
     this.solver = solver;
     this.nodes = nodes;
     random = new Random(seed);
   }
 
-  static <S> Moves<S> draw(Solver<S> solver, Difficulty difficulty, long seed) {
+  static <S> Moves<S> draw(TopicSolver<S> solver, Difficulty difficulty, long seed) {
     var generator = new Generator<>(solver, difficulty.nodes(), seed);
     int events = difficulty.leastEvents() + generator.random.nextInt(2);
     while (true) {

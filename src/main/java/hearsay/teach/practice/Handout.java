@@ -2,7 +2,9 @@ package hearsay.teach.practice;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.node.InjectedBug;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.event.Step;
 import hearsay.journal.file.Session;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
@@ -31,7 +33,8 @@ public record Handout(
 
   /// Blocks while a teacher's story is played. It must name its rule.
   ///
-  /// @throws IOException also if the story has no such labels, with a message for the user
+  /// @throws IOException also if the story cannot be solved from its figure, with a message for the
+  ///   user
   public static Handout of(String name, Story story, EventLabels labels)
       throws IOException, StoryException {
     return play(null, name, story, labels);
@@ -50,7 +53,49 @@ public record Handout(
     if (boxes > Exercise.MAX_BOXES) {
       throw new IOException(TEXTS.get("story.too_long", name, boxes, Exercise.MAX_BOXES));
     }
+    checkSolvable(name, story, exercise);
     return new Handout(problem, name, story, session, exercise);
+  }
+
+  /// Refuses a story in which the printed rules do not lead to what the nodes have shown.
+  private static void checkSolvable(String name, Story story, Exercise exercise)
+      throws IOException {
+    var derived =
+        exercise
+            .answersByRules()
+            .orElseThrow(() -> new IOException(TEXTS.get("story.no_rules", name)));
+    for (int i = 0; i < derived.size(); i++) {
+      var box = exercise.boxes().get(i);
+      if (!box.answer().equals(derived.get(i))) {
+        throw new IOException(
+            TEXTS.get(
+                "story.unsolvable",
+                name,
+                box.name(),
+                derived.get(i).label(),
+                box.answer().label(),
+                cause(story)));
+      }
+    }
+  }
+
+  private static String cause(Story story) {
+    var amnesia = new Step.Amnesia(true);
+    if (story.setup().bug() != InjectedBug.NONE) {
+      return TEXTS.get("story.cause.bug", "bug " + story.setup().bug().keyword());
+    } else if (has(story, amnesia)) {
+      return TEXTS.get("story.cause.bug", amnesia.toString());
+    }
+    return TEXTS.get(hasGossip(story) ? "story.cause.gossip" : "story.cause.hidden");
+  }
+
+  /// Whether nodes send by themselves, so that another run may give another figure.
+  public static boolean hasGossip(Story story) {
+    return !story.setup().isManual() || has(story, new Step.SetManual(false));
+  }
+
+  private static boolean has(Story story, Step step) {
+    return story.entries().stream().anyMatch(it -> it.command().equals(step));
   }
 
   /// Returns all that is needed to draw the problem again, or the name of the teacher's story.

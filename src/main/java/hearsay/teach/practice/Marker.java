@@ -7,16 +7,19 @@ import hearsay.teach.lesson.grade.TypedAnswer;
 import hearsay.teach.practice.Marking.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Marks a student's boxes, and explains the first mistake.
 ///
-/// @param moves the run under its topic's rule, or null if no topic explains these answers
+/// @param moves the run under the printed rules, or null if there are none
 record Marker(
     List<String> names, List<Value> answers, @Nullable Moves<?> moves, ProcessNames processes) {
   private static final Texts TEXTS = Texts.of(Marker.class);
@@ -24,22 +27,22 @@ record Marker(
   /// In a box, unlike in a file of answers, a dash cannot mean that the answer was left out.
   private static final Pattern EMPTY_SET = Pattern.compile("[∅Øø\\p{Pd}−]|[{(\\[] ?[})\\]]");
 
+  /// With more slips than this, naming them all would not help.
+  private static final int MAX_ALTERNATIVES = 2;
+
   Marking mark(List<String> texts) {
-    var typed = new ArrayList<>(answers);
+    var typed = new HashMap<Integer, Value>();
     var marks = new ArrayList<Mark>();
     int first = -1;
     for (int box = 0; box < answers.size(); box++) {
-      var value = parse(texts.get(box));
-      typed.set(box, value.orElse(answers.get(box)));
-      var mark = texts.get(box).isBlank() ? Mark.OPEN : Mark.UNREADABLE;
-      if (value.isPresent()) {
-        mark =
-            value.get().equals(answers.get(box))
-                ? Mark.RIGHT
-                : first < 0 ? Mark.FIRST_MISTAKE : later(box, typed, marks);
+      var value = parse(texts.get(box)).orElse(null);
+      boolean isRight = answers.get(box).equals(value);
+      boolean isEmpty = texts.get(box).isBlank();
+      if (value != null) {
+        typed.put(box, value);
       }
-      marks.add(mark);
-      first = first < 0 && (mark == Mark.FIRST_MISTAKE || mark == Mark.UNREADABLE) ? box : first;
+      marks.add(isRight ? Mark.RIGHT : isEmpty || value != null ? Mark.OPEN : Mark.UNREADABLE);
+      first = first < 0 && !isRight && !isEmpty ? box : first;
     }
     if (first < 0) {
       return progress(marks);
@@ -47,7 +50,7 @@ record Marker(
     return marks.get(first) == Mark.UNREADABLE
         ? new Marking(
             marks, first, Optional.empty(), TEXTS.get("unreadable", names.get(first)), format())
-        : mistake(marks, first, typed.get(first));
+        : mistake(marks, first, typed);
   }
 
   Optional<Value> parse(String text) {
@@ -85,10 +88,11 @@ record Marker(
     return isCarried && explained.follows(box, typed) ? Mark.FOLLOWS : Mark.OPEN;
   }
 
-  /// Returns the moves if they agree with the labels of a box and its inputs. They may not after a
-  /// crash, for example, and an explanation would then be false.
+  /// Returns the moves if they agree with the labels of a box and its inputs. They may not in a
+  /// lesson with gossip, for example, and an explanation would then be false. The arithmetic also
+  /// has no place for the second entry of a node that has restarted.
   private @Nullable Moves<?> explained(int box) {
-    if (moves == null) {
+    if (moves == null || moves.all().get(box).past().anyMatch(it -> it.event().life() > 0)) {
       return null;
     }
     var computed = moves.answers();
@@ -98,20 +102,78 @@ record Marker(
         : null;
   }
 
-  private Marking mistake(List<Mark> marks, int box, Value typed) {
-    var explained = explained(box);
-    var slip = explained == null ? Optional.<Slip>empty() : explained.slip(box, typed);
-    var working =
+  private Marking mistake(List<Mark> marks, int first, Map<Integer, Value> typed) {
+    var values = new ArrayList<>(answers);
+    typed.forEach(values::set);
+    var explained = explained(first);
+    var diagnosis = explained == null ? Diagnosis.NONE : Diagnosis.of(explained, typed, first);
+    boolean isLocated = moves != null && typed.keySet().containsAll(moves.inputs(first));
+    marks.set(first, isLocated ? Mark.FIRST_MISTAKE : Mark.WRONG);
+    var repeats = new ArrayList<String>();
+    for (int box = first + 1; box < answers.size(); box++) {
+      boolean isWrong = !values.get(box).equals(answers.get(box));
+      if (isWrong && diagnosis.repeats().contains(box)) {
+        marks.set(box, Mark.WRONG);
+        repeats.add(names.get(box));
+      } else if (isWrong) {
+        marks.set(box, later(box, values, marks));
+      }
+    }
+    var detail = new StringJoiner(" ");
+    detail.add(
         explained == null
-            ? TEXTS.get("working.answer", answers.get(box).label())
-            : explained.working(box, typed);
+            ? TEXTS.get("working.answer", answers.get(first).label())
+            : explained.working(first, values.get(first)));
+    if (!isLocated) {
+      detail.add(guess(diagnosis));
+    } else if (diagnosis.slips().size() <= MAX_ALTERNATIVES) {
+      diagnosis.slips().forEach(slip -> detail.add(TEXTS.get("reason." + slip.key())));
+    }
+    if (isLocated && !repeats.isEmpty()) {
+      detail.add(TEXTS.get("repeated", String.join(", ", repeats)));
+    }
+    var headline =
+        isLocated ? diagnosis.slip().map(it -> "slip." + it.key()).orElse("mistake") : "wrong";
+    return new Marking(
+        marks, first, diagnosis.slip(), TEXTS.get(headline, names.get(first)), detail.toString());
+  }
+
+  /// Says what can be told of a mistake that may have been made in an empty box.
+  private String guess(Diagnosis diagnosis) {
+    return diagnosis
+        .slip()
+        .filter(_ -> diagnosis.origins().size() == 1)
+        .map(slip -> TEXTS.get("slip." + slip.key(), names.get(diagnosis.origins().getFirst())))
+        .map(slip -> TEXTS.get("wrong.guess", slip))
+        .orElseGet(() -> TEXTS.get("wrong.earlier"));
+  }
+
+  /// Marks the pairs of a student whose boxes are all right.
+  Marking markPairs(List<Pair> pairs, List<String> chosen) {
+    var marks = new ArrayList<>(Collections.nCopies(answers.size(), Mark.RIGHT));
+    for (int i = 0; i < pairs.size(); i++) {
+      boolean isRight = pairs.get(i).answer().keyword().equals(chosen.get(i));
+      marks.add(isRight ? Mark.RIGHT : chosen.get(i).isEmpty() ? Mark.OPEN : Mark.WRONG);
+    }
+    int wrong = marks.indexOf(Mark.WRONG);
+    if (wrong < 0) {
+      int open = marks.indexOf(Mark.OPEN);
+      return new Marking(
+          marks,
+          open,
+          Optional.empty(),
+          TEXTS.get(open < 0 ? "solved" : "pairs.open"),
+          open < 0 ? "" : TEXTS.get("pairs.keys"));
+    }
+    var pair = pairs.get(wrong - answers.size());
+    var key = "pairs." + pair.answer().keyword();
     return new Marking(
         marks,
-        box,
-        slip,
+        wrong,
+        Optional.empty(),
+        TEXTS.get(key, names.get(pair.first()), names.get(pair.second())),
         TEXTS.get(
-            slip.map(it -> "slip." + it.key()).orElse("mistake"), names.get(box), typed.label()),
-        working + slip.map(it -> " " + TEXTS.get("reason." + it.key())).orElse(""));
+            key + ".reason", answers.get(pair.first()).text(), answers.get(pair.second()).text()));
   }
 
   private Marking progress(List<Mark> marks) {

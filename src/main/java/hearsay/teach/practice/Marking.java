@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /// The result of a check. Its texts are in the language that was current then.
 ///
-/// @param marks one for each box
-/// @param box the box that needs the student next, or -1 if all are right
-/// @param slip the wrong rule that explains the first mistake, if exactly one does
+/// @param marks one for each box, followed by one for each pair once the boxes are right
+/// @param box the index of the mark that needs the student next, or -1 if all are right
+/// @param slip the wrong rule that explains the boxes best, if only one does
 public record Marking(
     List<Mark> marks, int box, Optional<Slip> slip, String headline, String detail) {
   public enum Mark {
@@ -17,7 +17,10 @@ public record Marking(
     FIRST_MISTAKE,
     /// The box differs from the answer only because of the first mistake.
     FOLLOWS,
-    UNREADABLE
+    UNREADABLE,
+    /// The box repeats the first mistake, or is the first wrong one but depends on empty boxes.
+    /// Also, the order of a pair is wrong.
+    WRONG
   }
 
   public Marking {
@@ -29,6 +32,6 @@ public record Marking(
   }
 
   public boolean hasMistake() {
-    return marks.contains(Mark.FIRST_MISTAKE);
+    return marks.contains(Mark.FIRST_MISTAKE) || marks.contains(Mark.WRONG);
   }
 }

@@ -2,16 +2,21 @@ package hearsay.teach.practice;
 
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Tally;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.analysis.Timestamp;
 import hearsay.teach.lesson.expression.Value;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The values of a PN-counter.
-record MergeSolver(Vectors nodes) implements Solver<MergeSolver.State> {
+record MergeSolver(Vectors nodes) implements TopicSolver<MergeSolver.State> {
   private static final List<Operation> UPDATES =
       IntStream.rangeClosed(1, 9).<Operation>mapToObj(Operation::of).toList();
 
@@ -28,15 +33,29 @@ record MergeSolver(Vectors nodes) implements Solver<MergeSolver.State> {
 
   @Override
   public State next(Event event, State own, @Nullable State message) {
+    return next(event, own, message, Operation::tally);
+  }
+
+  /// @param weight what an update adds to its node's entry
+  State next(Event event, State own, @Nullable State message, Function<Operation, Tally> weight) {
     var update = event.update();
-    if (update == null) {
-      var entries = message == null ? own.entries : own.entries.merge(message.sent);
-      return new State(entries, entries);
+    if (message != null) {
+      return holding(own.entries.merge(carried(event, message)));
+    } else if (update == null) {
+      return holding(own.entries);
     }
-    var replica = nodes.replica(event.node());
-    var tally = update.tally();
+    var replica = nodes.replica(event);
+    var tally = weight.apply(update);
     var entries = own.entries.plus(replica, tally.increments(), tally.decrements());
     return new State(entries, PnCounter.of(replica, entries.tally(replica)));
+  }
+
+  private static PnCounter carried(Event receive, State sender) {
+    var kind = receive.message().quorumKind();
+    if (kind == MessageKind.READ || kind == MessageKind.WRITE_ACK) {
+      return PnCounter.empty();
+    }
+    return sender.sent;
   }
 
   @Override
@@ -45,24 +64,74 @@ record MergeSolver(Vectors nodes) implements Solver<MergeSolver.State> {
   }
 
   @Override
-  public void slips(Move<State> move, BiConsumer<Slip, Value> results) {
-    if (move.source() == null) {
-      return;
+  public void rules(List<Event> events, Consumer<String> keys) {
+    boolean hasDecrement =
+        events.stream().anyMatch(it -> it.update() instanceof Operation.Decrement);
+    keys.accept(hasDecrement ? "merge_pn" : "merge");
+    messageRules(events, keys);
+  }
+
+  /// States what the messages carry.
+  static void messageRules(List<Event> events, Consumer<String> keys) {
+    var plain = events.stream().filter(it -> it.message().quorumKind() == null).toList();
+    var exceptions = new ArrayList<String>();
+    if (plain.size() < events.size()) {
+      exceptions.add("merge_quorum");
     }
-    var own = move.before().entries;
-    var message = move.source().after().sent;
-    var first = move.firstArrival();
-    // To add a message that has arrived before is to count it twice.
-    var adding = first.isPresent() ? Slip.DUPLICATE_COUNTED : Slip.ADDED;
-    results.accept(adding, new Value.Count(own.value().add(message.value())));
-    first.ifPresent(it -> results.accept(adding, new Value.Count(own.value().add(change(it)))));
-    var named = IntStream.range(0, message.size()).mapToObj(message::actorAt).toList();
-    var overlap = own.only(named);
-    if (own.covers(message) || !message.covers(overlap)) {
-      var overwritten = own.value().subtract(overlap.value()).add(message.value());
-      results.accept(Slip.OUTDATED_BELIEVED, new Value.Count(overwritten));
-      results.accept(Slip.OUTDATED_BELIEVED, new Value.Count(message.value()));
+    if (plain.stream().anyMatch(Event::sendsUpdate)) {
+      exceptions.add("merge_own");
     }
+    exceptions.forEach(keys);
+    keys.accept(exceptions.isEmpty() ? "merge_all" : "merge_other");
+  }
+
+  @Override
+  public List<WrongRule<State>> wrongRules() {
+    var adding = merging(Slip.ADDED, Vectors::sum);
+    return List.of(
+        adding.where(it -> it.firstArrival().isEmpty()),
+        adding.variant(),
+        // To add a message that has arrived before is to count it twice.
+        merging(Slip.DUPLICATE_COUNTED, Vectors::sum).where(it -> it.firstArrival().isPresent()),
+        WrongRule.atReceive(Slip.DUPLICATE_COUNTED, this::repeatedChange).variant(),
+        merging(
+            Slip.OUTDATED_BELIEVED,
+            (own, message) ->
+                message.merge(
+                    own.only(own.actorsWhere(message, (_, theirs) -> theirs.equals(Tally.ZERO))))),
+        merging(Slip.OUTDATED_BELIEVED, (_, message) -> message),
+        merging(
+            Slip.LARGER_TOTAL,
+            (own, message) -> message.value().compareTo(own.value()) > 0 ? message : own),
+        WrongRule.atReceive(
+            Slip.SENDER_ONLY,
+            (move, send) ->
+                holding(
+                    move.before()
+                        .entries
+                        .merge(move.after().entries.only(List.of(nodes.replica(send.event())))))));
+  }
+
+  private static WrongRule<State> merging(Slip slip, BinaryOperator<PnCounter> merge) {
+    return WrongRule.atReceive(
+        slip,
+        (move, send) ->
+            holding(merge.apply(move.before().entries, carried(move.event(), send.after()))));
+  }
+
+  /// Lets a duplicate change the value as much as the message did the first time.
+  private State repeatedChange(Move<State> move, Move<State> send) {
+    long change = move.firstArrival().map(it -> change(it).longValue()).orElse(0L);
+    return change == 0
+        ? move.after()
+        : holding(
+            move.after()
+                .entries
+                .plus(nodes.replica(send.event()), Math.max(0, change), Math.max(0, -change)));
+  }
+
+  private static State holding(PnCounter entries) {
+    return new State(entries, entries);
   }
 
   private static BigInteger change(Move<State> move) {
@@ -78,7 +147,7 @@ record MergeSolver(Vectors nodes) implements Solver<MergeSolver.State> {
         nodes.title(move.node()),
         text(move.before().entries),
         text(move.after().entries),
-        source == null ? "" : text(source.after().sent),
+        source == null ? "" : text(carried(move.event(), source.after())),
         answer(move.after()).text());
   }
 

@@ -2,14 +2,12 @@ package hearsay.teach.practice;
 
 import hearsay.teach.lesson.expression.Value;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.IntConsumer;
 
-/// The moves of a story under one topic's rule. Not thread-safe.
+/// The moves of a story under a solver's rule. Not thread-safe.
 final class Moves<S> {
   private final Solver<S> solver;
   private final List<Move<S>> all = new ArrayList<>();
@@ -25,6 +23,10 @@ final class Moves<S> {
     return moves;
   }
 
+  Solver<S> solver() {
+    return solver;
+  }
+
   List<Move<S>> all() {
     return all;
   }
@@ -37,9 +39,11 @@ final class Moves<S> {
   /// Returns the move that an event would be, without adding it.
   Move<S> next(Event event) {
     var source = event.receives() ? all.get(event.source()) : null;
-    var before = state(event.node());
+    var last = latest.get(event.node());
+    var previous = last != null && last.event().life() == event.life() ? last : null;
+    var before = previous == null ? solver.start() : previous.after();
     var after = solver.next(event, before, source == null ? null : source.after());
-    return new Move<>(all.size(), event, latest.get(event.node()), source, before, after);
+    return new Move<>(all.size(), event, previous, source, before, after);
   }
 
   void add(Move<S> move) {
@@ -51,17 +55,28 @@ final class Moves<S> {
     return all.stream().map(move -> solver.answer(move.after())).toList();
   }
 
-  /// Returns the slip that gives `typed` in a box, if exactly one does.
-  Optional<Slip> slip(int box, Value typed) {
-    var fitting = EnumSet.noneOf(Slip.class);
-    solver.slips(
-        all.get(box),
-        (slip, result) -> {
-          if (result.equals(typed)) {
-            fitting.add(slip);
-          }
-        });
-    return fitting.size() == 1 ? fitting.stream().findFirst() : Optional.empty();
+  /// Returns the answers of a student who follows a wrong rule.
+  ///
+  /// @param slipped gets each box that the right rule would have filled differently, even from that
+  ///   student's earlier boxes
+  List<Value> answersUnder(WrongRule<S> rule, IntConsumer slipped) {
+    var wrong = new Moves<>(solver);
+    for (var right : all) {
+      var move = wrong.next(right.event());
+      var state = rule.after().apply(move);
+      if (!solver.answer(state).equals(solver.answer(move.after()))) {
+        slipped.accept(move.index());
+      }
+      wrong.add(move.with(state));
+    }
+    return wrong.answers();
+  }
+
+  /// Whether every wrong rule, apart from the variants, gives a wrong answer in some box.
+  boolean exposesWrongRules() {
+    var answers = answers();
+    return solver.wrongRules().stream()
+        .noneMatch(rule -> !rule.isVariant() && answersUnder(rule, _ -> {}).equals(answers));
   }
 
   String working(int box, Value typed) {
@@ -70,11 +85,7 @@ final class Moves<S> {
 
   /// Returns the boxes that a box is computed from.
   List<Integer> inputs(int box) {
-    var move = all.get(box);
-    return Stream.of(move.previous(), move.source())
-        .flatMap(Stream::ofNullable)
-        .map(Move::index)
-        .toList();
+    return all.get(box).inputs().map(Move::index).toList();
   }
 
   boolean follows(int box, List<Value> typed) {

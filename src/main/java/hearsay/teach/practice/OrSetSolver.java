@@ -14,14 +14,16 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The items of an OR-Set.
-record OrSetSolver(Vectors nodes) implements Solver<CartNode> {
+record OrSetSolver(Vectors nodes) implements TopicSolver<CartNode> {
   private static final MergeRule<Object, CartView> RULE = CartRules.unencoded(Rule.OR_SET);
 
   /// From this many events, a problem also has a remove that takes effect on another node.
@@ -43,11 +45,50 @@ record OrSetSolver(Vectors nodes) implements Solver<CartNode> {
   }
 
   @Override
-  public void slips(Move<CartNode> move, BiConsumer<Slip, Value> results) {
-    if (move.source() != null) {
-      results.accept(Slip.REMOVE_WINS, new Value.Cart(ifRemoveWins(move.after())));
-      results.accept(Slip.PLAIN_UNION, new Value.Cart(union(move)));
+  public void rules(List<Event> events, Consumer<String> keys) {
+    keys.accept("or-set");
+  }
+
+  @Override
+  public List<WrongRule<CartNode>> wrongRules() {
+    return List.of(
+        showing(Slip.REMOVE_WINS, (move, item) -> ifRemoveWins(move.after()).contains(item)),
+        showing(
+            Slip.PLAIN_UNION, (move, item) -> isAdd(move, item).orElse(union(move).contains(item))),
+        // If the rightmost update wins, a remove wins over a concurrent add to its left.
+        showing(
+            Slip.REMOVE_WINS,
+            (move, item) ->
+                move.past().flatMap(it -> isAdd(it, item).stream()).findFirst().orElse(false)),
+        WrongRule.of(Slip.UPDATE_ONLY, OrSetSolver::ifOnlyUpdatesAreSent));
+  }
+
+  private static WrongRule<CartNode> showing(
+      Slip slip, BiPredicate<Move<CartNode>, Item> isInCart) {
+    return WrongRule.of(slip, move -> move.after().showing(item -> isInCart.test(move, item)));
+  }
+
+  /// Whether a move adds or removes an item; empty if it does neither.
+  private static Optional<Boolean> isAdd(Move<CartNode> move, Item item) {
+    return move.event().update() instanceof Operation.OnCart it && it.item() == item
+        ? Optional.of(it instanceof Operation.Add)
+        : Optional.empty();
+  }
+
+  /// Lets the message of an update carry only that update.
+  private static CartNode ifOnlyUpdatesAreSent(Move<CartNode> move) {
+    var after = move.after();
+    var send = move.source();
+    var known = new HashSet<>(after.updates());
+    if (send != null && send.event().sendsUpdate()) {
+      known.removeIf(
+          it -> !it.event().equals(send.event()) && !move.before().updates().contains(it));
     }
+    var node = new CartNode(after.state(), after.items(), after.version(), known);
+    return node.showing(
+        item ->
+            updates(node, item, true)
+                .anyMatch(add -> updates(node, item, false).noneMatch(it -> it.hasSeen(add))));
   }
 
   /// Keeps an item only if one of its adds has seen all of its removes.
@@ -116,9 +157,8 @@ record OrSetSolver(Vectors nodes) implements Solver<CartNode> {
         .filter(item -> isWrong(move, item, typed))
         .allMatch(
             item ->
-                !(move.event().update() instanceof Operation.OnCart it && it.item() == item)
-                    && Stream.of(move.previous(), move.source())
-                        .anyMatch(input -> input != null && isWrong(input, item, typed)));
+                isAdd(move, item).isEmpty()
+                    && move.inputs().anyMatch(input -> isWrong(input, item, typed)));
   }
 
   private static boolean isWrong(Move<CartNode> move, Item item, Boxes typed) {

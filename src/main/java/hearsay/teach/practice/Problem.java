@@ -11,7 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,8 +20,14 @@ import java.util.stream.Stream;
 ///
 /// @param steps the notation of each event
 /// @param answers what belongs in each event's box
+/// @param pairs the questions that follow the boxes
 public record Problem(
-    Topic topic, Difficulty difficulty, String seed, List<String> steps, List<Value> answers) {
+    Topic topic,
+    Difficulty difficulty,
+    String seed,
+    List<String> steps,
+    List<Value> answers,
+    List<Pair> pairs) {
   /// The most problems in one [#series].
   public static final int MAX_COUNT = 1_000;
 
@@ -33,15 +40,21 @@ public record Problem(
   public Problem {
     steps = List.copyOf(steps);
     answers = List.copyOf(answers);
+    pairs = List.copyOf(pairs);
   }
 
   /// Draws a problem. A seed is any text; spaces around it and the encoding of its accents make no
   /// difference.
   public static Problem of(Topic topic, Difficulty difficulty, String seed) {
     var plain = Normalizer.normalize(seed.strip(), Normalizer.Form.NFC);
-    var moves = moves(topic, difficulty, plain);
+    return of(topic, difficulty, plain, moves(topic, difficulty, plain));
+  }
+
+  private static Problem of(Topic topic, Difficulty difficulty, String seed, Moves<?> moves) {
+    var answers = moves.answers();
     var events = moves.all().stream().map(Move::event).toList();
-    return new Problem(topic, difficulty, plain, steps(events), moves.answers());
+    return new Problem(
+        topic, difficulty, seed, steps(events), answers, topic.pairs(events, answers));
   }
 
   static Moves<?> moves(Topic topic, Difficulty difficulty, String seed) {
@@ -65,9 +78,32 @@ public record Problem(
         .limit(count);
   }
 
-  /// Returns a seed that is short enough to read out.
-  public static String randomSeed() {
-    return Integer.toString(ThreadLocalRandom.current().nextInt(10_000, 100_000));
+  /// Returns different problems with seeds that are short enough to read out. Unless they are easy,
+  /// no common wrong rule solves them.
+  public static Stream<Problem> random(
+      Topic topic, Difficulty difficulty, int count, RandomGenerator random) {
+    Supplier<String> seeds = () -> Integer.toString(random.nextInt(100_000, 1_000_000));
+    if (difficulty == Difficulty.EASY) {
+      return series(topic, difficulty, seeds.get(), count);
+    }
+    var seen = new HashSet<List<String>>();
+    return Stream.generate(seeds)
+        .<Problem>mapMulti(
+            (seed, problems) -> {
+              var moves = moves(topic, difficulty, seed);
+              if (moves.exposesWrongRules()) {
+                problems.accept(of(topic, difficulty, seed, moves));
+              }
+            })
+        .filter(problem -> seen.add(problem.steps))
+        .limit(count);
+  }
+
+  /// Whether a user may choose this seed.
+  public static boolean isSeed(String text) {
+    return !text.isBlank()
+        && text.length() <= MAX_SEED_CHARS
+        && text.chars().noneMatch(Character::isISOControl);
   }
 
   /// Returns the topic, the difficulty and the seed, separated by spaces.

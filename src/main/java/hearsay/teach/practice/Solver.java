@@ -1,26 +1,16 @@
 package hearsay.teach.practice;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Operation;
 import hearsay.teach.lesson.expression.Value;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The rule of a topic: how a box follows from earlier events, how students get it wrong, and what
-/// makes a good problem. The states come from the classes that nodes and the diagram use.
+/// Works out the boxes as a student would, from the figure and the printed rules alone.
 ///
 /// @param <S> what a node holds after an event, which includes what it sends there
 interface Solver<S> {
   Texts TEXTS = Texts.of(Solver.class);
-
-  /// The events that a problem is made of, apart from receives.
-  enum Kind {
-    LOCAL,
-    SEND,
-    UPDATE,
-    SENT_UPDATE
-  }
 
   S start();
 
@@ -32,26 +22,22 @@ interface Solver<S> {
   /// Returns what belongs in the box.
   Value answer(S state);
 
-  /// Passes on what each wrong rule gives for this box. A slip may give several results.
-  void slips(Move<S> move, BiConsumer<Slip, Value> results);
+  /// Passes on the keys of the sentences that state all that [#next] does at these events.
+  void rules(List<Event> events, Consumer<String> keys);
+
+  default List<WrongRule<S>> wrongRules() {
+    return List.of();
+  }
 
   /// Returns the arithmetic of a box, for a student who has typed something else.
-  String working(Move<S> move, Value typed);
+  default String working(Move<S> move, Value typed) {
+    return TEXTS.get("working.answer", answer(move.after()).label());
+  }
 
   /// Whether a box is right if the student's earlier boxes are taken as true.
-  boolean follows(Move<S> move, Boxes typed);
-
-  /// The kinds to draw from. One that is listed twice is twice as likely.
-  List<Kind> kinds();
-
-  /// Returns the updates that a problem may contain at a node in this state.
-  List<Operation> updates(S state);
-
-  /// Whether the move teaches nothing after the earlier ones.
-  boolean isIdle(Move<S> move, List<Move<S>> earlier);
-
-  /// Whether the moves contain what the topic is about.
-  boolean isProblem(List<Move<S>> moves);
+  default boolean follows(Move<S> move, Boxes typed) {
+    return false;
+  }
 
   /// A student's answers, with the right ones in place of those that are missing.
   ///

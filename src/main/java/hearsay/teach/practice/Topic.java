@@ -81,10 +81,9 @@ public enum Topic {
   }
 
   /// @param played the rule of the run, which decides the order of delivery
-  Solver<?> solver(Vectors nodes, Rule played) {
+  TopicSolver<?> solver(Vectors nodes, Rule played) {
     return switch (this) {
-      case LAMPORT -> new ClockSolver(nodes, false);
-      case VECTOR -> new ClockSolver(nodes, true);
+      case LAMPORT, VECTOR -> new ClockSolver(nodes, this == VECTOR, played.isOperationBased());
       case MERGE -> new MergeSolver(nodes);
       case VERSION_VECTORS -> new VersionSolver(nodes);
       case OR_SET -> new OrSetSolver(nodes);

@@ -11,9 +11,14 @@ import java.util.stream.IntStream;
 /// The nodes of a problem, and the arithmetic of vectors with one entry for each.
 ///
 /// @param titles what the diagram calls the nodes
+/// @param replicas their first replica IDs, which sort in the same order
 record Vectors(List<String> titles, List<ActorId> replicas) {
   Vectors(List<String> titles) {
-    this(titles, IntStream.range(0, titles.size()).mapToObj(i -> new ActorId("" + i, 0)).toList());
+    this(
+        titles,
+        IntStream.range(0, titles.size())
+            .mapToObj(i -> new ActorId(Character.toString('a' + i), 0))
+            .toList());
   }
 
   static Vectors of(int nodes) {
@@ -32,10 +37,21 @@ record Vectors(List<String> titles, List<ActorId> replicas) {
     return replicas.get(node);
   }
 
-  /// Returns a version vector's entries in the order of the nodes.
+  /// A node has a new replica ID after it has lost its state.
+  ActorId replica(Event event) {
+    var first = replica(event.node());
+    return event.life() == 0 ? first : new ActorId(first.name(), event.life());
+  }
+
+  /// Returns a version vector's entries in the order of the nodes. Those of one node are added up.
   List<Long> entries(PnCounter version) {
-    return IntStream.range(0, size())
-        .mapToObj(i -> version.tally(replica(i)).increments())
+    return replicas.stream()
+        .map(
+            node ->
+                IntStream.range(0, version.size())
+                    .filter(i -> version.actorAt(i).name().equals(node.name()))
+                    .mapToLong(version::incrementsAt)
+                    .sum())
         .toList();
   }
 
@@ -62,6 +78,14 @@ record Vectors(List<String> titles, List<ActorId> replicas) {
     return IntStream.range(0, one.size())
         .mapToObj(i -> operator.applyAsLong(one.get(i), other.get(i)))
         .toList();
+  }
+
+  static PnCounter sum(PnCounter one, PnCounter other) {
+    var sum = one;
+    for (int i = 0; i < other.size(); i++) {
+      sum = sum.plus(other.actorAt(i), other.incrementsAt(i), other.decrementsAt(i));
+    }
+    return sum;
   }
 
   static List<Long> raised(List<Long> vector, int index) {

@@ -8,12 +8,12 @@ import hearsay.engine.rule.CartRules;
 import hearsay.engine.rule.MergeRule;
 import hearsay.teach.lesson.expression.Value;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The version vectors of carts.
-record VersionSolver(Vectors nodes) implements Solver<CartNode> {
+record VersionSolver(Vectors nodes) implements TopicSolver<CartNode> {
   private static final MergeRule<Object, CartView> RULE = CartRules.unencoded(Rule.SIBLINGS);
 
   @Override
@@ -32,12 +32,39 @@ record VersionSolver(Vectors nodes) implements Solver<CartNode> {
   }
 
   @Override
-  public void slips(Move<CartNode> move, BiConsumer<Slip, Value> results) {
-    if (move.source() != null) {
-      var counted = move.after().version().plus(nodes.replica(move.node()), 1, 0);
-      results.accept(Slip.RECEIVE_COUNTED, nodes.value(counted));
-      results.accept(Slip.REPLACED, answer(move.source().after()));
-    }
+  public void rules(List<Event> events, Consumer<String> keys) {
+    keys.accept("version-vectors");
+  }
+
+  @Override
+  public List<WrongRule<CartNode>> wrongRules() {
+    return List.of(
+        counting(Slip.RECEIVE_COUNTED).where(it -> it.event().receives()),
+        counting(Slip.SEND_COUNTED).where(it -> it.event().sends() && !it.event().receives()),
+        counting(Slip.EVERY_EVENT_COUNTED).variant(),
+        WrongRule.atReceive(
+            Slip.REPLACED, (move, send) -> move.after().with(send.after().version())),
+        WrongRule.atReceive(
+            Slip.ADDED,
+            (move, send) ->
+                move.after().with(Vectors.sum(move.before().version(), send.after().version()))),
+        WrongRule.atReceive(
+            Slip.SENDER_ONLY,
+            (move, send) -> {
+              var entry = send.after().version().only(List.of(nodes.replica(send.event())));
+              return move.after().with(move.before().version().merge(entry));
+            }));
+  }
+
+  /// Counts events that are no updates.
+  private WrongRule<CartNode> counting(Slip slip) {
+    return WrongRule.of(
+        slip,
+        move ->
+            move.event().update() != null
+                ? move.after()
+                : move.after()
+                    .with(move.after().version().plus(nodes.replica(move.event()), 1, 0)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package hearsay.ui.practice;
 import hearsay.base.text.Texts;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Marking;
+import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
@@ -21,6 +22,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TextFormatter;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
@@ -31,7 +34,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The practice screen: a toolbar, the task, the diagram with its boxes, and the result of the last
-/// check. It takes the place of the whole window, and all keys. JavaFX thread only.
+/// check. It takes the place of the whole window. JavaFX thread only.
 public final class PracticePane extends BorderPane {
   private static final Texts TEXTS = Texts.of(PracticePane.class);
   private static final PseudoClass SOLVED = PseudoClass.getPseudoClass("solved");
@@ -42,6 +45,9 @@ public final class PracticePane extends BorderPane {
   private final MenuButton topics = new MenuButton();
   private final MenuButton difficulties = new MenuButton();
   private final Button another;
+  private final PairQuestions pairs = new PairQuestions();
+  private final TextField seed = new TextField();
+  private final HBox seedRow;
   private final Label task = label("practiceTask");
   private final Label count = label("practiceCount");
   private final Label rules = label("practiceRules");
@@ -57,18 +63,45 @@ public final class PracticePane extends BorderPane {
     getStylesheets().add(Objects.requireNonNull(sheet).toExternalForm());
     diagram = new ExerciseDiagram(appearance.darkProperty());
     another = button("another", practice::another);
-    count.setMinWidth(USE_PREF_SIZE);
+    seedRow = seedRow();
     HBox.setHgrow(task, Priority.ALWAYS);
-    var heading = FormControls.column("practice-heading", new HBox(task, count), rules);
+    var heading = FormControls.column("practice-heading", new HBox(task, seedRow), rules);
     setTop(new VBox(toolbar(), heading));
     setCenter(diagram);
-    setBottom(result);
+    setBottom(new VBox(pairs, result));
     setMinSize(0, 0);
     addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     practice.attemptProperty().subscribe(this::show);
     practice.markingProperty().subscribe((_, marking) -> onChecked(marking));
     practice.failureProperty().subscribe((_, _) -> showTexts());
-    LocalizedBindings.onLanguageChange(this, this::showTexts);
+    LocalizedBindings.onLanguageChange(
+        this,
+        () -> {
+          showTexts();
+          pairs.show(practice.attemptProperty().get());
+        });
+  }
+
+  private HBox seedRow() {
+    seed.setId("practiceSeed");
+    seed.setPrefColumnCount(6);
+    seed.setTextFormatter(
+        new TextFormatter<>(
+            edit -> edit.getControlNewText().length() > Problem.MAX_SEED_CHARS ? null : edit));
+    seed.setOnAction(
+        _ -> {
+          if (Problem.isSeed(seed.getText())) {
+            practice.open(practice.topic(), practice.difficulty(), seed.getText(), 1);
+          }
+        });
+    // A seed that was typed but not entered would name another problem than the one shown.
+    seed.focusedProperty().subscribe((_, _) -> showTexts());
+    Tooltips.install(seed, () -> TEXTS.get("seed.keys"));
+    var name = FormControls.label(() -> TEXTS.get("seed"), "label");
+    name.setLabelFor(seed);
+    var row = new HBox(count, name, seed);
+    row.setMinWidth(USE_PREF_SIZE);
+    return row;
   }
 
   private static Label label(String id) {
@@ -100,7 +133,7 @@ public final class PracticePane extends BorderPane {
     return FormControls.button(() -> TEXTS.get(key), "practice-" + key, action);
   }
 
-  /// Consumes keys that have no meaning here, because the hidden menus would act on them.
+  /// Passes on the keys that have no meaning here, except those that would open the hidden menus.
   private void pressed(KeyEvent key) {
     if (key.getCode() == KeyCode.ESCAPE) {
       practice.close();
@@ -108,7 +141,7 @@ public final class PracticePane extends BorderPane {
       practice.check();
     } else if (key.getCode() == KeyCode.ENTER && key.getTarget() instanceof ButtonBase button) {
       button.fire();
-    } else if (key.getCode() == KeyCode.TAB || key.getCode().isArrowKey()) {
+    } else if (key.getCode() != KeyCode.F10 && key.getCode() != KeyCode.ALT) {
       return;
     }
     key.consume();
@@ -116,6 +149,7 @@ public final class PracticePane extends BorderPane {
 
   private void show(Practice.@Nullable Attempt attempt) {
     showTexts();
+    pairs.show(attempt);
     diagram.show(attempt);
     requestFocus();
   }
@@ -135,6 +169,8 @@ public final class PracticePane extends BorderPane {
     var marking = practice.markingProperty().get();
     if (attempt == null || (marking != null && marking.isSolved())) {
       another.requestFocus();
+    } else if (marking != null && marking.box() >= attempt.handout().exercise().boxes().size()) {
+      pairs.focus(marking.box() - attempt.handout().exercise().boxes().size());
     } else if (getScene() != null) {
       getScene().getRoot().applyCss();
       getScene().getRoot().layout();
@@ -158,17 +194,16 @@ public final class PracticePane extends BorderPane {
     var exercise = handout.exercise();
     task.setText(exercise.task());
     rules.setText(exercise.rules());
-    count.setText(
-        handout.problem() == null
-            ? ""
-            : TEXTS.get("count", handout.name(), practice.solved(practice.topic())));
+    Visibility.set(seedRow, handout.problem() != null);
+    if (!seed.getText().equals(handout.name())) {
+      seed.setText(handout.name());
+    }
+    count.setText(TEXTS.get("count", practice.solved(practice.topic())));
     headline.setText(marking == null ? TEXTS.get("start") : marking.headline());
     detail.setText(
         marking == null
             ? exercise.format() + " " + TEXTS.get("start.keys")
-            : marking.isSolved()
-                ? TEXTS.get(practice.isUncounted() ? "next.helped" : "next")
-                : marking.detail());
+            : marking.isSolved() ? TEXTS.get("next") : marking.detail());
   }
 
   /// @param story the name of a teacher's story, or null

@@ -70,6 +70,18 @@ class PracticeCommandTest {
   }
 
   @Test
+  void chosenSeedsGiveTheirProblemsAndPairsAgain() {
+    assertThat(run("vector", "--count", "2", "--json")).isZero();
+    assertThat(run("vector", "--seed", printed().get(1).get("seed").stringValue(), "--json"))
+        .isZero();
+
+    assertThat(printed().get(2)).isEqualTo(printed().get(1));
+    assertThat(run("vector", "--seed", "1", "--json")).isZero();
+    assertThat(printed().get(3).get("pairs").get(0).toString())
+        .isEqualTo("{\"first\":6,\"second\":10,\"answer\":\"concurrent\"}");
+  }
+
+  @Test
   void storyWithGossipGetsAWarning() throws IOException {
     var story = Files.writeString(folder.resolve("a.story"), "nodes 2; manual off; n1+1");
 

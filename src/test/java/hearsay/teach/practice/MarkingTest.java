@@ -12,6 +12,7 @@ import hearsay.teach.practice.Marking.Mark;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +43,7 @@ class MarkingTest {
       var marker = marker(problem);
       for (var slip : slips) {
         for (int box = 0; box < problem.steps().size(); box++) {
-          var typed = new Textbook(problem, box, slip).answers;
+          var typed = new Textbook(problem, Set.of(box)::contains, slip).answers;
           if (typed.get(box).equals(problem.answers().get(box))) {
             continue;
           }
@@ -63,26 +64,26 @@ class MarkingTest {
     assertThat(named).containsExactlyInAnyOrderElementsOf(slips);
   }
 
-  private static Marker marker(Problem problem) {
+  static Marker marker(Problem problem) {
     var moves = Problem.moves(problem.topic(), problem.difficulty(), problem.seed());
     return new Marker(problem.steps(), problem.answers(), moves, ProcessNames.NONE);
   }
 
-  private static Exercise exercise(String story, EventLabels labels) throws Exception {
+  static Exercise exercise(String story, EventLabels labels) throws Exception {
     return Handout.of("test.story", Story.parse(story), labels).exercise();
   }
 
-  private static List<String> boxes(String texts) {
+  static List<String> boxes(String texts) {
     return List.of(texts.split("/", -1));
   }
 
-  private static String letters(Marking marking) {
+  static String letters(Marking marking) {
     return marking.marks().stream()
-        .map(mark -> String.valueOf(".rMfu".charAt(List.of(Mark.values()).indexOf(mark))))
+        .map(mark -> String.valueOf(".rMfuw".charAt(List.of(Mark.values()).indexOf(mark))))
         .collect(Collectors.joining());
   }
 
-  /// The letters stand for open, right, first mistake, follows and unreadable.
+  /// The letters stand for open, right, first mistake, follows, unreadable and wrong.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -92,7 +93,7 @@ class MarkingTest {
           pn       | n1=a n1>m1 n2=b m1>n2 n2=c | LAMPORT | 1/ two ///     | rr... |
           pn       | n1=a n1>m1 n2=b m1>n2 n2=c | LAMPORT | 1/1/1/2/3      | rMrff | SEND_NOT_COUNTED
           pn       | n1=a n1>m1 n2=b m1>n2 n2=c | LAMPORT | 1/1/1/9/10     | rMr.. | SEND_NOT_COUNTED
-          pn       | n1=a n1>m1 n2=b m1>n2 n2=c | LAMPORT | ///2/          | ...M. |
+          pn       | n1=a n1>m1 n2=b m1>n2 n2=c | LAMPORT | ///2/          | ...w. |
           pn       | n1=a n1>m1 n2=b m1>n2 n2=c | LAMPORT | 1/x/1/7/       | rur.. |
           pn       | n1>m1 m1>n2 n2=b           | VECTOR  | [1,0]/n1:1/1 1 | rMf   | NO_INCREMENT
           pn       | n1>m1 n2=b m1>n2           | VECTOR  | (1, 0)/0,1/1 1 | rrM   |
@@ -134,7 +135,7 @@ class MarkingTest {
 
     assertThat(exercise.check(boxes("3/4")).detail())
         .isEqualTo(Texts.of(Marker.class).get("working.answer", "1"));
-    assertThat(exercise.rules()).endsWith(Texts.of(Marker.class).get("rules.restart_state"));
+    assertThat(exercise.rules()).contains(Texts.of(Marker.class).get("rules.restart_state"));
     assertThat(exercise("rule siblings; n1+milk", EventLabels.STATE).rules()).contains("siblings");
   }
 

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.LongBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Works a problem from its notation as a textbook would, without the classes under test. It can
-/// make a slip at one event, and then goes on correctly.
+/// make a slip at some events, and works the others correctly.
 final class Textbook {
   private static final Pattern STEP =
       Pattern.compile("(?:m(?<in>\\d+)>)?n(?<node>\\d)(?<update>[-+]\\w+)?(?:>m(?<out>\\d+))?=\\w");
@@ -53,17 +54,17 @@ final class Textbook {
   private final Set<List<Integer>> heldByCausality = new HashSet<>();
 
   Textbook(Problem problem) {
-    this(problem, -1, Slip.ADDED);
+    this(problem, _ -> false, Slip.ADDED);
   }
 
-  Textbook(Problem problem, int slipAt, Slip slip) {
+  Textbook(Problem problem, IntPredicate slipsAt, Slip slip) {
     topic = problem.topic();
     int size = problem.difficulty().nodes();
     IntStream.range(0, size).forEach(_ -> nodes.add(new Node(topic == Topic.LAMPORT ? 1 : size)));
     for (var text : problem.steps()) {
       var step = STEP.matcher(text);
       assertThat(step.matches()).as(text).isTrue();
-      play(step, answers.size() == slipAt ? EnumSet.of(slip) : Set.of());
+      play(step, slipsAt.test(answers.size()) ? EnumSet.of(slip) : Set.of());
     }
     assertThat(nodes.stream().flatMap(it -> it.received.stream()))
         .as("every message arrives")
@@ -75,6 +76,11 @@ final class Textbook {
     var node = nodes.get(at);
     var message = messages.get(step.group("in"));
     boolean isDuplicate = message != null && !node.received.add(step.group("in"));
+    if (message != null && slips.contains(Slip.SENDER_ONLY)) {
+      var entry = new long[message.vector.length];
+      entry[message.sender] = message.vector[message.sender];
+      message = new Sent(message.sender, entry, message.writes);
+    }
     var before = items(node.writes, false);
     if (topic == Topic.LAMPORT || topic == Topic.VECTOR) {
       tick(node, topic == Topic.LAMPORT ? 0 : at, message, step.group("out") != null, slips);
@@ -89,6 +95,9 @@ final class Textbook {
       messages.put(step.group("out"), new Sent(at, node.vector.clone(), Set.copyOf(node.writes)));
     }
     var items = items(node.writes, message != null && slips.contains(Slip.REMOVE_WINS));
+    if (!items.equals(latest(node.writes))) {
+      features.add("add wins over a later remove");
+    }
     if (message != null && slips.contains(Slip.PLAIN_UNION)) {
       items = items(message.writes, false);
       items.addAll(before);
@@ -148,6 +157,11 @@ final class Textbook {
     boolean isOutdated = compare(node, message);
     if (isDuplicate) {
       features.add("duplicate");
+    }
+    if (slips.contains(Slip.LARGER_TOTAL)) {
+      boolean isLarger = LongStream.of(message.vector).sum() > LongStream.of(node.vector).sum();
+      node.vector = isLarger ? message.vector.clone() : node.vector;
+      return;
     }
     boolean adds = slips.contains(isDuplicate ? Slip.DUPLICATE_COUNTED : Slip.ADDED);
     boolean replaces =
@@ -210,6 +224,17 @@ final class Textbook {
       }
     }
     return items;
+  }
+
+  private static Set<Item> latest(Set<Write> writes) {
+    return writes.stream()
+        .filter(
+            add ->
+                add.isAdd
+                    && writes.stream()
+                        .noneMatch(it -> it.item.equals(add.item) && it.step > add.step))
+        .map(add -> Item.parse(add.item).orElseThrow())
+        .collect(Collectors.toSet());
   }
 
   private static long[] combine(long[] one, long[] other, LongBinaryOperator operator) {

@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
+import hearsay.teach.practice.Pair;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Slip;
 import hearsay.teach.practice.Topic;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.settings.SavedProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -97,7 +101,71 @@ class PracticeOnScreenTest {
     assertThat(typed("#box-1")).isEmpty();
     lab.run(() -> practice().open(Topic.LAMPORT));
 
+    untilFocused("#box-2");
     assertThat(typed("#box-1")).isEqualTo("7");
+  }
+
+  @Test
+  void lastProblemReopensFromTheSettingsAndASeedCanBeTyped() {
+    var saved = new SavedProblem("fifo", "easy", "Ayşe", List.of("1 0 0"), true, false);
+    var activity = lab.viewModel().activity();
+    lab.run(() -> activity.addRecentProblem(saved));
+
+    lab.run(practice()::open);
+
+    untilFocused("#box-2");
+    assertThat(typed("#box-1")).isEqualTo("1 0 0");
+    assertThat(typed("#practiceSeed")).isEqualTo("Ayşe");
+    lab.run(() -> lab.node("#practiceSeed").requestFocus());
+    enter(List.of("exam-2"));
+    untilFocused("#box-1");
+    lab.robot().write("7");
+    assertThat(lab.onFx(() -> practice().attemptProperty().get().handout().problem()))
+        .isEqualTo(Problem.of(Topic.FIFO, Difficulty.EASY, "exam-2"));
+    assertThat(lab.onFx(() -> activity.toSettings().recentProblems()))
+        .map(it -> it.seed() + ": " + it.answers().getFirst() + ", " + it.isHelped())
+        .containsExactly("exam-2: 7, false", "Ayşe: 1 0 0, true");
+  }
+
+  @Test
+  void vectorProblemIsSolvedOnlyWithItsPairs() {
+    var problem = Problem.of(Topic.VECTOR, Difficulty.EASY, "1");
+    lab.run(() -> practice().open(Topic.VECTOR, Difficulty.EASY, "1", 1));
+    untilFocused("#box-1");
+
+    enter(problem.answers().stream().map(Value::text).toList());
+
+    for (int pair = 0; pair < 3; pair++) {
+      untilFocused("#pair-" + (pair + 1) + "-before");
+      assertThat(lab.onFx(() -> practice().solved(Topic.VECTOR))).isZero();
+      int place = List.of(Pair.Order.values()).indexOf(problem.pairs().get(pair).answer());
+      lab.robot().type(KeyCode.RIGHT, place).type(KeyCode.ENTER);
+    }
+    untilFocused("#practice-another");
+    assertThat(lab.isShown("#pair-3:right")).isTrue();
+    assertThat(lab.onFx(() -> practice().solved(Topic.VECTOR))).isOne();
+  }
+
+  @Test
+  void keysOfARemoteAndOfTheSystemArePassedOn() {
+    open();
+    var passed = new ArrayList<KeyCode>();
+    lab.run(
+        () -> lab.stage().addEventHandler(KeyEvent.KEY_PRESSED, key -> passed.add(key.getCode())));
+
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.M).type(KeyCode.F5);
+    lab.until(() -> lab.stage().isFullScreen() && passed.contains(KeyCode.M));
+    for (var blank : List.of(KeyCode.PERIOD, KeyCode.B)) {
+      lab.robot().type(blank);
+      lab.until(() -> lab.isShown("#blank"));
+      lab.robot().type(blank);
+      lab.until(() -> !lab.isShown("#blank"));
+    }
+    lab.robot().type(KeyCode.ESCAPE);
+
+    lab.until(() -> !lab.stage().isFullScreen());
+    assertThat(lab.isShown("#practice")).isTrue();
+    assertThat(typed("#box-1")).isEmpty();
   }
 
   @Test

@@ -183,7 +183,7 @@ class SavedSettingsTest {
         false,
         false,
         null,
-        new LabSettings.Activity(files, lessons, List.of(), List.of(), List.of()));
+        new LabSettings.Activity(files, lessons, List.of(), List.of(), List.of(), List.of()));
   }
 
   private StartedLab open(LabOptions options) throws IOException {

@@ -1,19 +1,20 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
 import hearsay.teach.practice.Marking;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
+import hearsay.ui.model.settings.SavedProblem;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.task.BackgroundWork;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Random;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -21,7 +22,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
 
 /// View model of practice: the open problem, what has been typed, and how many problems have been
-/// solved. Leaving practice keeps the problem. Application thread only.
+/// solved. The answers to generated problems are saved with the settings. Application thread only.
 public final class Practice {
   public enum Mode {
     CLOSED,
@@ -32,8 +33,6 @@ public final class Practice {
 
   /// A problem with the student's boxes.
   public record Attempt(Handout handout, TypedBoxes boxes) {}
-
-  private record Kind(Topic topic, Difficulty difficulty) {}
 
   private final UserActivity activity;
   private final BackgroundWork work = new BackgroundWork();
@@ -47,11 +46,8 @@ public final class Practice {
   /// The problems that [#another] shows before it draws random ones.
   private Iterator<Problem> series = Collections.emptyIterator();
 
-  /// The latest problem of each topic and difficulty, so that a look at another loses no answers.
-  private final Map<Kind, Attempt> kept = new HashMap<>();
-
-  /// The IDs of the problems that the student has watched, or has been shown a mistake in.
-  private final Set<String> helped = new HashSet<>();
+  /// Whether the student has watched the open problem, or has been shown a mistake in it.
+  private boolean isHelped;
 
   /// Counts the requests for a problem, of which only the latest is shown.
   private int requests;
@@ -94,33 +90,46 @@ public final class Practice {
         .count();
   }
 
-  /// Shows the open problem again, or a new one if there is none.
+  /// Shows the open problem again. If there is none yet, it returns to the last topic.
   public void open() {
     if (requests == 0) {
-      another();
+      open(
+          activity
+              .recentProblems()
+              .findFirst()
+              .flatMap(it -> Topic.parse(it.topic()))
+              .orElse(topic));
     }
     mode.set(Mode.SOLVING);
   }
 
-  /// Shows the unsolved problem of a topic again, or else a new one.
+  /// Shows the last problem of a topic again or, if that is solved, a new one as difficult.
   public void open(Topic wanted) {
-    choose(wanted, difficulty);
+    choose(
+        wanted,
+        recent(wanted)
+            .findFirst()
+            .flatMap(it -> Difficulty.parse(it.difficulty()))
+            .orElse(difficulty));
   }
 
+  /// Shows the last problem of this kind again or, if that is solved, a new one.
   public void choose(Topic wanted, Difficulty size) {
-    var earlier = kept.get(new Kind(wanted, size));
-    if (earlier == null) {
-      open(wanted, size, Problem.randomSeed(), 1);
-      return;
-    }
-    if (!earlier.equals(attempt.get())) {
+    if (wanted != topic || size != difficulty || problem().isEmpty() || isSolved()) {
       topic = wanted;
       difficulty = size;
       series = Collections.emptyIterator();
-      requests++;
-      show(earlier);
+      recent(wanted)
+          .filter(it -> it.difficulty().equals(size.keyword()))
+          .findFirst()
+          .filter(it -> !it.isSolved())
+          .ifPresentOrElse(it -> open(wanted, size, it.seed(), 1), this::another);
     }
     mode.set(Mode.SOLVING);
+  }
+
+  private Stream<SavedProblem> recent(Topic wanted) {
+    return activity.recentProblems().filter(it -> it.topic().equals(wanted.keyword()));
   }
 
   /// Opens the first problem of a [Problem#series].
@@ -141,33 +150,64 @@ public final class Practice {
   }
 
   public void another() {
-    var problem =
-        series.hasNext() ? series.next() : Problem.of(topic, difficulty, Problem.randomSeed());
+    // The stream is lazy, so the search for a random problem runs in the background.
+    var problems =
+        series.hasNext()
+            ? Stream.of(series.next())
+            : Problem.random(topic, difficulty, 1, new Random());
     int request = ++requests;
     show(null);
     work.add(
-        problem.seed(),
+        topic.title(),
         _ -> {
-          var handout = Handout.of(problem);
+          var handout = Handout.of(problems.findFirst().orElseThrow());
           return () -> {
             if (request == requests) {
-              var next = attemptAt(handout);
-              kept.put(new Kind(topic, difficulty), next);
-              show(next);
+              show(attemptAt(handout));
             }
           };
         },
         cause -> failure.set(BackgroundWork.reason(cause)));
   }
 
+  /// Fills in the answers that were saved for the problem, unless they have solved it.
   private Attempt attemptAt(Handout handout) {
-    return new Attempt(handout, new TypedBoxes(handout.exercise(), this::check));
+    var boxes = new TypedBoxes(handout.exercise(), this::check);
+    var earlier =
+        Optional.ofNullable(handout.problem())
+            .map(it -> saved(it, boxes))
+            .flatMap(it -> activity.recentProblems().filter(it::isSameProblem).findFirst());
+    isHelped = earlier.filter(SavedProblem::isHelped).isPresent();
+    var answers = earlier.filter(it -> !it.isSolved()).map(SavedProblem::answers).orElse(List.of());
+    for (int i = 0; i < boxes.answers().size(); i++) {
+      boxes.textProperty(i).set(i < answers.size() ? answers.get(i) : "");
+      boxes.textProperty(i).subscribe((_, _) -> save());
+    }
+    return new Attempt(handout, boxes);
+  }
+
+  private SavedProblem saved(Problem problem, TypedBoxes boxes) {
+    return new SavedProblem(
+        problem.topic().keyword(),
+        problem.difficulty().keyword(),
+        problem.seed(),
+        boxes.answers(),
+        isHelped,
+        isSolved());
+  }
+
+  private void save() {
+    var open = attempt.get();
+    if (open != null) {
+      problem().ifPresent(it -> activity.addRecentProblem(saved(it, open.boxes)));
+    }
   }
 
   private void show(@Nullable Attempt next) {
     failure.set("");
     marking.set(null);
     attempt.set(next);
+    save();
   }
 
   public void check() {
@@ -176,29 +216,37 @@ public final class Practice {
       return;
     }
     var result = open.boxes.check();
-    if (result.hasMistake()) {
-      problemId().ifPresent(helped::add);
-    } else if (result.isSolved()) {
-      kept.values().remove(open);
-      problemId().filter(id -> !helped.contains(id)).ifPresent(activity.solvedProblems()::add);
+    isHelped |= result.hasMistake();
+    if (result.isSolved() && !isHelped) {
+      problem().map(Problem::id).ifPresent(activity.solvedProblems()::add);
     }
     marking.set(null); // so that an equal result is announced again
     marking.set(result);
+    save();
   }
 
-  /// Returns the ID of the open problem, unless it is a teacher's story.
-  private Optional<String> problemId() {
-    return Optional.ofNullable(attempt.get()).map(it -> it.handout.problem()).map(Problem::id);
+  /// Returns the open problem, unless it is a teacher's story.
+  private Optional<Problem> problem() {
+    return Optional.ofNullable(attempt.get()).map(it -> it.handout.problem());
   }
 
-  /// Whether the open problem was generated, but is not among those solved without help.
-  public boolean isUncounted() {
-    return problemId().filter(id -> !activity.solvedProblems().contains(id)).isPresent();
+  private boolean isSolved() {
+    var result = marking.get();
+    return result != null && result.isSolved();
+  }
+
+  /// Whether answers to the open problem may need letters, for items or the names of nodes.
+  public boolean takesWords() {
+    var open = attempt.get();
+    return open != null
+        && (open.handout.exercise().boxes().getFirst().answer() instanceof Value.Cart
+            || !open.handout.story().setup().names().isEmpty());
   }
 
   public void watch() {
     if (attempt.get() != null) {
-      problemId().ifPresent(helped::add);
+      isHelped = true;
+      save();
       mode.set(Mode.WATCHING);
     }
   }

@@ -13,7 +13,10 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 /// What a student has typed into the boxes of a diagram, and the marks of the last check. A box
-/// loses its mark when it is edited. Application thread only.
+/// loses its mark when it is edited.
+///
+/// The pairs of the exercise follow its boxes, and their texts are the keywords of orders.
+/// Application thread only.
 public final class TypedBoxes {
   private final Exercise exercise;
   private final Runnable submit;
@@ -23,7 +26,7 @@ public final class TypedBoxes {
   TypedBoxes(Exercise exercise, Runnable submit) {
     this.exercise = exercise;
     this.submit = submit;
-    for (var _ : exercise.boxes()) {
+    for (int i = 0; i < exercise.boxes().size() + exercise.pairs().size(); i++) {
       var text = new SimpleStringProperty("");
       var mark = new ReadOnlyObjectWrapper<>(Mark.OPEN);
       text.subscribe((_, _) -> mark.set(Mark.OPEN));
@@ -46,7 +49,7 @@ public final class TypedBoxes {
 
   /// Returns the first empty box after this one.
   public OptionalInt nextEmpty(int box) {
-    return IntStream.range(box + 1, texts.size())
+    return IntStream.range(box + 1, exercise.boxes().size())
         .filter(it -> texts.get(it).get().isBlank())
         .findFirst();
   }
@@ -56,13 +59,18 @@ public final class TypedBoxes {
     submit.run();
   }
 
+  /// Returns the texts of the boxes, without those of the pairs.
   List<String> texts() {
+    return answers().subList(0, exercise.boxes().size());
+  }
+
+  List<String> answers() {
     return texts.stream().map(StringProperty::get).toList();
   }
 
   Marking check() {
-    var marking = exercise.check(texts());
-    for (int box = 0; box < marks.size(); box++) {
+    var marking = exercise.check(texts(), answers().subList(exercise.boxes().size(), texts.size()));
+    for (int box = 0; box < marking.marks().size(); box++) {
       marks.get(box).set(marking.marks().get(box));
     }
     return marking;

@@ -205,20 +205,23 @@ public record LabSettings(
   ///   for the same lesson.
   /// @param solvedProblems the IDs of the practice problems that were solved without help
   /// @param followedHints the IDs of the hints for new users that have ended
+  /// @param recentProblems most recent first
   public record Activity(
       List<String> recentFiles,
       List<String> completedLessons,
       List<LessonScore> lessonScores,
       List<String> solvedProblems,
-      List<String> followedHints) {
+      List<String> followedHints,
+      List<SavedProblem> recentProblems) {
     public static final Activity NONE =
-        new Activity(List.of(), List.of(), List.of(), List.of(), List.of());
+        new Activity(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public Activity {
       recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();
       completedLessons = completedLessons.stream().filter(Objects::nonNull).toList();
       lessonScores = lessonScores.stream().filter(Objects::nonNull).toList();
       solvedProblems = solvedProblems.stream().filter(Objects::nonNull).toList();
+      recentProblems = recentProblems.stream().filter(Objects::nonNull).toList();
       followedHints = followedHints.stream().filter(Objects::nonNull).toList();
     }
   }

@@ -17,6 +17,7 @@ import javafx.collections.ObservableSet;
 /// between launches. Application thread only.
 public final class UserActivity {
   static final int MAX_RECENT_FILES = 8;
+  private static final int MAX_RECENT_PROBLEMS = 50;
 
   private final ObservableList<Path> recentFiles = FXCollections.observableArrayList();
   private final ObservableSet<String> completedLessons =
@@ -28,6 +29,7 @@ public final class UserActivity {
 
   private final ObservableSet<String> followedHints =
       FXCollections.observableSet(new TreeSet<String>());
+  private final ObservableList<SavedProblem> recentProblems = FXCollections.observableArrayList();
 
   public UserActivity(LabSettings.Activity saved) {
     saved.recentFiles().reversed().stream()
@@ -37,6 +39,7 @@ public final class UserActivity {
     saved.lessonScores().reversed().forEach(this::addScore);
     solvedProblems.addAll(saved.solvedProblems());
     followedHints.addAll(saved.followedHints());
+    recentProblems.addAll(saved.recentProblems());
   }
 
   /// Skips a path that is invalid here, as in settings copied from another operating system.
@@ -87,13 +90,26 @@ public final class UserActivity {
     return solvedProblems;
   }
 
+  /// The practice problems last worked on, most recent first.
+  public Stream<SavedProblem> recentProblems() {
+    return recentProblems.stream();
+  }
+
+  /// Replaces what is saved of a problem, and drops the oldest problem if the list is full.
+  public void addRecentProblem(SavedProblem problem) {
+    var others = recentProblems().filter(it -> !it.isSameProblem(problem));
+    recentProblems.setAll(
+        Stream.concat(Stream.of(problem), others).limit(MAX_RECENT_PROBLEMS).toList());
+  }
+
   /// The modifiable set of the IDs of the hints for new users that have ended.
   public ObservableSet<String> followedHints() {
     return followedHints;
   }
 
   public Stream<Observable> savedProperties() {
-    return Stream.of(recentFiles, completedLessons, scores, solvedProblems, followedHints);
+    return Stream.of(
+        recentFiles, completedLessons, scores, solvedProblems, followedHints, recentProblems);
   }
 
   public LabSettings.Activity toSettings() {
@@ -102,6 +118,7 @@ public final class UserActivity {
         completedLessons.stream().toList(),
         List.copyOf(scores.values()),
         solvedProblems.stream().toList(),
-        followedHints.stream().toList());
+        followedHints.stream().toList(),
+        List.copyOf(recentProblems));
   }
 }

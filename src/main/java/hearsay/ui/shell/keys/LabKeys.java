@@ -5,7 +5,6 @@ import hearsay.teach.lesson.Page.Form;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.history.Timeline;
-import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
@@ -23,7 +22,6 @@ import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.Optional;
 import java.util.Set;
 import javafx.event.Event;
-import javafx.event.EventHandler;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
@@ -50,6 +48,7 @@ public final class LabKeys {
   private final KeyStrip strip;
   private final Timeline timeline;
   private final Stage stage;
+  private final PracticeKeys practice;
 
   /// Whether the last key press ran a command, in which case its typed character is discarded.
   private boolean isHandled;
@@ -77,12 +76,13 @@ public final class LabKeys {
     this.strip = strip;
     this.stage = stage;
     timeline = viewModel.timeline();
+    practice = new PracticeKeys(viewModel.lessons().practice(), actions, stage);
   }
 
   public void install(Scene scene) {
-    scene.addEventFilter(KeyEvent.KEY_PRESSED, unlessPractising(event -> pressed(scene, event)));
-    scene.addEventFilter(KeyEvent.KEY_RELEASED, unlessPractising(event -> released(scene, event)));
-    scene.addEventFilter(KeyEvent.KEY_TYPED, unlessPractising(event -> typed(scene, event)));
+    scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> pressed(scene, event));
+    scene.addEventFilter(KeyEvent.KEY_RELEASED, event -> released(scene, event));
+    scene.addEventFilter(KeyEvent.KEY_TYPED, event -> typed(scene, event));
     scene.addEventFilter(
         InputMethodEvent.INPUT_METHOD_TEXT_CHANGED,
         event -> isComposing = !event.getComposed().isEmpty());
@@ -90,20 +90,23 @@ public final class LabKeys {
     scene.windowProperty().flatMap(Window::focusedProperty).subscribe(any -> held.clear());
   }
 
-  /// The practice screen hides all that the keys act on, except for the window itself.
-  private EventHandler<KeyEvent> unlessPractising(EventHandler<KeyEvent> handler) {
-    return event -> {
-      if (viewModel.lessons().practice().modeProperty().get() != Practice.Mode.SOLVING
-          || event.getCode() == KeyCode.F11) {
-        handler.handle(event);
-      } else {
-        held.clear();
+  private void pressedInPractice(KeyEvent event, KeyCode code) {
+    var action = practice.action(event, code).filter(_ -> !isComposing);
+    isHandled = panels.blankProperty().get() || action.isPresent();
+    if (isHandled) {
+      event.consume();
+      if (!held.press(event, code) && !panels.unblank()) {
+        action.ifPresent(Runnable::run);
       }
-    };
+    }
   }
 
   private void pressed(Scene scene, KeyEvent event) {
     var code = reader.translate(event);
+    if (practice.isActive()) {
+      pressedInPractice(event, code);
+      return;
+    }
     if (Modifiers.isShortcut(event) && actions.find(Shortcut.of(event, code)).isPresent()) {
       closeMenus();
     }
@@ -262,6 +265,9 @@ public final class LabKeys {
   /// consumed.
   private void released(Scene scene, KeyEvent event) {
     var code = held.release(event);
+    if (practice.isActive()) {
+      return;
+    }
     if (code != null && command(code).filter(KeyCommand.FLIP::equals).isPresent()) {
       actions.find(Shortcut.of(code)).filter(Action::isEnabled).ifPresent(Action::run);
     }
@@ -275,7 +281,7 @@ public final class LabKeys {
   private void typed(Scene scene, KeyEvent event) {
     if (isHandled) {
       event.consume();
-    } else if (!isEditingText(scene) && event.getCharacter().equals("?")) {
+    } else if (!practice.isActive() && !isEditingText(scene) && event.getCharacter().equals("?")) {
       panels.toggleHelp();
       event.consume();
     }

@@ -55,6 +55,7 @@ class LessonScoresTest {
                 List.of("a", "b"),
                 List.of(new LessonScore("b", 2, 2)),
                 List.of(),
+                List.of(),
                 List.of()));
   }
 

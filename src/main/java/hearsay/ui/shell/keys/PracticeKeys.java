@@ -1,0 +1,52 @@
+package hearsay.ui.shell.keys;
+
+import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.action.Modifiers;
+import hearsay.ui.shell.action.Shortcut;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Stage;
+
+/// The keys that still work while the practice screen hides the cluster: those for the window
+/// itself, including a remote's start and blank buttons.
+record PracticeKeys(Practice practice, ActionList actions, Stage stage) {
+  private static final Set<String> FOR_WINDOW =
+      Set.of("command.full_screen", "file.quit", "text.larger", "text.smaller");
+
+  boolean isActive() {
+    return practice.modeProperty().get() == Practice.Mode.SOLVING;
+  }
+
+  /// Returns what a key does, or empty if it is left to the practice screen and the system.
+  Optional<Runnable> action(KeyEvent event, KeyCode code) {
+    var modifiers = Modifiers.of(event);
+    if (modifiers == Modifiers.OTHER) {
+      return Optional.empty();
+    } else if (code == KeyCode.F5 || (code == KeyCode.ESCAPE && stage.isFullScreen())) {
+      return Optional.of(() -> stage.setFullScreen(code == KeyCode.F5));
+    }
+    boolean isCommand = modifiers == Modifiers.SHORTCUT || code.isFunctionKey();
+    return actions
+        .find(RemoteKeys.meaning(event, code).map(Shortcut::of).orElse(Shortcut.of(event, code)))
+        .filter(
+            it ->
+                it.id().equals("command.blank")
+                    ? mayBlank(event, code)
+                    : isCommand && FOR_WINDOW.contains(it.id()))
+        .map(Action::handler);
+  }
+
+  /// A key blanks only in full screen, and only if the focused field has no use for it.
+  private boolean mayBlank(KeyEvent event, KeyCode code) {
+    return stage.isFullScreen()
+        && !event.isShiftDown()
+        && (!(event.getTarget() instanceof TextInputControl field)
+            || (field.getStyleClass().contains("answer-box")
+                && !(code.isLetterKey() && practice.takesWords())));
+  }
+}
