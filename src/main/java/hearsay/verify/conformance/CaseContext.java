@@ -7,16 +7,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Fixture for one conformance case. The fixture owns and closes its fake peers and connections.
 final class CaseContext implements Closeable {
-  /// The initial retry interval. It is much longer than the time a local node takes to reply.
-  static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-  /// How many times the retry interval may double. Backing off avoids flooding a slow node.
-  private static final int MAX_DOUBLINGS = 4;
+  /// A repair or a burst is much more work than a reply, and may take this many timeouts.
+  static final int LONG_TASK_TIMEOUTS = 4;
 
   private final NodeUnderTest target;
   private final InetAddress own;
@@ -44,11 +40,6 @@ final class CaseContext implements Closeable {
     this.prefix = prefix;
     this.incarnation = incarnation;
     this.transcript = transcript;
-  }
-
-  /// Returns how long to wait for a reply after the given number of earlier attempts.
-  static long backoffNanos(int attempts) {
-    return RETRY_NANOS << Math.min(attempts, MAX_DOUBLINGS);
   }
 
   NodeUnderTest target() {
@@ -95,9 +86,19 @@ final class CaseContext implements Closeable {
 
   Oracle oracle(FakePeer listener, TestConnection dialled)
       throws IOException, InterruptedException {
+    return oracle(listener, dialled, target.timeout().toNanos());
+  }
+
+  /// Creates an oracle that waits for [#LONG_TASK_TIMEOUTS] timeouts.
+  Oracle patientOracle() throws IOException, InterruptedException {
+    return oracle(peer(), connection(), LONG_TASK_TIMEOUTS * target.timeout().toNanos());
+  }
+
+  private Oracle oracle(FakePeer listener, TestConnection dialled, long timeoutNanos)
+      throws IOException, InterruptedException {
     return target.isPn()
-        ? pn(listener, dialled)
-        : new VersionedOracle(listener, dialled, target.timeout().toNanos());
+        ? new PnOracle(prefix, incarnation, listener, dialled, timeoutNanos)
+        : new VersionedOracle(listener, dialled, timeoutNanos);
   }
 
   PnOracle pn(FakePeer listener, TestConnection dialled) {

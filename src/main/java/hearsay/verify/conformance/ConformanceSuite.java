@@ -113,12 +113,16 @@ public final class ConformanceSuite {
       for (int i = 0; i < wanted.size(); i++) {
         var each = wanted.get(i);
         int number = i;
-        if (!each.topic().isExclusive()) {
+        if (!each.topic().isExclusive() && !each.equals(LivenessCases.BURST)) {
           underWay.add((isOneByOne ? alone : together).submit(() -> runCase(each, number)));
         }
       }
       for (var each : underWay) {
         results.add(result(each));
+      }
+      // The burst runs alone, because it would use up the time of the other cases.
+      if (wanted.contains(LivenessCases.BURST)) {
+        results.add(runCase(LivenessCases.BURST, wanted.indexOf(LivenessCases.BURST)));
       }
       for (int i = 0; i < wanted.size(); i++) {
         if (wanted.get(i).topic().isExclusive()) {

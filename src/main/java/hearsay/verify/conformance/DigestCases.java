@@ -40,7 +40,11 @@ final class DigestCases {
             Requirement.SUMMARY,
             context -> expectReported(context, PnCounter::version, StateDigest::version)),
         new Case(DIGESTS, "negative-value", Requirement.SUMMARY, DigestCases::reportsNegativeValue),
-        new Case(DIGESTS, "digest-ack", Requirement.DIGEST_MATCHES, DigestCases::acknowledges),
+        new Case(
+            DIGESTS,
+            "digest-ack",
+            Requirement.DIGEST_MATCHES,
+            context -> context.pn().expectAcknowledged()),
         new Case(
             DIGESTS,
             "own-fingerprint",
@@ -87,28 +91,9 @@ final class DigestCases {
     var all = pn.synchronize(PnCounter.of(actor, new Tally(0, decrements)));
     var reported = pn.digest().value();
     pn.sendDelta(actor, decrements, decrements);
+    // The update must not arrive during a later case.
+    pn.synchronize(PnCounter.of(actor, new Tally(decrements, decrements)));
     expectEqual(reported, all.value());
-  }
-
-  /// Checks that the node acknowledges a digest that matches its state. The check is retried,
-  /// because messages may be lost or late.
-  private static void acknowledges(CaseContext context) throws IOException, InterruptedException {
-    var pn = context.pn();
-    long end = System.nanoTime() + context.target().timeout().toNanos();
-    for (int i = 0; System.nanoTime() < end; i++) {
-      var all = pn.synchronize(PnCounter.empty());
-      pn.send(new Message.Digest(pn.digestOf(all)));
-      for (var frame = context.peer().next(CaseContext.backoffNanos(i));
-          frame != null;
-          frame = context.peer().next(CaseContext.RETRY_NANOS)) {
-        if (frame.message() instanceof Message.DigestAck(var reported)
-            && reported.hash().equals(all.hash())) {
-          return;
-        }
-      }
-    }
-    throw CaseFailedException.timeout(
-        "The node never sent a DIGEST_ACK with the matching fingerprint.");
   }
 
   private static void repliesWithOwnFingerprint(CaseContext context)
@@ -118,13 +103,14 @@ final class DigestCases {
     var own = pn.digestOf(all);
     var wrong = new StateHash(~all.hash().high(), all.hash().low());
     pn.send(new Message.Digest(new StateDigest(own.actor(), own.value(), own.version(), wrong)));
-    boolean isEcho =
-        pn.receiveUntil(() -> pn.digest().hash().equals(wrong), CaseContext.RETRY_NANOS);
-    if (isEcho) {
+    // A summary that includes a later update follows the reply to the wrong digest.
+    var later = PnCounter.of(pn.actor(), new Tally(1, 0));
+    pn.sendDelta(later);
+    pn.synchronize(later);
+    if (pn.hasReported(wrong)) {
       throw new CaseFailedException(
           "The node echoed the fingerprint it received, although its own state is different.");
     }
-    pn.synchronize(all);
   }
 
   private static void keepsItsActor(CaseContext context) throws IOException, InterruptedException {

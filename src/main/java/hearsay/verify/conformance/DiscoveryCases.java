@@ -14,6 +14,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -66,29 +67,30 @@ final class DiscoveryCases {
   private static void staysOnTheList(CaseContext context) throws IOException, InterruptedException {
     var first = awaitListed(context);
     var ttl = request(context, "GET", "/health", null).path("ttlMillis").asLong(DEFAULT_TTL_MILLIS);
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ttl) + timeoutNanos(context);
+    var deadline = new Deadline(TimeUnit.MILLISECONDS.toNanos(ttl) + timeoutNanos(context));
     while (lastSeen(context).isBefore(first.plus(TOLERANCE))) {
-      if (System.nanoTime() > end) {
+      if (!deadline.pause()) {
         throw CaseFailedException.timeout("The node sent no heartbeat for %d ms.".formatted(ttl));
       }
-      Thread.sleep(TimeUnit.NANOSECONDS.toMillis(CaseContext.RETRY_NANOS));
     }
   }
 
   private static void contactsListedPeer(CaseContext context)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + 2 * timeoutNanos(context);
     var peer = context.peer();
-    var isHeard = false; // other listed nodes may also send messages
-    while (!isHeard) {
-      if (System.nanoTime() > end) {
-        throw CaseFailedException.timeout(
-            "The listed peer never received a message with the node's registered address as its"
-                + " sender.");
-      }
-      register(context, peer.address());
-      var frame = peer.next(CaseContext.RETRY_NANOS);
-      isHeard = frame != null && frame.sender().equals(context.target().address());
+    var senders = new HashSet<PeerAddress>(); // other listed nodes may also send messages
+    if (!Polling.until(
+        () -> senders.contains(context.target().address()),
+        () -> register(context, peer.address()),
+        peer,
+        frame -> {
+          senders.add(frame.sender());
+          return false;
+        },
+        2 * timeoutNanos(context))) {
+      throw CaseFailedException.timeout(
+          "The listed peer never received a message with the node's registered address as its"
+              + " sender.");
     }
   }
 
@@ -106,16 +108,15 @@ final class DiscoveryCases {
 
   /// Waits until the node has registered and appears in the discovery server's list.
   private static Instant awaitListed(CaseContext context) throws InterruptedException {
-    long end = System.nanoTime() + timeoutNanos(context);
+    var deadline = new Deadline(timeoutNanos(context));
     while (true) {
       try {
         return lastSeen(context);
       } catch (CaseFailedException e) {
-        if (System.nanoTime() > end) {
+        if (!deadline.pause()) {
           throw CaseFailedException.timeout(String.valueOf(e.getMessage()));
         }
       }
-      Thread.sleep(TimeUnit.NANOSECONDS.toMillis(CaseContext.RETRY_NANOS));
     }
   }
 
@@ -144,7 +145,7 @@ final class DiscoveryCases {
       throws InterruptedException {
     var target = server(context).resolve(path);
     var call = method.equals("GET") ? Call.get(target) : Call.post(target, body);
-    long end = System.nanoTime() + timeoutNanos(context);
+    var deadline = new Deadline(timeoutNanos(context));
     while (true) {
       switch (context.caller().send(call.withMaxResponseBytes(MAX_ANSWER_BYTES))) {
         case CallResult.Received received when received.status() == 200 -> {
@@ -154,7 +155,7 @@ final class DiscoveryCases {
             throw new CaseSkippedException(
                 "%s returned HTTP status %d".formatted(target, received.status()));
         case CallResult.Failed(var reason) -> {
-          if (System.nanoTime() > end) {
+          if (!deadline.pause()) {
             throw new CaseSkippedException(reason + "; check --discovery, or raise --timeout");
           }
         }

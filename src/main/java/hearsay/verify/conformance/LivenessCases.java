@@ -19,6 +19,9 @@ final class LivenessCases {
   private static final int QUERIES = 30;
   private static final int BURST_FRAMES = 2_000;
 
+  static final Case BURST =
+      new Case(LIVENESS, "burst", Requirement.BURST, LivenessCases::handlesBurst);
+
   private LivenessCases() {}
 
   static List<Case> all() {
@@ -50,7 +53,7 @@ final class LivenessCases {
             }),
         survives("peer-does-not-read", LivenessCases::queryWithoutReading),
         survives("own-address", context -> sendQueries(context, context.target().address())),
-        new Case(LIVENESS, "burst", Requirement.BURST, LivenessCases::handlesBurst));
+        BURST);
   }
 
   private static Case survives(String id, Case.Check trouble) {
@@ -70,10 +73,9 @@ final class LivenessCases {
         context.target().isPn()
             ? new Message.Digest(context.pn().digestOf(context.pn().replica()))
             : new Message.Pull(VersionedCounter.ZERO);
-    var connection = context.dial();
-    for (int i = 0; i < QUERIES; i++) {
-      connection.send(Codec.encode(new Frame(sender, query)));
-    }
+    var frames = new byte[QUERIES][];
+    Arrays.fill(frames, Codec.encode(new Frame(sender, query)));
+    context.dial().send(frames); // in one write, because the node may hang up on such a peer
   }
 
   private static void queryWithoutReading(CaseContext context)
@@ -86,13 +88,14 @@ final class LivenessCases {
   }
 
   private static void handlesBurst(CaseContext context) throws IOException, InterruptedException {
-    var first = context.nextUpdate();
+    var oracle = context.patientOracle();
+    var first = oracle.nextUpdate(context.peer().address());
     var frame = first.frame();
     for (int i = 0; i < BURST_FRAMES; i++) {
       context.connection().send(frame);
     }
-    var last = context.nextUpdate();
+    var last = oracle.nextUpdate(context.peer().address());
     context.connection().send(last.frame());
-    context.oracle().expectApplied(first, last);
+    oracle.expectApplied(first, last);
   }
 }

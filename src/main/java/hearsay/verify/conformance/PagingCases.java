@@ -6,10 +6,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.protocol.Codec;
-import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
-import hearsay.engine.protocol.MessageSplitter;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -95,27 +92,27 @@ final class PagingCases {
     var others = context.pn().synchronize(entries).deltaSince(entries);
     var request = new Message.Request(after, upTo, others.merge(shown).between(after, upTo));
     var newcomer = context.newPeer();
-    var received = PnCounter.empty();
-    long end = System.nanoTime() + context.target().timeout().toNanos();
-    for (int i = 0; System.nanoTime() < end; i++) {
-      for (var page : MessageSplitter.of(request)) {
-        context.connection().send(Codec.encode(new Frame(newcomer.address(), page)));
-      }
-      for (var frame = newcomer.next(CaseContext.backoffNanos(i));
-          frame != null;
-          frame = newcomer.next(CaseContext.RETRY_NANOS)) {
-        if (frame.message() instanceof Message.State(var page)) {
-          received = received.merge(page); // the node may split its reply, or send an empty one
-          if (!expected.covers(received)) {
-            throw new CaseFailedException(mismatch(expected, received));
+    var asker = context.pn(newcomer, context.connection());
+    var received = new PnCounter[] {PnCounter.empty()};
+    Polling.Receiver receiver =
+        frame -> {
+          var before = received[0];
+          if (frame.message() instanceof Message.State(var page)) {
+            received[0] = before.merge(page); // the node may split its reply, or send an empty one
           }
-          if (received.equals(expected)) {
-            return;
+          if (!expected.covers(received[0])) {
+            throw new CaseFailedException(mismatch(expected, received[0]));
           }
-        }
-      }
+          return !before.equals(received[0]);
+        };
+    if (!Polling.until(
+        () -> expected.equals(received[0]),
+        () -> asker.send(request),
+        newcomer,
+        receiver,
+        context.target().timeout().toNanos())) {
+      throw CaseFailedException.timeout(mismatch(expected, received[0]));
     }
-    throw CaseFailedException.timeout(mismatch(expected, received));
   }
 
   private static String mismatch(PnCounter expected, PnCounter received) {
@@ -143,9 +140,11 @@ final class PagingCases {
   private static void splitsLargeState(CaseContext context)
       throws IOException, InterruptedException {
     var pn = context.pn();
-    pn.sendDelta(many(0, LARGEST));
-    pn.sendDelta(many(LARGEST, MORE));
-    var all = pn.synchronize(many(0, LARGEST).merge(many(LARGEST, MORE)));
+    var most = many(0, LARGEST);
+    var more = many(LARGEST, MORE);
+    pn.sendDelta(most);
+    pn.sendDelta(more);
+    var all = pn.synchronize(most.merge(more));
     var newcomer = context.pn(context.newPeer(), context.connection());
     if (!newcomer.synchronize(PnCounter.empty()).equals(all)) {
       throw new CaseFailedException("The node's digest matches, but its state does not.");

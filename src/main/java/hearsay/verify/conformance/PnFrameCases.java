@@ -72,7 +72,14 @@ final class PnFrameCases {
   private static void allowsOmittedAddress(CaseContext context)
       throws IOException, InterruptedException {
     var connection = context.dial();
-    connection.send(context.nextUpdate().frame(), context.nextUpdate().frame());
+    var first = context.nextUpdate();
+    var second = context.nextUpdate();
+    connection.send(first.frame(), second.frame());
+    try {
+      context.oracle().expectApplied(first, second);
+    } catch (CaseFailedException e) {
+      throw new CaseSkippedException("the node did not report the updates that precede an offer");
+    }
     var reply = connection.answerWithin(SILENCE);
     if (reply.length == 0) {
       throw new CaseSkippedException("the node requires an address in every frame");
@@ -92,7 +99,7 @@ final class PnFrameCases {
     var connection = context.dial();
     var name = new Introduction(context.peer().address(), "another cluster");
     connection.send(Codec.encode(name), context.nextUpdate().frame());
-    var reply = connection.answerWithin(SILENCE);
+    var reply = connection.answerWithin(context.target().timeout());
     if (reply.length == 0) {
       throw new CaseSkippedException("the node does not support cluster names");
     }

@@ -2,6 +2,7 @@ package hearsay.verify.conformance;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -10,14 +11,14 @@ import hearsay.engine.protocol.MessageSplitter;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Test oracle for the PN-counter. Each test case uses its own range of replica IDs, so cases can
 /// run in parallel. The oracle reads a case's entries from the node with a REQUEST message.
 final class PnOracle implements Oracle {
-  private static final int EXCHANGE_TIMEOUT_FACTOR = 4;
 
   private final String prefix;
   private final long incarnation;
@@ -32,6 +33,11 @@ final class PnOracle implements Oracle {
   private PnCounter replica = PnCounter.empty();
 
   private @Nullable StateDigest digest;
+  private @Nullable StateHash acknowledged;
+  private final Set<StateHash> fingerprints = new HashSet<>();
+
+  /// Whether this round has sent the full state, which may take a megabyte.
+  private boolean hasSentState;
 
   PnOracle(
       String prefix,
@@ -98,18 +104,22 @@ final class PnOracle implements Oracle {
 
   /// Checks that the node's entries for this test case equal `expected`. An extra update, called a
   /// marker, is sent first. Once the node reports the marker, it has processed all earlier updates.
+  /// It may still report them later, because the parts of a reply can overtake each other.
   void expectOnly(PnCounter expected) throws IOException, InterruptedException {
     var witness = new ActorId(prefix + "/~%03d".formatted(++actors), incarnation);
     var proof = PnCounter.of(witness, new Tally(1, 0));
     sendDelta(proof);
-    if (!requestUntil(() -> replica.covers(proof))) {
+    boolean isDecided =
+        requestUntil(
+            () -> replica.covers(proof) && (known().equals(expected) || !expected.covers(known())));
+    if (!replica.covers(proof)) {
       throw CaseFailedException.timeout(
           "The node stopped applying updates: a later update never appeared in its state.");
     }
     if (!known().equals(expected)) {
-      throw new CaseFailedException(
-          "Expected %s, but the node's state contains %s."
-              .formatted(text(expected), text(known())));
+      var message =
+          "Expected %s, but the node's state contains %s.".formatted(text(expected), text(known()));
+      throw isDecided ? new CaseFailedException(message) : CaseFailedException.timeout(message);
     }
   }
 
@@ -131,31 +141,28 @@ final class PnOracle implements Oracle {
     return digest;
   }
 
-  /// Polls the node for this test case's entries until `isDone` holds. Returns false on timeout.
-  private boolean requestUntil(BooleanSupplier isDone) throws IOException, InterruptedException {
-    long end = System.nanoTime() + timeoutNanos;
-    boolean hasShown = false;
-    for (int i = 0; !hasShown && System.nanoTime() < end; i++) {
-      hasShown = requestOnce(isDone, CaseContext.backoffNanos(i));
-    }
-    return hasShown;
+  /// Whether any summary from the node had this fingerprint.
+  boolean hasReported(StateHash fingerprint) {
+    return fingerprints.contains(fingerprint);
   }
 
-  private boolean requestOnce(BooleanSupplier isDone, long silenceNanos)
-      throws IOException, InterruptedException {
+  /// Polls the node for this test case's entries until the goal is reached. Returns false on
+  /// timeout.
+  private boolean requestUntil(Polling.Goal goal) throws IOException, InterruptedException {
+    return Polling.until(
+        goal,
+        this::request,
+        peer,
+        frame -> {
+          int before = replica.between(first, last).size();
+          take(frame.message());
+          return replica.between(first, last).size() > before;
+        },
+        timeoutNanos);
+  }
+
+  private void request() throws IOException {
     send(new Message.Request(first, last, replica.between(first, last)));
-    return receiveUntil(isDone, silenceNanos);
-  }
-
-  /// Receives messages until `isDone` holds. Returns false if nothing arrives for `silenceNanos`.
-  boolean receiveUntil(BooleanSupplier isDone, long silenceNanos) throws InterruptedException {
-    for (var frame = peer.next(silenceNanos); frame != null; frame = peer.next(silenceNanos)) {
-      take(frame.message());
-      if (isDone.getAsBoolean()) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /// Adds the entries in `more` to the fake peer's state, then runs anti-entropy with the node
@@ -166,7 +173,8 @@ final class PnOracle implements Oracle {
     boolean isAgreed =
         exchangeUntil(
             () -> digest != null && digest.hash().equals(replica.hash()),
-            () -> send(new Message.Digest(digestOf(replica))));
+            this::sendDigest,
+            CaseContext.LONG_TASK_TIMEOUTS);
     if (!isAgreed) {
       throw CaseFailedException.timeout(
           "The node's digest never matched the entries it had sent and received (%d entries, value %s, fingerprint %s)."
@@ -179,46 +187,69 @@ final class PnOracle implements Oracle {
     return replica;
   }
 
-  @FunctionalInterface
-  interface Round {
-    void begin() throws IOException, InterruptedException;
+  /// Checks that the node acknowledges a digest that matches its state.
+  void expectAcknowledged() throws IOException, InterruptedException {
+    synchronize(PnCounter.empty());
+    acknowledged = null;
+    if (!exchangeUntil(() -> replica.hash().equals(acknowledged), this::sendDigest, 1)) {
+      throw CaseFailedException.timeout(
+          "The node never sent a DIGEST_ACK with the matching fingerprint.");
+    }
+  }
+
+  private void sendDigest() throws IOException {
+    send(new Message.Digest(digestOf(replica)));
   }
 
   /// Checks that the node fetches the entries in `more` from this oracle's fake peer and reports
   /// them to the oracle `other`.
-  void expectFetched(PnCounter more, PnOracle other, Round round)
+  void expectFetched(PnCounter more, PnOracle other, Polling.Question round)
       throws IOException, InterruptedException {
     replica = replica.merge(more);
     boolean isKnown =
         exchangeUntil(
-            () -> other.replica.covers(more),
+            () -> other.hasReceived(more),
             () -> {
-              round.begin();
-              other.requestOnce(() -> other.replica.covers(more), CaseContext.RETRY_NANOS);
-            });
+              round.ask();
+              other.request();
+            },
+            CaseContext.LONG_TASK_TIMEOUTS);
     if (!isKnown) {
       throw CaseFailedException.timeout(
           "The node never fetched %s from a responsive peer.".formatted(text(more)));
     }
   }
 
-  private boolean exchangeUntil(BooleanSupplier isDone, Round round)
-      throws IOException, InterruptedException {
-    long end = System.nanoTime() + EXCHANGE_TIMEOUT_FACTOR * timeoutNanos;
-    for (int i = 0; System.nanoTime() < end; i++) {
-      round.begin();
-      boolean hasShown = false;
-      for (var frame = peer.next(CaseContext.backoffNanos(i));
-          frame != null && !isDone.getAsBoolean();
-          frame = peer.next(CaseContext.RETRY_NANOS)) {
-        take(frame.message());
-        hasShown |= answer(frame.message(), !hasShown);
-      }
-      if (isDone.getAsBoolean()) {
-        return true;
-      }
+  /// Takes the next waiting frame, if any, and returns whether `entries` have arrived.
+  private boolean hasReceived(PnCounter entries) throws InterruptedException {
+    var frame = peer.next(0);
+    if (frame != null) {
+      take(frame.message());
     }
-    return false;
+    return replica.covers(entries);
+  }
+
+  private boolean exchangeUntil(Polling.Goal goal, Polling.Question round, int timeouts)
+      throws IOException, InterruptedException {
+    return Polling.until(
+        goal,
+        () -> {
+          hasSentState = false;
+          round.ask();
+        },
+        peer,
+        frame -> {
+          int before = replica.size();
+          take(frame.message());
+          answer(frame.message());
+          return replica.size() > before;
+        },
+        timeouts * timeoutNanos);
+  }
+
+  private void takeSummary(StateDigest theirs) {
+    digest = theirs;
+    fingerprints.add(theirs.hash());
   }
 
   private void take(Message message) {
@@ -227,8 +258,11 @@ final class PnOracle implements Oracle {
       case Message.State(var entries) -> replica = replica.merge(entries);
       case Message.Request request -> replica = replica.merge(request.entries());
       case Message.Quorum quorum -> replica = replica.merge(quorum.entries());
-      case Message.Digest(var theirs) -> digest = theirs;
-      case Message.DigestAck(var theirs) -> digest = theirs;
+      case Message.Digest(var theirs) -> takeSummary(theirs);
+      case Message.DigestAck(var theirs) -> {
+        takeSummary(theirs);
+        acknowledged = theirs.hash();
+      }
       case Message.Pull _,
           Message.Push _,
           Message.CartPull _,
@@ -243,34 +277,30 @@ final class PnOracle implements Oracle {
     }
   }
 
-  /// Replies to the node as a correct peer would. Returns whether the reply contained the fake
-  /// peer's full state.
-  private boolean answer(Message message, boolean maySendState) throws IOException {
-    return switch (message) {
+  /// Replies to the node as a correct peer would.
+  private void answer(Message message) throws IOException {
+    switch (message) {
       case Message.Request request -> {
         var lacking =
             replica.between(request.after(), request.upTo()).deltaSince(request.entries());
         if (!lacking.isEmpty()) {
           send(new Message.State(lacking));
         }
-        yield false;
       }
-      case Message.Digest(var theirs) when theirs.hash().equals(replica.hash()) -> {
-        send(new Message.DigestAck(digestOf(replica)));
-        yield false;
-      }
-      case Message.Digest _ -> sendFullState(maySendState);
-      case Message.DigestAck(var theirs) ->
-          !theirs.hash().equals(replica.hash()) && sendFullState(maySendState);
-      default -> false;
-    };
+      case Message.Digest(var theirs) when theirs.hash().equals(replica.hash()) ->
+          send(new Message.DigestAck(digestOf(replica)));
+      case Message.Digest _ -> sendFullState();
+      case Message.DigestAck(var theirs) when !theirs.hash().equals(replica.hash()) ->
+          sendFullState();
+      default -> {}
+    }
   }
 
-  private boolean sendFullState(boolean maySendState) throws IOException {
-    if (maySendState) {
+  private void sendFullState() throws IOException {
+    if (!hasSentState) {
+      hasSentState = true;
       send(new Message.Request(null, null, replica));
     }
-    return maySendState;
   }
 
   void send(Message message) throws IOException {

@@ -62,11 +62,11 @@ final class RestartCases {
     Tally total;
     try (var connection = context.dial()) {
       var before = context.pn(context.newPeer(), connection);
-      long end = System.nanoTime() + context.target().timeout().toNanos();
+      var deadline = new Deadline(context.target().timeout().toNanos());
       do { // a node that has just started may have no updates yet
         total = before.synchronize(PnCounter.empty()).tally(before.digest().actor());
         actor = before.digest().actor();
-      } while (total.equals(Tally.ZERO) && System.nanoTime() < end);
+      } while (total.equals(Tally.ZERO) && deadline.pause());
     }
     if (total.equals(Tally.ZERO)) {
       throw new CaseSkippedException(
@@ -101,17 +101,16 @@ final class RestartCases {
       throw new CaseFailedException("The node could not be restarted: " + e.getMessage());
     }
     long seconds = Math.max(START_SECONDS, context.target().timeout().toSeconds());
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    var deadline = new Deadline(TimeUnit.SECONDS.toNanos(seconds));
     while (true) {
       try {
         context.dial().close();
         return;
       } catch (IOException e) {
-        if (System.nanoTime() > end) {
+        if (!deadline.pause()) {
           throw CaseFailedException.timeout(
               "The node was still not accepting connections after " + seconds + " s.");
         }
-        Thread.sleep(TimeUnit.NANOSECONDS.toMillis(CaseContext.RETRY_NANOS));
       }
     }
   }

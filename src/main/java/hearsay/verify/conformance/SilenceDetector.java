@@ -72,7 +72,13 @@ final class SilenceDetector {
           break; // it has stopped accepting, so further attempts would time out too
         }
       }
-      return !answered.await(probeNanos(), TimeUnit.NANOSECONDS);
+      var deadline = new Deadline(probeNanos());
+      while (!answered.await(Deadline.STEP_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (deadline.isOver()) {
+          return true;
+        }
+      }
+      return false;
     } catch (IOException e) {
       return false; // refused or reset: the cases fail quickly and report that themselves
     }

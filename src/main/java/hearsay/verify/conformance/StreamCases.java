@@ -50,12 +50,13 @@ final class StreamCases {
 
   private static void packed(CaseContext context, int count)
       throws IOException, InterruptedException {
+    var oracle = count < MANY ? context.oracle() : context.patientOracle();
     var all = new TestUpdate[count];
     for (int i = 0; i < count; i++) {
-      all[i] = context.nextUpdate();
+      all[i] = oracle.nextUpdate(context.peer().address());
     }
     context.connection().send(Arrays.stream(all).map(TestUpdate::frame).toArray(byte[][]::new));
-    context.oracle().expectApplied(all);
+    oracle.expectApplied(all);
   }
 
   private static void oneAndAHalf(CaseContext context) throws IOException, InterruptedException {

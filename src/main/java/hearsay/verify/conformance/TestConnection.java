@@ -107,27 +107,31 @@ final class TestConnection implements Closeable {
     }
   }
 
-  /// Returns the bytes that the node wrote before it fell silent or closed the connection.
-  byte[] answerWithin(Duration silence) throws IOException {
-    isClosedWithin(silence);
+  /// Returns the bytes that the node wrote before the time was up or it closed the connection.
+  byte[] answerWithin(Duration limit) throws IOException {
+    isClosedWithin(limit);
     return answer.toByteArray();
   }
 
   private boolean isClosedWithin(Duration limit) throws IOException {
     var buffer = new byte[256];
-    socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
-    try {
-      for (int count = socket.getInputStream().read(buffer);
-          count >= 0 && answer.size() < MAX_ANSWER_BYTES;
-          count = socket.getInputStream().read(buffer)) {
+    var deadline = new Deadline(limit.toNanos());
+    socket.setSoTimeout(Deadline.STEP_MILLIS);
+    while (true) {
+      try {
+        int count = socket.getInputStream().read(buffer);
+        if (count < 0 || answer.size() >= MAX_ANSWER_BYTES) {
+          return true;
+        }
         transcript.add(false, Arrays.copyOf(buffer, count));
         answer.write(buffer, 0, count);
+      } catch (SocketTimeoutException e) {
+        if (deadline.isOver()) {
+          return false;
+        }
+      } catch (IOException e) {
+        return true; // reset, because the node closed with unread input
       }
-      return true;
-    } catch (SocketTimeoutException e) {
-      return false;
-    } catch (IOException e) {
-      return true; // reset, because the node closed with unread input
     }
   }
 

@@ -63,8 +63,7 @@ final class VersionedCases {
           var before = VersionedOracle.after(context.versioned().state(), 2);
           expectAdopted(context, before);
           var other = VersionedOracle.after(before, versions);
-          context.connection().send(VersionedOracle.push(context.peer().address(), other).frame());
-          var reported = context.versioned().state();
+          var reported = stateAfter(context, other);
           if (!reported.equals(before)) {
             throw new CaseFailedException(
                 "The node should have kept %s after receiving %s, but it reported %s."
@@ -91,13 +90,19 @@ final class VersionedCases {
     }
     var high = VersionedOracle.after(context.versioned().state(), 1);
     expectAdopted(context, high);
-    context
-        .connection()
-        .send(VersionedOracle.push(context.peer().address(), new VersionedCounter(5, 5)).frame());
-    var reported = context.versioned().state();
+    var reported = stateAfter(context, new VersionedCounter(5, 5));
     if (!reported.equals(high)) {
       throw new CaseFailedException(
           "The node replaced %s with v5:5, which has a lower version.".formatted(high));
     }
+  }
+
+  /// Pushes `state` as a new peer, whose replies all show the node's state after the push.
+  private static VersionedCounter stateAfter(CaseContext context, VersionedCounter state)
+      throws IOException, InterruptedException {
+    var peer = context.newPeer();
+    var connection = context.dial();
+    connection.send(VersionedOracle.push(peer.address(), state).frame());
+    return new VersionedOracle(peer, connection, context.target().timeout().toNanos()).state();
   }
 }

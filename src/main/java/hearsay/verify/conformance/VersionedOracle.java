@@ -6,12 +6,17 @@ import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Test oracle for the versioned counter. The oracle reads the node's state with PULL messages.
 /// Cases must run one at a time, because they all change the node's single version number.
 final class VersionedOracle implements Oracle {
+  /// The versions between two test updates, which leave room for the node's own updates.
+  private static final int VERSION_STEP = 10;
+
   private final FakePeer peer;
   private final TestConnection connection;
   private final long timeoutNanos;
@@ -21,28 +26,30 @@ final class VersionedOracle implements Oracle {
   /// The state that the next update must supersede.
   private VersionedCounter last;
 
+  /// Asks the node for its state. The peer must be new, so that no late reply to an earlier PULL
+  /// can be taken for the answer.
   VersionedOracle(FakePeer peer, TestConnection connection, long timeoutNanos)
       throws IOException, InterruptedException {
     this.peer = peer;
     this.connection = connection;
     this.timeoutNanos = timeoutNanos;
-    this.lastReported = VersionedCounter.ZERO;
-    this.last = state();
-  }
-
-  VersionedCounter state() throws IOException, InterruptedException {
-    var state = pullUntil(null);
+    var state = pullUntil(_ -> true);
     if (state == null) {
       throw CaseFailedException.timeout(
           "The node never answered a PULL with a PUSH to the sender's address.");
     }
     lastReported = state;
-    return state;
+    last = state;
+  }
+
+  /// Returns the node's state at the start, or the last update that it is known to have applied.
+  VersionedCounter state() {
+    return lastReported;
   }
 
   @Override
   public TestUpdate nextUpdate(PeerAddress sender) {
-    last = after(last, 1);
+    last = after(last, VERSION_STEP);
     return push(sender, last);
   }
 
@@ -60,21 +67,21 @@ final class VersionedOracle implements Oracle {
   @Override
   public void expectApplied(TestUpdate... updates) throws IOException, InterruptedException {
     var expected = stateOf(updates[updates.length - 1]);
-    var reported = pullUntil(expected);
-    if (!expected.equals(reported)) {
+    var reported = pullUntil(state -> follows(state, expected));
+    if (reported == null || !follows(reported, expected)) {
       throw CaseFailedException.timeout(
           "Expected %s, but the node reported %s."
               .formatted(expected, reported == null ? "nothing" : reported));
     }
-    lastReported = expected;
-    last = expected;
+    lastReported = reported;
+    last = reported;
   }
 
   /// Checks that the node ignored `updates`. The check sends a version that the node would reject
   /// as stale if it had applied them.
   @Override
   public void expectIgnored(TestUpdate... updates) throws IOException, InterruptedException {
-    var proof = push(peer.address(), after(lastReported, 1));
+    var proof = push(peer.address(), after(lastReported, VERSION_STEP));
     connection.send(proof.frame());
     expectApplied(proof);
   }
@@ -83,29 +90,29 @@ final class VersionedOracle implements Oracle {
     return ((Message.Push) update.message()).state();
   }
 
-  /// Sends PULL messages until the node reports `expected`; a null `expected` matches any state.
-  /// Returns the last state reported, or null if the node never replied.
-  private @Nullable VersionedCounter pullUntil(@Nullable VersionedCounter expected)
+  /// Whether `state` is `update`, perhaps after a few increments or decrements by the node itself.
+  private static boolean follows(VersionedCounter state, VersionedCounter update) {
+    long own = state.versionBits() - (long) update.versionBits();
+    return own >= 0 && own < VERSION_STEP && Math.abs(state.counter() - update.counter()) == own;
+  }
+
+  /// Sends PULL messages until the node reports a wanted state. Returns the last state reported, or
+  /// null if the node never replied.
+  private @Nullable VersionedCounter pullUntil(Predicate<VersionedCounter> isWanted)
       throws IOException, InterruptedException {
     var pull = Codec.encode(new Frame(peer.address(), new Message.Pull(VersionedCounter.ZERO)));
-    long end = System.nanoTime() + timeoutNanos;
-    VersionedCounter reported = null;
-    for (int i = 0; System.nanoTime() < end; i++) {
-      connection.send(pull);
-      for (var frame = peer.next(CaseContext.backoffNanos(i));
-          frame != null;
-          frame = peer.next(CaseContext.RETRY_NANOS)) {
-        if (frame.message() instanceof Message.Push(var state)) {
-          reported = state;
-          if (state.equals(expected)) {
-            return state;
+    var reported = new LinkedHashSet<VersionedCounter>();
+    Polling.until(
+        () -> !reported.isEmpty() && isWanted.test(reported.getLast()),
+        () -> connection.send(pull),
+        peer,
+        frame -> {
+          if (frame.message() instanceof Message.Push(var state)) {
+            reported.addLast(state);
           }
-        }
-      }
-      if (expected == null && reported != null) {
-        return reported; // only after draining late replies to earlier pulls
-      }
-    }
-    return reported;
+          return false;
+        },
+        timeoutNanos);
+    return reported.isEmpty() ? null : reported.getLast();
   }
 }

@@ -34,6 +34,9 @@ public final class ReplyBudget {
 
     boolean isVerified;
     PnCounter challenge = PnCounter.empty();
+
+    /// Stays valid, because on a slow link each echo arrives after the next challenge has left.
+    PnCounter firstChallenge = PnCounter.empty();
   }
 
   private final long syncIntervalNanos;
@@ -63,7 +66,10 @@ public final class ReplyBudget {
       account.sentEntries = 0;
       account.isSpent = false;
     }
-    if (!account.isVerified && (peer.isKnown() || provesReceipt(request, account.challenge))) {
+    if (!account.isVerified
+        && (peer.isKnown()
+            || provesReceipt(request, account.challenge)
+            || provesReceipt(request, account.firstChallenge))) {
       account.isVerified = true;
       account.isSpent = false;
     }
@@ -86,6 +92,9 @@ public final class ReplyBudget {
     if (!granted.isEmpty()) {
       account.sentEntries += granted.size();
       account.challenge = account.isVerified ? PnCounter.empty() : granted;
+      if (account.isVerified || account.firstChallenge.isEmpty()) {
+        account.firstChallenge = account.challenge;
+      }
       if (!peer.isKnown() && !isSmall) {
         nextLargeReplyNanos = nowNanos + nanosFor(granted.size());
       }
