@@ -175,7 +175,9 @@ class ArchitectureTest {
                 + " base.concurrent journal cluster story verify.simulation verify.rule"
                 + " engine.node.quorum"),
         Room.of(
-            "teach.practice", "base engine.crdt engine.rule journal cluster story teach.lesson"),
+            "teach.practice",
+            "base engine.crdt engine.rule engine.protocol engine.node journal cluster story"
+                + " teach.lesson"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model"),

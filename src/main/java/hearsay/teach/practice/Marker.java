@@ -166,14 +166,16 @@ record Marker(
           open < 0 ? "" : TEXTS.get("pairs.keys"));
     }
     var pair = pairs.get(wrong - answers.size());
-    var key = "pairs." + pair.answer().keyword();
+    var order = pair.answer().keyword();
     return new Marking(
         marks,
         wrong,
         Optional.empty(),
-        TEXTS.get(key, names.get(pair.first()), names.get(pair.second())),
+        TEXTS.get("pairs." + order, names.get(pair.first()), names.get(pair.second())),
         TEXTS.get(
-            key + ".reason", answers.get(pair.first()).text(), answers.get(pair.second()).text()));
+            "pairs.reason." + order,
+            answers.get(pair.first()).text(),
+            answers.get(pair.second()).text()));
   }
 
   private Marking progress(List<Mark> marks) {
