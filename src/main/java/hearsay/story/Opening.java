@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
@@ -21,7 +22,7 @@ final class Opening {
       List.of(
           "rule",
           "nodes",
-          NodeWords.VERB,
+          NameList.VERB,
           "topology",
           "seed",
           "log",
@@ -38,7 +39,7 @@ final class Opening {
   private InjectedBug bug = InjectedBug.NONE;
   private Consistency consistency = Consistency.EVENTUAL;
   private boolean isManual = true;
-  private NodeWords names = NodeWords.LETTERS;
+  private ProcessNames names = ProcessNames.NONE;
 
   boolean accepts(String verb) {
     return VERBS.contains(verb) && !given.contains(verb);
@@ -48,12 +49,12 @@ final class Opening {
     return given.isEmpty();
   }
 
-  NodeWords names() {
+  ProcessNames names() {
     return names;
   }
 
-  void read(NodeWords given) {
-    this.given.add(NodeWords.VERB);
+  void read(ProcessNames given) {
+    this.given.add(NameList.VERB);
     names = given;
   }
 
@@ -86,9 +87,9 @@ final class Opening {
     if (!bug.appliesTo(Rule.PN, isLogged)) {
       throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on");
     }
-    int size = nodes == null ? Math.max(highestNode, names.names().size()) : nodes;
+    int size = nodes == null ? Math.max(highestNode, names.list().size()) : nodes;
     return new Story.Setup(
-        rule, size, topology, seed, isLogged, bug, consistency, isManual, names.names());
+        rule, size, topology, seed, isLogged, bug, consistency, isManual, names.list());
   }
 
   /// Returns the commands for what differs from the defaults.
@@ -102,7 +103,7 @@ final class Opening {
       commands.add("nodes " + setup.nodes());
     }
     if (!setup.names().isEmpty()) {
-      commands.add(NodeWords.VERB + " " + String.join(" ", setup.names()));
+      commands.add(NameList.VERB + " " + String.join(" ", setup.names()));
     }
     if (setup.topology() != Topology.MESH) {
       commands.add(new Step.Rewire(setup.topology()).toString());

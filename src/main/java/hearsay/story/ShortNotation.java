@@ -1,5 +1,7 @@
 package hearsay.story;
 
+import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Step;
@@ -7,6 +9,7 @@ import java.math.BigInteger;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,9 +22,18 @@ final class ShortNotation {
   private static final String NODE = "(n\\d+|[a-l])";
   private static final String MESSAGE = "m(\\d+)";
 
+  /// What may be a node before the story's names are known.
+  private static final String ANY_NODE = "((?!m\\d+(?![\\p{L}\\p{N}_]))" + ProcessNames.WORD + ")";
+
+  /// A word in the place of a node or a message.
+  private static final Pattern PARTY = Pattern.compile("(?<![^>])" + ProcessNames.WORD);
+
+  /// The most words of one step, as in `P + milk @ 5 > m1 = a`.
+  private static final int MAX_PARTS = 9;
+
   private record Respelling(Pattern pattern, String replacement) {
     Respelling(String regex, String replacement) {
-      this(Pattern.compile(regex), replacement);
+      this(Pattern.compile(regex, Pattern.CASE_INSENSITIVE), replacement);
     }
   }
 
@@ -35,9 +47,9 @@ final class ShortNotation {
           new Respelling(" adds? ", "+"),
           new Respelling(" removes? ", "-"),
           new Respelling(" ?([-+>@:←↔]) ?", "$1"),
-          new Respelling("(?<![^ ])" + NODE + "[ :]restarts?(?![^ ])", "$1:restart"),
-          new Respelling("(?<![^ ])(\\w+)←(\\w+)(?![^ =])", "$2>$1"),
-          new Respelling("(?<![^ ])" + NODE + "↔" + NODE + "(?![^ ])", "$1>$2 $2>$1"));
+          new Respelling("(?<![^ ])" + ANY_NODE + "[ :]restarts?(?![^ ])", "$1:restart"),
+          new Respelling("(?U)(?<![^ ])(\\w+)←(\\w+)(?![^ =])", "$2>$1"),
+          new Respelling("(?<![^ ])" + ANY_NODE + "↔" + ANY_NODE + "(?![^ ])", "$1>$2 $2>$1"));
 
   private static final Pattern APPLY =
       Pattern.compile(NODE + "([-+])([^-+>@]+)(?:@([^>]*))?(?:>" + MESSAGE + ")?");
@@ -47,11 +59,11 @@ final class ShortNotation {
   private static final Pattern RESTART = Pattern.compile(NODE + ":restart");
 
   /// An equals sign that is no part of an arrow.
-  static final String EQUALS = "(?<![<=-])=";
+  private static final String EQUALS = "(?<![<=-])=";
 
   /// The name of an event, and apostrophes that may be meant as primes.
   private static final Pattern NAME =
-      Pattern.compile("\\h*+" + EQUALS + "\\h*(\\p{L}[\\p{L}\\p{N}_′]*)(['’]*)");
+      Pattern.compile("\\h*+" + EQUALS + "\\h*(\\p{L}[\\p{L}\\p{M}\\p{N}_′]*)(['’]*)");
 
   private static final Pattern OPENING_QUOTE = Pattern.compile("(?<![^\\h\\[;])['‘‚]");
 
@@ -63,8 +75,10 @@ final class ShortNotation {
 
   private final String word;
   private final int position;
+  private final ProcessNames names;
 
-  private ShortNotation(String word, int position) {
+  private ShortNotation(String word, int position, ProcessNames names) {
+    this.names = names;
     this.word = word;
     this.position = position;
   }
@@ -72,8 +86,8 @@ final class ShortNotation {
   /// Returns a line with plain characters in place of typographic ones. An apostrophe after an
   /// event's name becomes a prime, unless it may close a quotation.
   static String plain(String line) {
-    var text = Normalizer.normalize(line, Normalizer.Form.NFKC);
-    text = DASH.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll("-");
+    var text = Normalizer.normalize(INVISIBLE.matcher(line).replaceAll(""), Normalizer.Form.NFKC);
+    text = DASH.matcher(text).replaceAll("-").replace('、', ',').replace('\u060c', ',');
     var prime = OPENING_QUOTE.matcher(text).find() ? "" : "′";
     return NAME.matcher(text).replaceAll(it -> "=$1" + prime.repeat(it.group(2).length()));
   }
@@ -89,7 +103,7 @@ final class ShortNotation {
         .collect(Collectors.joining());
   }
 
-  /// Splits [#lowerCase] text into one word for each step.
+  /// Splits [#plain] text into one word for each step.
   static List<String> words(String text) {
     var clean = text + " ";
     for (var respelling : RESPELLINGS) {
@@ -98,33 +112,64 @@ final class ShortNotation {
     return clean.isBlank() ? List.of() : List.of(clean.strip().split(" ", -1));
   }
 
-  static boolean isUnfinished(String word) {
-    return UNFINISHED.matcher(word).matches();
+  static boolean isUnfinished(String word, ProcessNames names) {
+    return UNFINISHED.matcher(lowerCase(word)).matches() || names.node(word).isPresent();
+  }
+
+  /// Returns the part of a line from which one of its [#words] came, or else the word.
+  static String asTyped(String word, String line) {
+    var parts = List.of(line.split("[\\h,;]+", -1));
+    for (int size = 1; size <= MAX_PARTS && !line.contains(word); size++) {
+      for (int first = 0; first + size <= parts.size(); first++) {
+        var typed = String.join(" ", parts.subList(first, first + size));
+        if (words(plain(typed)).contains(word)) {
+          return typed;
+        }
+      }
+    }
+    return word;
   }
 
   /// Parses one of the [#words]. A message has no receivers yet.
-  static Story.Source parse(String word, int position, int line) throws StoryException {
-    return new ShortNotation(word, position).namedStep(line);
+  static Story.Source parse(Story.Place place, int position, ProcessNames names)
+      throws StoryException {
+    return new ShortNotation(place.command(), position, names).namedStep(place);
   }
 
-  private Story.Source namedStep(int line) throws StoryException {
+  /// Returns the step in lower case, with n1, n2 and so on for the story's names.
+  private String numbered(String step) throws StoryException {
+    if (names.isEmpty() || CommandParser.VERBS.contains(lowerCase(step))) {
+      return lowerCase(step);
+    }
+    for (var party : PARTY.matcher(step).results().map(MatchResult::group).toList()) {
+      if (names.node(party).isEmpty()
+          && !lowerCase(party).matches(MESSAGE)
+          && StoryParser.id(lowerCase(party)).isEmpty()) {
+        throw error("step.unknown", Printable.shortened(party), String.join(", ", names.list()));
+      }
+    }
+    return lowerCase(
+        PARTY.matcher(step).replaceAll(it -> names.node(it.group()).orElse(it.group())));
+  }
+
+  private Story.Source namedStep(Story.Place place) throws StoryException {
     int equals = word.indexOf('=');
     if (equals < 0) {
-      return new Story.Source(step(word), line, "");
+      return new Story.Source(step(numbered(word)), place, "");
     }
-    var text = word.substring(0, equals);
+    var text = numbered(word.substring(0, equals));
     var name = word.substring(equals + 1);
-    if (!NAME.matcher("=" + name).matches() || name.length() > Story.MAX_NAME_CHARS) {
+    if (!NAME.matcher("=" + name).matches() || !NameList.isShort(name)) {
       throw error("step.name", Story.MAX_NAME_CHARS);
     }
     if (text.matches(NODE)) {
-      return new Story.Source(new Step.Local(node(text), name), line, "");
+      return new Story.Source(new Step.Local(node(text), name), place, "");
     }
     var step = step(text);
     if (step instanceof Step.Reset) {
       throw error("step.name.restart");
     }
-    return new Story.Source(step, line, name);
+    return new Story.Source(step, place, name);
   }
 
   private Step step(String word) throws StoryException {

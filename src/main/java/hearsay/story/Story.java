@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -77,11 +78,17 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
   /// @param name the name of the step's event, or empty
   public record Entry(Command command, boolean isConcurrent, String name) {}
 
-  /// A command without what the rest of the story implies.
+  /// Where a command stands in a story's text.
   ///
   /// @param line its line, counted from 1, or 0 if the text has no line end
+  /// @param command the command with the user's names and capitals, but with standard signs
+  /// @param context the line as it was typed, for a short step; otherwise empty
+  public record Place(int line, String command, String context) {}
+
+  /// A command without what the rest of the story implies.
+  ///
   /// @param name the name of its event, or empty
-  public record Source(Command written, int line, String name) {
+  public record Source(Command written, Place place, String name) {
     @Override
     public String toString() {
       return written instanceof Step step ? step.named(name) : written.toString();
@@ -139,9 +146,15 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
     return entries.subList(0, end);
   }
 
-  /// Adds the line to an error that names one of this story's steps.
+  public ProcessNames names() {
+    return new ProcessNames(setup.names);
+  }
+
+  /// Gives an error about one of this story's steps its line, its spelling and the story's names.
   public StoryException locate(StoryException error) {
-    return error.position() == 0 ? error : error.inLine(sources.get(error.position() - 1).line());
+    return error.position() == 0
+        ? error
+        : error.at(sources.get(error.position() - 1).place(), names());
   }
 
   /// Creates the error for the entry at `index`.

@@ -1,6 +1,7 @@
 package hearsay.story;
 
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
@@ -67,10 +68,11 @@ final class StoryBuilder {
     };
   }
 
-  /// Adds a command that was written as `text`.
-  void add(Story.Source source, String text, boolean isMarkedConcurrent) throws StoryException {
+  /// Adds a command that has been parsed.
+  void add(Story.Source source, boolean isMarkedConcurrent) throws StoryException {
     var command = source.written();
-    if (text.equals(new Command.Wait().toString())) {
+    var text = source.place().command();
+    if (ShortNotation.lowerCase(text).equals(new Command.Wait().toString())) {
       isAfterWait = true;
       return;
     }
@@ -85,7 +87,8 @@ final class StoryBuilder {
             && !(isManual || isAfterWait || isEmpty() || command instanceof Command.StartOver);
     var name = command instanceof Step.Local local ? local.name() : source.name();
     if (!name.isEmpty() && !eventNames.add(name)) {
-      throw StoryException.atStep("step.name.taken", nextPosition(), text, name);
+      var quoted = opening.names().draft(() -> ProcessNames.verbatim(name));
+      throw StoryException.atStep("step.name.taken", nextPosition(), text, quoted);
     }
     switch (command) {
       case Step step -> add(step, text);

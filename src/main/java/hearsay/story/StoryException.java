@@ -1,8 +1,11 @@
 package hearsay.story;
 
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A story that cannot be read, written or played. The message is written for the user.
 public class StoryException extends Exception {
@@ -15,14 +18,22 @@ public class StoryException extends Exception {
   private final int position;
   private final boolean isIncompleteStep;
 
+  /// Writes the message for a spelling of the step; null unless a step has yet to be located.
+  private final transient @Nullable UnaryOperator<String> wording;
+
   protected StoryException(String message) {
-    this(message, 0, false);
+    this(message, 0, false, null);
   }
 
-  private StoryException(String message, int position, boolean isIncompleteStep) {
+  private StoryException(
+      String message,
+      int position,
+      boolean isIncompleteStep,
+      @Nullable UnaryOperator<String> wording) {
     super(message);
     this.position = position;
     this.isIncompleteStep = isIncompleteStep;
+    this.wording = wording;
   }
 
   static StoryException of(String key, Object... arguments) {
@@ -37,20 +48,29 @@ public class StoryException extends Exception {
   /// Like the other overload, with a text from another bundle.
   public static StoryException atStep(
       Texts texts, String key, int position, String step, Object... details) {
-    var arguments =
-        Stream.concat(Stream.of(position, Printable.shortened(step)), Stream.of(details));
-    return new StoryException(
-        texts.get(key, arguments.toArray()), position, key.equals(INCOMPLETE));
+    UnaryOperator<String> wording =
+        typed -> {
+          var quoted = ProcessNames.verbatim(Printable.shortened(typed));
+          return texts.get(
+              key, Stream.concat(Stream.of(position, quoted), Stream.of(details)).toArray());
+        };
+    return new StoryException(wording.apply(step), position, key.equals(INCOMPLETE), wording);
   }
 
-  /// Returns this error with the number of its line, unless `line` is 0.
-  StoryException inLine(int line) {
-    return line == 0
-        ? this
-        : new StoryException(
-            TEXTS.get("story.line", Integer.toString(line), String.valueOf(getMessage())),
-            0,
-            isIncompleteStep);
+  /// Returns this error with the number of its line, the step as it was typed, and the story's
+  /// names.
+  StoryException at(Story.Place place, ProcessNames names) {
+    var write = wording;
+    var message =
+        write == null
+            ? String.valueOf(getMessage())
+            : names.in(() -> write.apply(ShortNotation.asTyped(place.command(), place.context())));
+    var line = Integer.toString(place.line());
+    return new StoryException(
+        place.line() == 0 ? message : TEXTS.get("story.line", line, message),
+        0,
+        isIncompleteStep,
+        null);
   }
 
   /// Returns the position of the step whose line has yet to be named, or 0.

@@ -1,6 +1,8 @@
 package hearsay.story;
 
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
+import hearsay.base.text.Texts;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.story.syntax.SyntaxException;
@@ -9,7 +11,7 @@ import hearsay.story.syntax.TokenStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +22,8 @@ final class StoryParser {
   static final String CONCURRENT = "meanwhile";
   static final String KEEP = "keep";
 
+  private static final Texts TEXTS = Texts.of(StoryParser.class);
+
   private static final List<String> VERBS =
       Stream.of(CommandParser.VERBS, Opening.VERBS, List.of(KEEP, CONCURRENT))
           .flatMap(List::stream)
@@ -29,32 +33,43 @@ final class StoryParser {
   private static final String PUNCTUATION = "[\\s\\h,.\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]";
   private static final Pattern AROUND =
       Pattern.compile("^" + PUNCTUATION + "++|(?<!" + PUNCTUATION + ")" + PUNCTUATION + "++$");
-  private static final Pattern VERB = Pattern.compile("\\p{L}{2,}(?![-+>@:])\\b");
+  private static final Pattern VERB = Pattern.compile("\\p{L}[\\p{L}\\p{M}]++(?![-+>@:\\p{N}_])");
+
+  /// What follows a node in a short step, and never a mistyped verb.
+  private static final Pattern OPERATOR =
+      Pattern.compile("(?i)\\h*+(?:[-\\p{Sm}]|(?:add|remove|restart)s\\b)");
+
+  /// A comment, which does not begin within a name as in `names Node#1`.
+  private static final Pattern COMMENT =
+      Pattern.compile("(?is)^((?:[^#]*;)?\\h*+names\\h[^#;]*\\p{L}#\\d)|#.*");
+
   private static final Pattern ARROW = Pattern.compile("[-=]{0,2}>|[→⇒⟶➔➜]");
   private static final Pattern NODE = Pattern.compile("n0*([1-9]\\d?)");
 
   /// No line can make a valid step of a word that is this long.
   private static final int MAX_OPEN_CHARS = 100;
 
+  private static final Story.Place NOWHERE = new Story.Place(0, "", "");
+
   private final Opening opening = new Opening();
   private final StoryBuilder steps = new StoryBuilder(opening);
 
   /// The last short step, which is parsed once the next command shows that it has ended.
-  private String open = "";
+  private Story.Place open = NOWHERE;
 
-  private int openLine;
   private boolean isOpenConcurrent;
 
   private StoryParser() {}
 
   static Story parse(String text) throws StoryException {
     var lines = text.split("\\R", -1);
-    var commands = Stream.of(lines).map(line -> line.split("#", 2)[0].strip()).toList();
+    var commands =
+        Stream.of(lines).map(line -> COMMENT.matcher(line).replaceAll("$1").strip()).toList();
     requireLength(commands.stream().mapToInt(String::length).sum());
     var parser = new StoryParser();
     for (int i = 0; i < lines.length; i++) {
       for (var command : ShortNotation.plain(commands.get(i)).split(";", -1)) {
-        parser.read(command, lines.length == 1 ? 0 : i + 1);
+        parser.read(new Story.Place(lines.length == 1 ? 0 : i + 1, command, commands.get(i)));
       }
     }
     parser.closeStep();
@@ -64,13 +79,15 @@ final class StoryParser {
   /// Implements [CommandParser#parseSteps].
   static List<Command> parseContinuation(String text) throws StoryException {
     requireLength(text.length());
-    var words = ShortNotation.words(ShortNotation.lowerCase(ShortNotation.plain(text)));
+    var words = ShortNotation.words(ShortNotation.plain(text));
     var messages = new LookAhead(/* hasUnnamed= */ true);
     var written = new ArrayList<Step>();
     var names = new ArrayList<String>();
     for (var word : words) {
       StoryBuilder.requireRoom(written.size());
-      var source = ShortNotation.parse(word, written.size() + 1, 0);
+      var source =
+          ShortNotation.parse(
+              new Story.Place(0, word, text), written.size() + 1, ProcessNames.NONE);
       written.add((Step) source.written());
       names.add(source.name());
       messages.add(written.getLast(), written.size(), word);
@@ -95,107 +112,115 @@ final class StoryParser {
     }
   }
 
-  private void read(String plain, int line) throws StoryException {
-    var text = ShortNotation.lowerCase(plain);
-    var command = AROUND.matcher(text).replaceAll("");
-    var verb = VERB.matcher(command);
-    if (!startsWithVerb(verb)
-        || (ShortNotation.isUnfinished(open) && continuesStep(verb.group()))) {
-      readSteps(text, line, false);
+  private void read(Story.Place typed) throws StoryException {
+    var command = AROUND.matcher(typed.command()).replaceAll("");
+    var verb = verb(command);
+    if (verb.isEmpty()
+        || (ShortNotation.isUnfinished(open.command(), opening.names()) && continuesStep(verb))) {
+      readSteps(typed.command(), typed, false);
       return;
     }
     closeStep();
-    boolean isConcurrent = verb.group().equals(CONCURRENT);
+    boolean isConcurrent = verb.equals(CONCURRENT);
     if (isConcurrent) {
-      command = AROUND.matcher(command.substring(verb.end())).replaceAll("");
+      command = AROUND.matcher(command.substring(verb.length())).replaceAll("");
     }
-    if (command.isEmpty()) {
-      throw StoryException.of("story.meanwhile").inLine(line);
-    } else if (verb.group().equals(NodeWords.VERB)) {
-      readNames(AROUND.matcher(plain).replaceAll(""), line);
-    } else if (startsWithVerb(VERB.matcher(command))) {
-      readCommand(command, line, isConcurrent);
-    } else {
-      readSteps(command, line, true);
+    if (!command.isEmpty() && verb(command).isEmpty()) {
+      readSteps(command, typed, true);
+      return;
     }
-  }
-
-  private boolean startsWithVerb(Matcher verb) {
-    return verb.lookingAt() && opening.names().node(verb.group()).isEmpty();
-  }
-
-  private void readNames(String command, int line) throws StoryException {
+    var place = new Story.Place(typed.line(), command, "");
     try {
-      if (!steps.isEmpty() || !opening.accepts(NodeWords.VERB)) {
-        throw StoryException.of("story.opening", Printable.shortened(command));
+      if (command.isEmpty()) {
+        throw new StoryException(opening.names().in(TEXTS.get("story.meanwhile")));
+      } else if (verb.equals(NameList.VERB)) {
+        // An apostrophe that closes no quotation belongs to the last name.
+        var whole = typed.command().strip();
+        readNames(whole.matches("\\p{L}.*['’]") ? whole : command);
+      } else {
+        readCommand(place, isConcurrent);
       }
-      opening.read(NodeWords.parse(command.substring(NodeWords.VERB.length()), VERBS));
     } catch (StoryException wrong) {
-      throw wrong.inLine(line);
+      throw wrong.at(place, opening.names());
     }
+  }
+
+  /// Returns a command's first word in lower case, or an empty string if that begins a short step.
+  private String verb(String command) {
+    var first = VERB.matcher(command);
+    if (!first.lookingAt() || opening.names().node(first.group()).isPresent()) {
+      return "";
+    }
+    var verb = ShortNotation.lowerCase(first.group());
+    boolean isStep =
+        !VERBS.contains(verb) && OPERATOR.matcher(command.substring(first.end())).lookingAt();
+    return isStep ? "" : verb;
+  }
+
+  private void readNames(String command) throws StoryException {
+    if (!steps.isEmpty() || !opening.accepts(NameList.VERB)) {
+      throw StoryException.of("story.opening", Printable.shortened(command));
+    }
+    opening.read(NameList.parse(command.substring(NameList.VERB.length()), VERBS));
   }
 
   private static boolean continuesStep(String word) {
     return !VERBS.contains(word) || List.of("add", "remove", "restart").contains(word);
   }
 
-  private void readSteps(String text, int line, boolean isConcurrent) throws StoryException {
-    if (open.length() > MAX_OPEN_CHARS) {
+  private void readSteps(String text, Story.Place typed, boolean isConcurrent)
+      throws StoryException {
+    if (open.command().length() > MAX_OPEN_CHARS) {
       closeStep();
     }
-    boolean isContinued = !open.isEmpty();
-    String numbered;
-    try {
-      numbered = opening.names().replaceIn(text);
-    } catch (StoryException unknown) {
-      throw unknown.inLine(line);
-    }
-    for (var word : ShortNotation.words(open + " " + numbered)) {
+    boolean isContinued = !open.command().isEmpty();
+    for (var word : ShortNotation.words(open.command() + " " + text)) {
       if (!isContinued) {
         closeStep();
-        openLine = line;
         isOpenConcurrent = isConcurrent;
       }
-      open = word;
+      var start = isContinued ? open : typed;
+      open = new Story.Place(start.line(), word, start.context());
       isContinued = false;
     }
   }
 
   private void closeStep() throws StoryException {
-    if (open.isEmpty()) {
+    if (open.command().isEmpty()) {
       return;
     }
     try {
-      steps.add(ShortNotation.parse(open, steps.nextPosition(), openLine), open, isOpenConcurrent);
+      steps.add(ShortNotation.parse(open, steps.nextPosition(), opening.names()), isOpenConcurrent);
     } catch (StoryException wrong) {
-      throw wrong.inLine(openLine);
+      throw wrong.at(open, opening.names());
     }
-    open = "";
+    open = NOWHERE;
   }
 
-  private void readCommand(String written, int line, boolean isConcurrent) throws StoryException {
-    var shown = Printable.shortened(written);
+  private void readCommand(Story.Place place, boolean isConcurrent) throws StoryException {
+    var shown = Printable.shortened(place.command());
     try {
-      var text = ARROW.matcher(written).replaceAll("->");
+      var text = ARROW.matcher(ShortNotation.lowerCase(place.command())).replaceAll("->");
       var tokens = new TokenStream(text);
       var parser = new CommandParser(text, tokens, this::node);
       var verb = tokens.oneOf(VERBS);
-      if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(NodeWords.VERB)) {
+      if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(NameList.VERB)) {
         opening.read(verb, parser, tokens);
       } else if (verb.equals(KEEP)) {
         readKeep(parser, tokens, shown);
       } else if (CommandParser.VERBS.contains(verb)) {
         var command = parser.command(verb);
         tokens.expectEnd();
-        steps.add(new Story.Source(command, line, ""), written, isConcurrent);
+        steps.add(new Story.Source(command, place, ""), isConcurrent);
       } else {
         throw StoryException.of("story.opening", shown);
       }
       tokens.expectEnd();
     } catch (SyntaxException wrong) {
-      throw StoryException.of("story.command", shown, wrong.getMessage()).inLine(line);
-    } catch (StoryException wrong) {
-      throw wrong.inLine(line);
+      // The reason may quote a word of the command, which must stay as it is.
+      var names =
+          NODE.matcher(ShortNotation.lowerCase(shown)).find() ? ProcessNames.NONE : opening.names();
+      throw StoryException.of("story.command", shown, names.in(String.valueOf(wrong.getMessage())));
     }
   }
 
@@ -209,22 +234,38 @@ final class StoryParser {
     var to = tokens.takeIf("to") ? parser.nodes(new HashSet<>()) : null;
     for (var message : messages) {
       if (!steps.keep(message, to)) {
-        throw StoryException.of("story.keep", shown, message);
+        throw new StoryException(
+            opening
+                .names()
+                .in(() -> TEXTS.get("story.keep", ProcessNames.verbatim(shown), message)));
       }
     }
   }
 
   private String node(Token name) {
-    var named = opening.names().node(name.text());
-    if (named.isPresent()) {
-      return named.get();
+    var names = opening.names();
+    var word = name.text();
+    if (names.isEmpty() && word.matches("[a-l]")) {
+      return "n" + (word.charAt(0) - 'a' + 1);
     }
-    var numbered = NODE.matcher(name.text());
-    if (!numbered.matches() || Integer.parseInt(numbered.group(1)) > Story.MAX_NODES) {
-      throw new SyntaxException(
-          name.column(),
-          "expected a node from n1 to n%d, found %s".formatted(Story.MAX_NODES, name.describe()));
-    }
-    return "n" + numbered.group(1);
+    var known =
+        names.isEmpty()
+            ? "a node from n1 to n" + Story.MAX_NODES
+            : "one of the processes " + String.join(", ", names.list());
+    return names
+        .node(word)
+        .or(() -> id(word))
+        .orElseThrow(
+            () ->
+                new SyntaxException(
+                    name.column(), "expected %s, found %s".formatted(known, name.describe())));
+  }
+
+  /// Reads a word from n1 up to the limit of a story.
+  static Optional<String> id(String word) {
+    var numbered = NODE.matcher(word);
+    return numbered.matches() && Integer.parseInt(numbered.group(1)) <= Story.MAX_NODES
+        ? Optional.of("n" + numbered.group(1))
+        : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.settings.ClusterSettings;
@@ -100,7 +101,7 @@ public final class StoryRecorder implements AutoCloseable {
       } finally {
         var name =
             story.sources().subList(played, played + group.size()).stream()
-                .map(Story.Source::toString)
+                .map(it -> story.names().in(it.toString()))
                 .collect(Collectors.joining("; "));
         if (!(group.getFirst().command() instanceof Command.StartOver)) {
           bookmarks.add(Bookmark.of(cluster.journal().end(), name));
@@ -129,7 +130,9 @@ public final class StoryRecorder implements AutoCloseable {
     }
     var fault = cluster.journal().latest().ruleFaults().values().stream().findFirst();
     if (fault.isPresent()) {
-      throw story.error(last, "live.refused", StoredText.translate(fault.get()));
+      var reason = StoredText.translate(fault.get());
+      throw story.error(
+          last, "live.refused", story.names().draft(() -> ProcessNames.verbatim(reason)));
     }
   }
 

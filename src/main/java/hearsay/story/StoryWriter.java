@@ -135,8 +135,9 @@ public final class StoryWriter {
       if (i > 0) {
         line.append(lines.get(i - 1).isShort() && lines.get(i).isShort() ? " " : "; ");
       }
-      line.append(lines.get(i).command());
-      file.append(lines.get(i).command()).append('\n');
+      var command = end.names().in(lines.get(i).command());
+      line.append(command);
+      file.append(command).append('\n');
     }
     return new Text(
         line.toString(), file.toString(), dependsOnTiming || Timing.isCutShort(journal, end));

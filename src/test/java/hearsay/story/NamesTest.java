@@ -86,18 +86,105 @@ class NamesTest {
         "n1=a n2+1=a | step.name.taken | 2,n2+1=a,a",
         "n1:restart=r | step.name.restart | 1,n1:restart=r",
         "names; n1+1 | story.names | 12,12",
-        "names P 2; n1+1 | story.names | 12,12",
-        "names P p | story.names.taken | p",
+        "names P 2; n1+1 | story.names.start | 2",
+        "names P p | story.names.twice | p",
+        "names José Jose\u0301 | story.names.twice | José",
+        "names P1 P₁ | story.names.twice | P1",
+        "names Anna-Lena Bob | story.names.sign | Anna-Lena,-",
+        "names O’Neil Bob | story.names.sign | O’Neil,’",
+        "names P Q’ | story.names.sign | Q’,’",
+        "names St.Gallen Bern | story.names.sign | St.Gallen,.",
+        "names “New York” Paris | story.names.sign | “New,“",
+        "names Node#1 Node#2 | story.names.sign | Node#1,#",
+        "names New York, Paris | story.names.words | New / York / Paris",
+        "names Ann and Bob | story.names.words | Ann / and / Bob",
+        "names Konstantinopel | story.names.long | Konstantinopel,12",
+        "names Köln; Koln = a | step.unknown | 1,Koln = a,Koln,Köln",
+        "names P; P>n13 | step.unknown | 1,P>n13,n13,P",
+        "names M N; N=n1 M=n1 | step.name.taken | 2,M=n1,n1",
+        "names P Q; leave Q; Crash Q | step.missing | 2,Crash Q,Q",
+        "names P1 P2; P₁>m1 m1 → P₁ | step.sender | 2,m1 → P₁,m1>P2",
+        "nodes 1; A+1, B adds 1 | step.missing | 2,B adds 1,n2",
         "names n2 n1 | story.names.taken | n2",
         "names M1 M2 | story.names.taken | M1",
         "names Join | story.names.taken | Join",
         "names Milk | story.names.taken | Milk",
-        "names C; A+1 | story.names.unknown | a,C",
+        "names C; A+1 | step.unknown | 1,A+1,A,C",
         "n1+1; names P | story.opening | names P"
       })
   void aWrongNameIsRefused(String text, String key, String arguments) {
     assertThatThrownBy(() -> Story.parse(text))
         .hasMessage(Texts.of(Story.class).get(key, (Object[]) arguments.split(",")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Köln, KÖLN",
+    "José, Jose\u0301",
+    "Ays\u0327e, AYŞE",
+    "Işık, IŞIK",
+    "Işık, ışık",
+    "İpek, ipek",
+    "Gießen, GIESSEN",
+    "Νίκος, ΝΙΚΟΣ",
+    "Νίκος, νίκοσ",
+    "Андрей, АНДРЕЙ",
+    "तिरुवनन्तपुरम्, तिरुवनन्तपुरम्",
+    "น้ำผึ้ง, น้ำผึ้ง",
+    "東京, 東京",
+    "甲, 甲",
+    "サーバー, ｻｰﾊﾞｰ",
+    "\u200fمُحَمَّد, مُحَمَّد\u200e",
+    "דָּנָה, \u2067דָּנָה\u2069",
+    "𐐔𐐯𐑅𐐨𐑉𐐯𐐻, 𐐼𐐯𐑅𐐨𐑉𐐯𐐻",
+    "Cutter, cutter",
+    "Addis, Addis",
+    "Milka, Milka",
+    "Cuté, Cuté",
+    "Read_1, read_1",
+    "P1, P₁",
+    "M1x, M1x",
+    "N, n",
+    "On, on",
+    "Loss, loss",
+    "S, s"
+  })
+  void aNameInAnyAlphabetWorksInEveryCommand(String declared, String typed) throws StoryException {
+    var steps =
+        """
+        $+1>m1
+        $ adds 1
+        $ = a
+        $ <-> n2
+        $ <- n2
+        n2>m9 m9>$
+        $ restarts
+        $:restart
+        duplicate m9 to $; drop m9 to $; keep m9 to $
+        add 1 at $; together $ +1, n2 -1; read at $; round at $; clock $ 30 s fast
+        cut $-n2; heal n2->$; split $ | n2; isolate $; lose 5% on $-n2; faults $-n2 loss 5%
+        crash $; restart $; manual off; meanwhile $+1; hold $->n2; leave $
+        """;
+
+    assertThat(Story.parse("names " + declared + "\n" + steps.replace("$", typed)).entries())
+        .isEqualTo(Story.parse(steps.replace("$", "n1")).entries());
+    assertThat(written("n1=" + declared)).isEqualTo("n1=" + ShortNotation.plain(declared));
+  }
+
+  @Test
+  void namesThatShareTheirCapitalsStayApart() throws StoryException {
+    assertThat(written("names Kır Kir Maße Masse; kır>kir Masse>Maße")).isEqualTo("n1>n2 n4>n3");
+  }
+
+  @Test
+  void aSavedStoryGivesTheSameRun() throws Exception {
+    var text = "rule pn; names Köln、דנה、सीता; Köln=n2 דנה+1>m1=भेजें m1>सीता; cut Köln->דנה";
+    var journal = played(text);
+
+    var saved = Story.parse(StoryWriter.of(journal, journal.end()).file());
+
+    assertThat(saved.setup()).isEqualTo(Story.parse(text).setup());
+    assertThat(saved.entries()).isEqualTo(Story.parse(text).entries());
   }
 
   @Test
@@ -138,7 +225,7 @@ class NamesTest {
     var journal = played("names P Q R; P=a P+1>m1=b m1>Q=c m1>Q=d Q>R=e");
 
     assertThat(StoryWriter.of(journal, journal.end()).line())
-        .isEqualTo("rule pn; names P Q R; n1=a n1+1>m1=b m1>n2=c m1>n2=d n2>n3=e");
+        .isEqualTo("rule pn; names P Q R; P=a P+1>m1=b m1>Q=c m1>Q=d Q>R=e");
   }
 
   @Test

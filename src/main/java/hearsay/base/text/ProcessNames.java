@@ -23,10 +23,10 @@ public record ProcessNames(List<String> list) {
   /// A regular expression for a name, in any alphabet.
   public static final String WORD = "\\p{L}[\\p{L}\\p{M}\\p{Nd}_]*+";
 
-  /// An ID that is no part of a longer word, such as the file name `n1.wal`.
+  /// An ID that is no part of a longer word, such as the file `n1.wal` or the event in `P=n1`.
   private static final Pattern ID =
       Pattern.compile(
-          "(?<![\\p{L}\\p{M}\\p{N}_])n([1-9]\\d{0,3})(?![\\p{L}\\p{M}\\p{N}_]|\\.\\p{Ll})");
+          "(?<![\\p{L}\\p{M}\\p{N}_=])n([1-9]\\d{0,3})(?![\\p{L}\\p{M}\\p{N}_]|\\.\\p{Ll})");
 
   /// The start of an ID that must stay. The word joiner is invisible, and hides it from [#ID].
   private static final String KEPT = "n\u2060";

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// The output of `rule play --clocks`: each event's times, and its node's version and value.
 final class ClockTable {
   private static final Texts HEADINGS = Texts.of(ClockTable.class, "clocks");
-  private static final Pattern NODE = Pattern.compile("(?<![=\\w])n\\d+\\b");
 
   private record Row(DiagramEvent event, Timestamp time, EventState state) {}
 
@@ -81,7 +79,7 @@ final class ClockTable {
     return steps.stream()
         .filter(it -> it.position() > row.event().first())
         .findFirst()
-        .map(it -> NODE.matcher(it.name()).replaceAll(node -> run.index().title(node.group())))
+        .map(Bookmark::name)
         .orElse("");
   }
 

@@ -1,5 +1,6 @@
 package hearsay.cli.rule;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -97,22 +98,22 @@ record Ending(List<Node> nodes, List<ClientRequest> reads, boolean hasBuffers) {
     }
   }
 
-  void print(PrintWriter out, @Nullable ClockTable clocks) {
+  void print(PrintWriter out, @Nullable ClockTable clocks, ProcessNames names) {
     if (clocks != null) {
       clocks.lines().forEach(out::println);
       out.println();
     }
     for (var node : nodes) {
       var shown = node.shown() == null ? RuleTexts.get("play.crashed") : node.shown().text();
-      var line = node.name() + ": " + shown;
+      var line = names.name(node.name()) + ": " + shown;
       var expected = node.expected();
       out.println(
           expected == null ? line : RuleTexts.get("play.unexpected", line, expected.text()));
-      node.details().forEach(detail -> out.println("  " + detail));
+      node.details().forEach(detail -> out.println("  " + names.in(detail)));
     }
     for (var read : reads) {
       var value = read.value().map(BigInteger::toString).orElse(RuleTexts.get("play.unanswered"));
-      out.println(RuleTexts.get("play.read", read.node(), value));
+      out.println(RuleTexts.get("play.read", names.name(read.node()), value));
     }
   }
 

@@ -211,7 +211,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     if (output.isJson()) {
       ending.printJson(out, clocks);
     } else {
-      ending.print(out, clocks);
+      ending.print(out, clocks, story.names());
     }
   }
 

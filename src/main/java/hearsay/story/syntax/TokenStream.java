@@ -2,6 +2,7 @@ package hearsay.story.syntax;
 
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +16,9 @@ public final class TokenStream {
 
   private static final Pattern TOKEN =
       Pattern.compile(
-          "[\\s\\h]*(?:(?<word>\\p{L}[\\p{L}\\p{Nd}_]*)"
+          "[\\s\\h]*(?:(?<word>"
+              + ProcessNames.WORD
+              + ")"
               + "|(?<number>[0-9]+(?:\\.[0-9]+|,[0-9]+(?=\\h*%))?)"
               + "|(?<sign>->|==|!=|<=|>=|<>|&&|\\|\\||[-+*=<>(),|%@!–−→≠≤≥×])|(?<end>$))");
 

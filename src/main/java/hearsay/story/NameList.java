@@ -1,0 +1,75 @@
+package hearsay.story;
+
+import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
+import hearsay.engine.crdt.Item;
+import java.util.HashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Reads the `names` command. It refuses any name that a later step could not tell from the rest of
+/// the notation.
+final class NameList {
+  static final String VERB = "names";
+
+  /// The words, other than verbs and items, that may stand where a node does.
+  private static final List<String> KEYWORDS =
+      List.of("adds", "removes", "restarts", "at", "to", "everything", "everywhere");
+
+  private static final Pattern FOREIGN = Pattern.compile("[^\\p{L}\\p{M}\\p{Nd}_]");
+
+  /// A list such as "New York, Paris" or "Ann and Bob", which has more words than names.
+  private static final Pattern PROSE =
+      Pattern.compile("(?=.*,).*[^\\h,]\\h++[^,].*|.*\\h(?:and|und|ve)\\h++\\H+");
+
+  /// The longest name, in which a letter's accents and vowel signs do not count.
+  private static final Pattern SHORT =
+      Pattern.compile("(?:\\P{M}\\p{M}{0,5}){1," + Story.MAX_NAME_CHARS + "}");
+
+  private NameList() {}
+
+  /// Reads what follows the verb, which is separated by spaces or commas.
+  static ProcessNames parse(String text, List<String> verbs) throws StoryException {
+    var names = List.of(text.strip().split("[\\h,]+", -1));
+    if (names.contains("") || names.size() > Story.MAX_NODES) {
+      throw StoryException.of("story.names", Story.MAX_NODES, Story.MAX_NAME_CHARS);
+    }
+    var used = new HashSet<String>();
+    for (var name : names) {
+      check(name, verbs);
+      if (!used.add(ShortNotation.lowerCase(name))) {
+        throw StoryException.of("story.names.twice", name);
+      }
+    }
+    if (PROSE.matcher(text.strip()).matches()) {
+      throw StoryException.of("story.names.words", String.join(" / ", names));
+    }
+    return new ProcessNames(names);
+  }
+
+  /// Whether a process's or an event's name is within [Story#MAX_NAME_CHARS].
+  static boolean isShort(String name) {
+    return SHORT.matcher(name).matches();
+  }
+
+  private static void check(String name, List<String> verbs) throws StoryException {
+    var shown = Printable.shortened(name);
+    var foreign = FOREIGN.matcher(name);
+    if (foreign.find()) {
+      throw StoryException.of("story.names.sign", shown, Printable.line(foreign.group()));
+    }
+    if (!name.matches(ProcessNames.WORD)) {
+      throw StoryException.of("story.names.start", shown);
+    }
+    if (!isShort(name)) {
+      throw StoryException.of("story.names.long", shown, Story.MAX_NAME_CHARS);
+    }
+    var alone = new ProcessNames(List.of(name));
+    var items = Stream.of(Item.values()).map(Item::keyword).toList();
+    var reserved = Stream.of(verbs, KEYWORDS, items).flatMap(List::stream);
+    if (name.matches("(?i)[nm]\\d+") || reserved.anyMatch(it -> alone.node(it).isPresent())) {
+      throw StoryException.of("story.names.taken", name);
+    }
+  }
+}
