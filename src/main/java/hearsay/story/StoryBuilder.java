@@ -87,7 +87,7 @@ final class StoryBuilder {
             && !(isManual || isAfterWait || isEmpty() || command instanceof Command.StartOver);
     var name = command instanceof Step.Local local ? local.name() : source.name();
     if (!name.isEmpty() && !eventNames.add(name)) {
-      var quoted = opening.names().draft(() -> ProcessNames.verbatim(name));
+      var quoted = new ProcessNames.Verbatim(name);
       throw StoryException.atStep("step.name.taken", nextPosition(), text, quoted);
     }
     switch (command) {

@@ -131,8 +131,7 @@ public final class StoryRecorder implements AutoCloseable {
     var fault = cluster.journal().latest().ruleFaults().values().stream().findFirst();
     if (fault.isPresent()) {
       var reason = StoredText.translate(fault.get());
-      throw story.error(
-          last, "live.refused", story.names().draft(() -> ProcessNames.verbatim(reason)));
+      throw story.error(last, "live.refused", new ProcessNames.Verbatim(reason));
     }
   }
 

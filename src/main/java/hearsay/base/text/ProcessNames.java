@@ -38,6 +38,14 @@ public record ProcessNames(List<String> list) {
     list = List.copyOf(list);
   }
 
+  /// The user's own words as an argument of a [Phrase], which is formatted later.
+  public record Verbatim(String text) {
+    @Override
+    public String toString() {
+      return verbatim(text);
+    }
+  }
+
   public boolean isEmpty() {
     return list.isEmpty();
   }

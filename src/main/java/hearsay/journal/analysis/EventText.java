@@ -2,6 +2,7 @@ package hearsay.journal.analysis;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -76,7 +77,8 @@ public final class EventText {
       case JournalEvent.DeliveryChanged(var isManual) ->
           TEXTS.get(isManual ? "delivery.manual" : "delivery.automatic");
       case JournalEvent.Stepped(var step, _) -> TEXTS.get("step", StepText.of(step));
-      case JournalEvent.EventNamed(_, var name) -> TEXTS.get("event.named", name);
+      case JournalEvent.EventNamed(_, var name) ->
+          TEXTS.get("event.named", ProcessNames.verbatim(name));
       case JournalEvent.Moved(var move) -> StepText.of(move);
       case JournalEvent.OperationEvent operation -> operation(operation);
       case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());
@@ -118,13 +120,19 @@ public final class EventText {
       case JournalEvent.Warned(var node, var text) ->
           node.isEmpty() ? StoredText.translate(text) : withReason(node, text);
       case JournalEvent.RuleFailed(var node, var reason) ->
-          withReason(TEXTS.get("rule.failed", node), reason);
+          withReason(
+              TEXTS.get("rule.failed", node), Detail.literal(ProcessNames.verbatim(reason.text())));
     };
   }
 
-  /// Describes the entry with display names instead of addresses. `snapshot` is called only if the
-  /// entry involves an external node, and must return a snapshot taken at or after the entry.
+  /// Describes the entry for people, with a story's names and with display names for addresses.
+  /// `snapshot` must return a snapshot taken at or after the entry.
   public static String line(JournalEntry entry, Supplier<ClusterSnapshot> snapshot) {
+    return snapshot.get().names().in(() -> lineWithIds(entry, snapshot));
+  }
+
+  /// Like [#line(JournalEntry, Supplier)], but keeps n1, n2 and so on.
+  public static String lineWithIds(JournalEntry entry, Supplier<ClusterSnapshot> snapshot) {
     var line = line(entry.event());
     for (var node : nodes(entry.event())) {
       line =
@@ -192,7 +200,7 @@ public final class EventText {
     var rule =
         name == null
             ? started.rule().keyword().toUpperCase(Locale.ROOT)
-            : NodeNames.printable(name);
+            : ProcessNames.verbatim(NodeNames.printable(name));
     var topology = StoredText.translate(started.topology());
     var bug = started.bug();
     var summary =

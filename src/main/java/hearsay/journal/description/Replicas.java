@@ -1,5 +1,6 @@
 package hearsay.journal.description;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -112,6 +113,10 @@ public final class Replicas {
     return Math.floorMod(
         numbered.matches() ? Integer.parseInt(numbered.group(1)) - 1 : displayName.hashCode(),
         COLOURS);
+  }
+
+  public ProcessNames names() {
+    return snapshot.names();
   }
 
   public EntryStyle style() {

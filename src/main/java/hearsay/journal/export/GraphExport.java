@@ -1,6 +1,7 @@
 package hearsay.journal.export;
 
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
@@ -142,7 +143,7 @@ final class GraphExport {
 
   private static String ruleName(ClusterSnapshot snapshot) {
     return snapshot.rule().isCustom()
-        ? Printable.shortened(snapshot.ruleName())
+        ? ProcessNames.verbatim(Printable.shortened(snapshot.ruleName()))
         : snapshot.rule().keyword();
   }
 
@@ -168,7 +169,11 @@ final class GraphExport {
       var vector = vector(snapshot, node);
       var detail = version.equals("?") || !vector.isEmpty() ? "" : " (v" + version + ")";
       var label =
-          snapshot.displayName(node.name()) + "\n" + value(node) + detail + rows(node, replicas);
+          snapshot.names().name(snapshot.displayName(node.name()))
+              + "\n"
+              + value(node)
+              + detail
+              + rows(node, replicas);
       var attributes =
           vector.isEmpty()
               ? ""
@@ -199,7 +204,8 @@ final class GraphExport {
                     edgeStyle(link, state, snapshot.clockRate(), footnotes)));
       }
     }
-    var below = new StringBuilder(caption(snapshot, "\n").replace("&", "&amp;"));
+    var below =
+        new StringBuilder(snapshot.names().in(() -> caption(snapshot, "\n")).replace("&", "&amp;"));
     for (int i = 0; i < footnotes.size(); i++) {
       below.append("\n(%d) %s".formatted(i + 1, footnotes.get(i)));
     }

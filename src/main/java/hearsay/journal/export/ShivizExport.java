@@ -92,7 +92,9 @@ public final class ShivizExport {
   /// Describes the entry in one line. The line contains no braces, because ShiViz would parse text
   /// in braces as a vector clock.
   private String describe(JournalEntry entry) {
-    return Printable.line(EventText.line(entry, () -> last)).replace('{', '(').replace('}', ')');
+    return Printable.line(EventText.lineWithIds(entry, () -> last))
+        .replace('{', '(')
+        .replace('}', ')');
   }
 
   private String clock(Map<String, Long> clock) {

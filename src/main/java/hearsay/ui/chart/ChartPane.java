@@ -160,6 +160,7 @@ final class ChartPane extends Pane {
             .filter(shown::isGone)
             .map(NodeSnapshot::name)
             .collect(Collectors.toSet()),
+        shown.names(),
         mouseX,
         mouseY,
         appearance.darkProperty().get(),
@@ -191,6 +192,7 @@ final class ChartPane extends Pane {
         old.hasValues(),
         old.selectedNode(),
         old.departedNodes(),
+        old.names(),
         old.mouseX(),
         old.mouseY(),
         old.isDark(),
@@ -214,7 +216,7 @@ final class ChartPane extends Pane {
               new TimeScaleEvent.Scale(
                   from, from + Math.round(axis.spanMillis()), left, axis.width())));
     }
-    var description = drawing.accessibleText(series, state, shown);
+    var description = shown.names().in(drawing.accessibleText(series, state, shown));
     setAccessibleText(
         state.isLive()
             ? description

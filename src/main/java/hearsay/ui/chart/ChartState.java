@@ -1,5 +1,6 @@
 package hearsay.ui.chart;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.ui.draw.Palette;
 import java.util.Set;
 
@@ -20,6 +21,7 @@ record ChartState(
     boolean hasValues,
     String selectedNode,
     Set<String> departedNodes,
+    ProcessNames names,
     double mouseX,
     double mouseY,
     boolean isDark,

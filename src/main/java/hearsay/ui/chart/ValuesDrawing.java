@@ -275,18 +275,24 @@ final class ValuesDrawing implements TimeChartRenderer {
           Math.max(
               MIN_NAME_CHARACTERS,
               (int) ((surface.width() - plot.right()) / (CHARACTER_EM * em)) - VALUE_CHARACTERS);
-      var names = ShortNames.of(nodes, width, name -> ShortNames.withoutMiddle(name, width));
+      var titles = nodes.stream().map(moment.names()::name).toList();
+      var names = ShortNames.of(titles, width, name -> ShortNames.withoutMiddle(name, width));
       var running = new ArrayList<String>();
       var last = new ArrayList<Double>();
       for (int i = 0; i < nodes.size(); i++) {
         double value = lines.get(i).applyAsDouble(series.bucketAt(moment.cursorMillis()));
         if (!Double.isNaN(value) && !moment.departedNodes().contains(nodes.get(i))) {
-          running.add(names.getOrDefault(nodes.get(i), ""));
+          running.add(names.getOrDefault(titles.get(i), ""));
           last.add(value);
         }
       }
       for (var label :
-          EndLabel.of(running, last, names.getOrDefault(highlighted, ""), values, em)) {
+          EndLabel.of(
+              running,
+              last,
+              names.getOrDefault(moment.names().name(highlighted), ""),
+              values,
+              em)) {
         double x = plot.right() + 0.6 * em;
         if (label.isHighlighted()) {
           surface.writeBold(label.text(), x, label.y(), Anchor.START, colors.ink());

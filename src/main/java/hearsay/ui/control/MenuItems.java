@@ -1,5 +1,6 @@
 package hearsay.ui.control;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.ui.model.settings.KeyChoice;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,6 +35,19 @@ public final class MenuItems {
     var menu = new Menu(text);
     menu.getItems().setAll(items);
     return menu;
+  }
+
+  /// Puts a story's names into the texts of the items and their submenus.
+  public static void rename(List<MenuItem> items, ProcessNames names) {
+    for (var item : items) {
+      if (item.getText() != null) {
+        item.setMnemonicParsing(false); // a name may contain an underscore
+        item.setText(names.in(item.getText()));
+      }
+      if (item instanceof Menu menu) {
+        rename(menu.getItems(), names);
+      }
+    }
   }
 
   private static MenuItem withAction(MenuItem item, Runnable action) {

@@ -75,7 +75,7 @@ public final class FaultsPane extends VBox {
       button.setId("scope-" + scope);
       LocalizedBindings.bind(
           button.textProperty(),
-          () -> scope.text(model.linkProperty().get()),
+          () -> model.names().in(scope.text(model.linkProperty().get())),
           model.linkProperty());
       button.setToggleGroup(group);
       if (scope != Scope.ALL) {

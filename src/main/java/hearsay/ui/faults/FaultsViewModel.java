@@ -1,6 +1,7 @@
 package hearsay.ui.faults;
 
 import hearsay.base.text.Language;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.cluster.link.FaultsPreview;
 import hearsay.cluster.link.Partitions.Cut;
@@ -271,7 +272,11 @@ public final class FaultsViewModel {
         form.isEdited() && form.isValid()
             ? FaultsPreview.of(now, wanted())
             : new FaultsPreview("", List.of());
-    preview.set(String.join("\n", previewed.lines()));
+    preview.set(names().in(String.join("\n", previewed.lines())));
     applicable.set(!previewed.caption().isEmpty() && obstacle.get().isEmpty());
+  }
+
+  ProcessNames names() {
+    return now.names();
   }
 }

@@ -12,7 +12,7 @@ record FaultyLinkRow(Link link, String title, String text) {
 
     return new FaultyLinkRow(
         link,
-        now.withDisplayNames(link).toString(),
+        now.names().in(now.withDisplayNames(link).toString()),
         FaultText.of(faulty.faults(), now.clockRate()));
   }
 }

@@ -56,7 +56,7 @@ final class PickedFrame {
       name = kind + " " + flight.link();
     }
     inFlight.set(flight != null && commands.canControl(flight));
-    text.set(text());
+    text.set(now.names().in(text()));
   }
 
   private String text() {

@@ -144,7 +144,7 @@ final class BroadcastTreeDisplay {
     if (node.isEmpty() || card == null || question.isOpen()) {
       gestures.clear();
     } else {
-      gestures.showTooltip(paths.text(), card);
+      gestures.showTooltip(timeline.journal().latest().names().in(paths.text()), card);
     }
   }
 

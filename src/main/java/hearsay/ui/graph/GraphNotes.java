@@ -1,5 +1,6 @@
 package hearsay.ui.graph;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -72,12 +73,19 @@ final class GraphNotes extends HBox {
   }
 
   /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root.
-  void showCounts(LinkFrame links, BroadcastPaths paths, FlightTable flights, boolean isTreeShown) {
+  void showCounts(
+      LinkFrame links,
+      BroadcastPaths paths,
+      FlightTable flights,
+      boolean isTreeShown,
+      ProcessNames names) {
     this.isTreeShown = isTreeShown;
     chooseContent();
     if (!links.isThinned()) {
       linkCount.setText(
-          paths.isTree() ? TREE.get("tree.shown", paths.origin()) : TREE.get("tree.none"));
+          paths.isTree()
+              ? TREE.get("tree.shown", names.name(paths.origin()))
+              : TREE.get("tree.none"));
       return;
     }
     var drawn = links.shown().filter(line -> paths.isTree() || !line.isCut()).count();
@@ -86,7 +94,7 @@ final class GraphNotes extends HBox {
       var inFlight = messages + flights.omitted();
       linkCount.setText(TEXTS.get("frames.drawn", messages, inFlight, drawn, links.count()));
     } else if (paths.isTree()) {
-      linkCount.setText(TEXTS.get("links.tree", drawn, links.count(), paths.origin()));
+      linkCount.setText(TEXTS.get("links.tree", drawn, links.count(), names.name(paths.origin())));
     } else {
       linkCount.setText(TEXTS.get("links.drawn", drawn, links.count()));
     }

@@ -121,6 +121,7 @@ public final class GraphView extends Region {
     var viewportGestures = new ViewportGestures(camera, this);
     linkGestures =
         new LinkGestures(
+            () -> snapshots.getValue().names(),
             model.links(),
             model.lessons().answer(),
             linkMenu,
@@ -238,7 +239,12 @@ public final class GraphView extends Region {
 
   private void showCounts() {
     var isTreeShown = treeDisplay.isShown(now.snapshot());
-    notes.showCounts(links.frame(), treeDisplay.shown(), messages.flights(), isTreeShown);
+    notes.showCounts(
+        links.frame(),
+        treeDisplay.shown(),
+        messages.flights(),
+        isTreeShown,
+        now.snapshot().names());
   }
 
   private void showLegend() {

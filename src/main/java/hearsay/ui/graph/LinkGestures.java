@@ -1,5 +1,6 @@
 package hearsay.ui.graph;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.teach.lesson.Page.Form;
@@ -57,6 +58,7 @@ final class LinkGestures {
   /// The same distance after a press on a link. A hurried click is often made while still moving.
   private static final double LINK_DRAG_THRESHOLD = 20;
 
+  private final Supplier<ProcessNames> names;
   private final LinkCommands links;
   private final LessonAnswer answer;
   private final LinkMenu linkMenu;
@@ -79,6 +81,7 @@ final class LinkGestures {
   private Supplier<List<MenuItem>> backgroundItems = List::of;
 
   LinkGestures(
+      Supplier<ProcessNames> names,
       LinkCommands links,
       LessonAnswer answer,
       LinkMenu linkMenu,
@@ -88,6 +91,7 @@ final class LinkGestures {
       AnswerPane answers,
       HitTester hitTester,
       ViewportGestures viewportGestures) {
+    this.names = names;
     this.links = links;
     this.answer = answer;
     this.linkMenu = linkMenu;
@@ -150,7 +154,7 @@ final class LinkGestures {
     } else if (isLinkAskedFor()) {
       feedback.showHover(line, NodeNames.undirected(line.pair()), mouse);
     } else {
-      feedback.showHover(line, onCut(line, line.leavingNearer(mouse)), mouse);
+      feedback.showHover(line, names.get().in(onCut(line, line.leavingNearer(mouse))), mouse);
     }
   }
 

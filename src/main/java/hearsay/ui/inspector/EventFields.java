@@ -1,6 +1,7 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Detail;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
@@ -188,8 +189,10 @@ final class EventFields {
       case InjectedBug bug -> InjectedBugText.name(bug);
       case GossipSettings gossip -> EventText.gossip(gossip);
       case Enum<?> one -> constantName(one);
+      case Detail.Literal(var text) when !text.isEmpty() -> ProcessNames.verbatim(text);
       case Detail detail -> detail.isEmpty() ? "–" : detail.text();
-      case String text when name.equals("ruleName") -> NodeNames.printable(text);
+      case String text when name.equals("ruleName") || name.equals("name") ->
+          ProcessNames.verbatim(NodeNames.printable(text));
       case String text -> text.isEmpty() ? "–" : StoredText.translate(text);
       default -> value.toString().isEmpty() ? "–" : value.toString();
     };

@@ -1,6 +1,7 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Language;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.analysis.FrameHistory;
@@ -70,6 +71,7 @@ public final class InspectorViewModel implements PulseListener {
   private Selection cachedSelection = Selection.NONE;
   private @Nullable Journal cachedJournal;
   private String compared = "";
+  private ProcessNames names = ProcessNames.NONE;
 
   public InspectorViewModel(
       NodeCommands nodes,
@@ -86,6 +88,10 @@ public final class InspectorViewModel implements PulseListener {
 
   public ReadOnlyObjectProperty<Inspection> inspectionProperty() {
     return inspection.getReadOnlyProperty();
+  }
+
+  public ProcessNames names() {
+    return names;
   }
 
   /// Returns the name of the node compared with the selected one, or an empty string.
@@ -132,7 +138,8 @@ public final class InspectorViewModel implements PulseListener {
       var context =
           new InspectionContext(
               showing, timeline.times(), startTimes, timeline.isRecording(), key.canAct());
-      var now = withOverlays(inspect(context, selection), context);
+      names = showing.snapshot().names();
+      var now = names.draft(() -> withOverlays(inspect(context, selection), context)).with(names);
       if (!now.equals(inspection.get())) {
         inspection.set(now);
       }

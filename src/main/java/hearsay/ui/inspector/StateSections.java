@@ -1,6 +1,7 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Detail;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CustomCounterState;
@@ -49,7 +50,7 @@ record StateSections(ClusterSnapshot snapshot, Replicas replicas) {
   /// Shows why a rule failed.
   static Section fault(Detail reason) {
     var text = reason.text();
-    var row = Row.cells(new Cell(PrintedText.lines(text), Tone.CUT));
+    var row = Row.cells(new Cell(ProcessNames.verbatim(PrintedText.lines(text)), Tone.CUT));
     return new Section(RULE.get("fault"), text, SectionColumn.FULL_WIDTH, List.of(row));
   }
 
@@ -60,7 +61,7 @@ record StateSections(ClusterSnapshot snapshot, Replicas replicas) {
     for (var row : description.rows()) {
       if (row.kind() == Kind.PRINTED) {
         copy = row.cells().getFirst().figure();
-        rows.add(Row.cells(Cell.of(row.content())));
+        rows.add(Row.cells(Cell.of(ProcessNames.verbatim(row.content()))));
       } else if (row.kind() == Kind.WARNING) {
         rows.add(new Row.Text(row.sentence(), Tone.CUT));
       } else if (row.cells().isEmpty()) {

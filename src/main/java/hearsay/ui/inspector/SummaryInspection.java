@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.description.CartText;
@@ -55,7 +56,10 @@ final class SummaryInspection {
     var rows = new ArrayList<Row>();
     rows.add(Row.labelled(TEXTS.get("make.rule"), ClusterChoice.name(snapshot.rule())));
     if (snapshot.rule().isCustom()) {
-      rows.add(Row.labelled(TEXTS.get("field.ruleName"), NodeNames.printable(snapshot.ruleName())));
+      rows.add(
+          Row.labelled(
+              TEXTS.get("field.ruleName"),
+              ProcessNames.verbatim(NodeNames.printable(snapshot.ruleName()))));
     }
     var bug = snapshot.environment().bug();
     if (bug != InjectedBug.NONE) {

@@ -1,5 +1,6 @@
 package hearsay.ui.model;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.teach.lesson.grade.Score;
@@ -77,25 +78,28 @@ public final class Announcer {
 
   /// Announces lesson text and new events. Link and clock events are omitted if the lesson asks the
   /// student to find a fault, because they would reveal the answer.
-  void onFrame(List<JournalEntry> fresh, boolean isHunt, boolean isStatusHidden) {
+  void onFrame(
+      List<JournalEntry> fresh, boolean isHunt, boolean isStatusHidden, ProcessNames names) {
     if (fresh.isEmpty() && waiting.isEmpty()) {
       return;
     }
     var events =
-        SpokenEvents.of(
-            fresh.stream()
-                .map(JournalEntry::event)
-                .filter(
-                    event ->
-                        !isHunt
-                            || !(event instanceof JournalEvent.LinkEvent
-                                || event instanceof JournalEvent.ClockChanged))
-                .toList(),
-            MAX_EVENTS,
-            isStatusHidden);
+        names.draft(
+            () ->
+                SpokenEvents.of(
+                    fresh.stream()
+                        .map(JournalEntry::event)
+                        .filter(
+                            event ->
+                                !isHunt
+                                    || !(event instanceof JournalEvent.LinkEvent
+                                        || event instanceof JournalEvent.ClockChanged))
+                        .toList(),
+                    MAX_EVENTS,
+                    isStatusHidden));
     var lines = new ArrayList<>(waiting);
     waiting.clear();
-    lines.addAll(events);
+    events.forEach(event -> lines.add(names.in(event)));
     if (!lines.isEmpty()) {
       line.set(String.join(" ", lines.stream().map(Announcer::sentence).toList()));
     }

@@ -537,7 +537,7 @@ public final class LabViewModel implements AutoCloseable {
       operations.onEvent(entry.event());
       notices.onEvent(entry.event());
     }
-    announcer.onFrame(reading.fresh(), lessons.isHunt(), question.isStatusHidden());
+    announcer.onFrame(reading.fresh(), lessons.isHunt(), question.isStatusHidden(), now.names());
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
     }

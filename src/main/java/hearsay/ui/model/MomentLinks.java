@@ -1,6 +1,7 @@
 package hearsay.ui.model;
 
 import hearsay.base.platform.OperatingSystem;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.ShellWord;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
@@ -61,7 +62,9 @@ public record MomentLinks(
   /// must put the command line on the clipboard.
   public String copy(Path file, Moment moment) {
     var what = moment.at() + (moment.selection().isEmpty() ? "" : ", " + moment.selection());
-    captions.showText(TEXTS.phrase("moment.copied", String.valueOf(file.getFileName()), what));
+    captions.showText(
+        TEXTS.phrase(
+            "moment.copied", new ProcessNames.Verbatim(String.valueOf(file.getFileName())), what));
     return command(file.toAbsolutePath().normalize(), moment, OperatingSystem.WINDOWS.isCurrent());
   }
 

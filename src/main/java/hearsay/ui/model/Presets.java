@@ -1,5 +1,6 @@
 package hearsay.ui.model;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
@@ -166,7 +167,7 @@ public final class Presets {
     var isSame = choice.fileName().isEmpty() && current.nodes().equals(start.cluster());
     appearance.show(preset);
     panes.temporarily(() -> panes.load(preset.panes()));
-    captions.showText(TEXTS.phrase("preset.shown", name));
+    captions.showText(TEXTS.phrase("preset.shown", new ProcessNames.Verbatim(name)));
     if (lesson.isPresent()) {
       choice.askToEndRun(() -> lessons.start(lesson.get()));
     } else if (!isSame) {

@@ -56,7 +56,9 @@ final class EventFilterBar extends HBox {
         () ->
             selected.get().isEmpty()
                 ? TEXTS.get("node.selected")
-                : TEXTS.get("node.only", latest.get().displayName(selected.get())),
+                : TEXTS.get(
+                    "node.only",
+                    latest.get().names().name(latest.get().displayName(selected.get()))),
         selected);
     onlyNode.disableProperty().bind(selected.isEmpty().and(onlyNode.selectedProperty().not()));
     count.setId("eventCount");

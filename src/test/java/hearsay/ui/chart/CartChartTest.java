@@ -2,6 +2,7 @@ package hearsay.ui.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
@@ -26,6 +27,7 @@ class CartChartTest {
             false,
             "n1",
             Set.of(),
+            ProcessNames.NONE,
             Double.NaN,
             Double.NaN,
             false,

@@ -3,6 +3,7 @@ package hearsay.ui.chart;
 import static hearsay.base.text.Wording.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.analysis.TimeSeries;
@@ -30,6 +31,7 @@ class ValuesDrawingTest {
             true,
             "",
             gone,
+            ProcessNames.NONE,
             Double.NaN,
             Double.NaN,
             false,

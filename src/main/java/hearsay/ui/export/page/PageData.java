@@ -350,7 +350,7 @@ final class PageData {
       var card =
           cards
               .addObject()
-              .put("name", node)
+              .put("name", end.names().name(node))
               .put("colour", "node-" + Replicas.colour(end.displayName(node)));
       if (box != null) {
         card.putArray("box").add(box.x()).add(box.y()).add(box.width()).add(box.height());

@@ -56,7 +56,7 @@ final class PageStates {
         var isPlotted = isCounter && node.hasKnownValue() && !node.isDown() && !isGone;
         of(node.name())
             .add(millis)
-            .add(snapshot.displayName(node.name()))
+            .add(snapshot.names().name(snapshot.displayName(node.name())))
             .add(Description.value(node, NumberText::of))
             .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
             .add(row)
@@ -70,7 +70,7 @@ final class PageStates {
         seen.remove(gone);
         of(gone)
             .add(millis)
-            .add(snapshot.displayName(gone))
+            .add(snapshot.names().name(snapshot.displayName(gone)))
             .add("")
             .add("")
             .add(PageEntries.NO_ROW)

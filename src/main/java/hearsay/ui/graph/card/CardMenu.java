@@ -9,6 +9,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
+import hearsay.ui.control.MenuItems;
 import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.LastOperation;
@@ -125,6 +126,7 @@ public final class CardMenu {
             traceLast(snapshot, node),
             new SeparatorMenuItem(),
             lockable(Control.NODES, remove(node, menu)));
+    MenuItems.rename(menu.getItems(), snapshot.names());
     return menu;
   }
 
@@ -232,6 +234,7 @@ public final class CardMenu {
           confirm.update(
               held.isEmpty() ? TEXTS.get("menu.heard", node) : held,
               held.isEmpty() ? text : TEXTS.get("menu.remove.anyway"));
+          MenuItems.rename(confirm.getItems(), snapshots.getValue().names());
         });
     return confirm;
   }

@@ -12,13 +12,13 @@ import javafx.scene.layout.Region;
 final class CardMenuButton extends Button {
   private static final Texts TEXTS = Texts.of(CardMenuButton.class);
 
-  CardMenuButton(String node) {
+  CardMenuButton(String node, String title) {
     setId("card-menu-" + node);
     getStyleClass().setAll("card-menu");
     setGraphic(Styles.styled(new Region(), "menu-sign"));
     setFocusTraversable(false);
-    setAccessibleText(TEXTS.get("menu.open", node));
-    Tooltips.install(this, () -> TEXTS.get("menu.open", node));
+    setAccessibleText(TEXTS.get("menu.open", title));
+    Tooltips.install(this, () -> TEXTS.get("menu.open", title));
     setOnAction(
         _ -> {
           var at = localToScreen(0, getHeight());

@@ -60,8 +60,9 @@ final class CartFace implements CardFace {
 
   private List<String> details = List.of();
 
-  CartFace(OperationCommands operations, NodeCommands nodes, String node) {
-    tiles = Stream.of(Item.values()).map(item -> new ItemTile(operations, node, item)).toList();
+  CartFace(OperationCommands operations, NodeCommands nodes, String node, String title) {
+    tiles =
+        Stream.of(Item.values()).map(item -> new ItemTile(operations, node, title, item)).toList();
     port = new PortLabel(node);
     basis = new BasisRows(node);
     printed = new StateRow(node);
@@ -79,7 +80,7 @@ final class CartFace implements CardFace {
     Tooltips.install(
         basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
 
-    header.getChildren().addAll(name, state, port, clock, new CardMenuButton(node));
+    header.getChildren().addAll(name, state, port, clock, new CardMenuButton(node, title));
     for (var row : List.of(header, down)) {
       row.setAlignment(Pos.CENTER_LEFT);
       row.setManaged(false);

@@ -54,14 +54,14 @@ final class FullFace implements CardFace {
   private final Button read = new Button(REQUESTS.get("read"));
   private final NodeCommands nodes;
 
-  FullFace(OperationCommands operations, NodeCommands nodes, String node) {
+  FullFace(OperationCommands operations, NodeCommands nodes, String node, String title) {
     this.nodes = nodes;
     port = new PortLabel(node);
-    menu = new CardMenuButton(node);
+    menu = new CardMenuButton(node, title);
     entries = new StateRow(node);
     value = new ValueLabel(node);
-    minus = new OperationButton(operations, node, new Operation.Decrement(1));
-    plus = new OperationButton(operations, node, new Operation.Increment(1));
+    minus = new OperationButton(operations, node, title, new Operation.Decrement(1));
+    plus = new OperationButton(operations, node, title, new Operation.Increment(1));
     name.setMinWidth(Region.USE_PREF_SIZE);
     name.setId("name-" + node);
     Tooltips.install(version, () -> TEXTS.get("version.tip"));
@@ -75,7 +75,7 @@ final class FullFace implements CardFace {
     read.setId("read-" + node);
     read.setMinWidth(Region.USE_PREF_SIZE);
     read.setFocusTraversable(false); // the card's menu has the same action
-    read.setAccessibleText(REQUESTS.get("read.node", node));
+    read.setAccessibleText(REQUESTS.get("read.node", title));
     read.setOnAction(any -> nodes.read(node));
     header.setAlignment(Pos.CENTER_LEFT);
     body.setAlignment(Pos.CENTER);

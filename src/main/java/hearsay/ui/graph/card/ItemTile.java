@@ -33,17 +33,17 @@ final class ItemTile extends Pane {
 
   private record Look(CartContent.Slot slot, double width, double height, double em) {}
 
-  private final String node;
+  private final String title;
   private final OperationButton add;
   private final OperationButton remove;
   private final ReusedChildren<ItemPicture> pictures;
   private final ReusedChildren<FittedText> lines = new ReusedChildren<>(FittedText::new);
   private @Nullable Look shown;
 
-  ItemTile(OperationCommands operations, String node, Item item) {
-    this.node = node;
-    add = new OperationButton(operations, node, new Operation.Add(item));
-    remove = new OperationButton(operations, node, new Operation.Remove(item));
+  ItemTile(OperationCommands operations, String node, String title, Item item) {
+    this.title = title;
+    add = new OperationButton(operations, node, title, new Operation.Add(item));
+    remove = new OperationButton(operations, node, title, new Operation.Remove(item));
     pictures = new ReusedChildren<>(() -> new ItemPicture(item));
     setId("item-" + item.keyword() + "-" + node);
     getStyleClass().add("item");
@@ -73,7 +73,7 @@ final class ItemTile extends Pane {
     pseudoClassStateChanged(MISSING, missing != null);
     StateCell.colour(this, missing == null ? -1 : missing.colour());
     var name = CartNames.item(slot.item());
-    add.setAccessibleText(CART.get(slot.isInCart() ? "add.again" : "add", name, node));
+    add.setAccessibleText(CART.get(slot.isInCart() ? "add.again" : "add", name, title));
     var inset = Math.ceil(INSET * em);
     var isStacked = box.height() >= MIN_STACKED_HEIGHT * em;
     var size =

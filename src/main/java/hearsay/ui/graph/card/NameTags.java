@@ -73,7 +73,8 @@ public final class NameTags extends Pane {
     if (!area.contains(disc.center())) {
       return;
     }
-    var label = new Label(snapshots.getValue().displayName(node));
+    var now = snapshots.getValue();
+    var label = new Label(now.names().name(now.displayName(node)));
     label.setId("tag-" + node);
     label.getStyleClass().setAll("words", "name-tag");
     getChildren().add(label);

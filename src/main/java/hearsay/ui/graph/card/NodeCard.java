@@ -125,10 +125,11 @@ public final class NodeCard extends Region {
         shown != null && (shown.content().cart() == null) != (next.content().cart() == null);
     if (!isSameLanguage
         || isOtherType
+        || (shown != null && !shown.title().equals(next.title()))
         || current == null
         || metrics == null
         || metrics.size() != size.size()) {
-      current = faceOf(size.size(), next.content().cart() != null);
+      current = faceOf(size.size(), next.title(), next.content().cart() != null);
       replaceFace(current);
     }
     if (!size.equals(metrics)) {
@@ -157,15 +158,19 @@ public final class NodeCard extends Region {
         : super.queryAccessibleAttribute(attribute, parameters);
   }
 
-  private CardFace faceOf(CardSize size, boolean isCart) {
+  private CardFace faceOf(CardSize size, String title, boolean isCart) {
     if (name.equals(CollapsedNodes.NAME)) {
       return new CollapsedFace();
     }
     return switch (size) {
       case FULL ->
-          isCart ? new CartFace(operations, nodes, name) : new FullFace(operations, nodes, name);
+          isCart
+              ? new CartFace(operations, nodes, name, title)
+              : new FullFace(operations, nodes, name, title);
       case SMALL ->
-          isCart ? new CartFace(operations, nodes, name) : new SmallFace(operations, nodes, name);
+          isCart
+              ? new CartFace(operations, nodes, name, title)
+              : new SmallFace(operations, nodes, name, title);
       case DOT -> new DiscFace(name, open);
     };
   }

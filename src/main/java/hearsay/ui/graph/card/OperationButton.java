@@ -34,11 +34,11 @@ final class OperationButton extends Button {
 
   private record Labels(String id, boolean isPlus, String name, Supplier<String> tip) {}
 
-  OperationButton(OperationCommands operations, String node, Operation operation) {
+  OperationButton(OperationCommands operations, String node, String title, Operation operation) {
     this.operations = operations;
     this.node = node;
     this.operation = operation;
-    var labels = labels(operation, node);
+    var labels = labels(operation, title);
     var sign = new Region();
     sign.getStyleClass().addAll("sign", labels.isPlus() ? "plus-sign" : "minus-sign");
     var picture = new StackPane(sign, ring);

@@ -41,13 +41,13 @@ final class SmallFace implements CardFace {
   private final OperationButton plus;
   private final OperationButton minus;
 
-  SmallFace(OperationCommands operations, NodeCommands nodes, String node) {
+  SmallFace(OperationCommands operations, NodeCommands nodes, String node, String title) {
     name.setMinWidth(Region.USE_PREF_SIZE);
     entries = new StateRow(node);
     value = new ValueLabel(node);
-    plus = new OperationButton(operations, node, new Operation.Increment(1));
+    plus = new OperationButton(operations, node, title, new Operation.Increment(1));
     // The − follows the +: directly before the value, it would look like a minus sign.
-    minus = new OperationButton(operations, node, new Operation.Decrement(1));
+    minus = new OperationButton(operations, node, title, new Operation.Decrement(1));
     buttons.setAlignment(Pos.CENTER);
     buttons.getChildren().addAll(plus, minus);
     value.setMinWidth(Region.USE_PREF_SIZE);
@@ -58,10 +58,12 @@ final class SmallFace implements CardFace {
     restart.getStyleClass().setAll("small-restart");
     restart.setId("restart-" + node);
     restart.setOnAction(any -> nodes.restart(node));
-    LocalizedBindings.bind(restart.accessibleTextProperty(), () -> TEXTS.get("menu.restart", node));
-    Tooltips.install(restart, () -> TEXTS.get("menu.restart", node));
+    LocalizedBindings.bind(
+        restart.accessibleTextProperty(), () -> TEXTS.get("menu.restart", title));
+    Tooltips.install(restart, () -> TEXTS.get("menu.restart", title));
     var header =
-        Styles.styled(new HBox(name, value, buttons, restart, new CardMenuButton(node)), "header");
+        Styles.styled(
+            new HBox(name, value, buttons, restart, new CardMenuButton(node, title)), "header");
     header.setAlignment(Pos.CENTER);
     var foot = new HBox(version, entries);
     foot.setAlignment(Pos.CENTER_LEFT);

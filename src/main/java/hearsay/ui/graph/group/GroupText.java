@@ -47,7 +47,7 @@ public final class GroupText {
   static String describe(ClusterSnapshot snapshot, Group group) {
     var reunion = snapshot.partitionMerge();
     if (reunion != null && addsUp(snapshot) && snapshot.groups().size() == 1) {
-      return contribution(reunion.contributedBy(group));
+      return snapshot.names().in(contribution(reunion.contributedBy(group)));
     }
     return values(snapshot, group) + oneWay(snapshot.groups(), group);
   }

@@ -87,6 +87,7 @@ public final class Legend extends Pane {
                         symbol == Symbol.VERSION && type != null
                             ? rowItems(sample)
                             : Stream.empty()))
+            .map(it -> new Item(it.name(), it.style(), cluster.names().in(it.sample())))
             .toList();
     if (!items.equals(shown) || !language.equals(Language.current())) {
       shown = items;

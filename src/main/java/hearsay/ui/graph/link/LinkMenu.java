@@ -10,6 +10,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Page.Control;
+import hearsay.ui.control.MenuItems;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.selection.Selection;
@@ -73,6 +74,7 @@ public final class LinkMenu {
       items.add(edit);
     }
     items.add(item(TEXTS.get("link.inspect", pair), () -> selection.inspect(direction)));
+    MenuItems.rename(items, snapshots.getValue().names());
     return items;
   }
 

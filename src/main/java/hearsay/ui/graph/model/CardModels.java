@@ -129,7 +129,7 @@ public final class CardModels {
               slices,
               contents.behindText(node),
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
-              line.text(),
+              text(line, snapshot),
               line.kind(),
               timeLeft(uiState.badges().get(node.name()), line, snapshot, clusterNanos),
               recoveryText(snapshot, node),
@@ -146,6 +146,12 @@ public final class CardModels {
     return models;
   }
 
+  /// A custom rule refuses an update in its own words, which stay as they are.
+  private static String text(CardLine line, ClusterSnapshot snapshot) {
+    boolean isQuoted = snapshot.rule().isCustom() && line.kind() == CardModel.LineKind.REFUSAL;
+    return isQuoted ? line.text() : snapshot.names().in(line.text());
+  }
+
   private static int port(NodeSnapshot node) {
     var address = node.address();
     return address != null && node.isRunning() ? address.port() : 0;
@@ -160,13 +166,11 @@ public final class CardModels {
   private static String recoveryText(ClusterSnapshot snapshot, NodeSnapshot node) {
     return snapshot.isGone(node)
         ? TEXTS.get("gone.why")
-        : RecoveryText.of(node, snapshot.environment());
+        : snapshot.names().in(RecoveryText.of(node, snapshot.environment()));
   }
 
-  /// A story's name for a process keeps the node's own beside it, which the message bar uses.
   private static String title(ClusterSnapshot snapshot, String node) {
-    var process = snapshot.names().name(node);
-    return process.equals(node) ? snapshot.displayName(node) : process + " (" + node + ")";
+    return snapshot.names().name(snapshot.displayName(node));
   }
 
   /// Returns the index of each node's side; empty if there is no partition.

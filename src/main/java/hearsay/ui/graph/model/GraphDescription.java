@@ -40,7 +40,7 @@ public final class GraphDescription {
                             (now.rule().type().isCounter() ? TEXTS : CART)
                                 .get(
                                     "heard.says",
-                                    now.displayName(node.name()),
+                                    now.names().name(now.displayName(node.name())),
                                     Description.value(node, Object::toString)),
                             links(now, node.name()))
                         .filter(part -> !part.isEmpty())
@@ -77,6 +77,6 @@ public final class GraphDescription {
             .toList();
     return others.isEmpty()
         ? ""
-        : TEXTS.get(key, NodeNames.namesOrCount(others, TEXTS.get("heard.nodes")));
+        : TEXTS.get(key, now.names().in(NodeNames.namesOrCount(others, TEXTS.get("heard.nodes"))));
   }
 }

@@ -94,7 +94,8 @@ public record Highlights(
       }
     }
     links.sort(Comparator.comparing((LinkHighlight lit) -> lit.link().toString()));
-    return new Highlights(cards, links, null, TEXTS.get("light.trace", rumour.text()), hops);
+    return new Highlights(
+        cards, links, null, TEXTS.get("light.trace", snapshot.names().in(rumour.text())), hops);
   }
 
   private static String hopText(int hop) {

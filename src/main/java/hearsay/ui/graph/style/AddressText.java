@@ -22,6 +22,7 @@ public final class AddressText {
     var colon = name.lastIndexOf(':');
     var port = colon < 0 ? number(name, characters / 2) : name.substring(colon);
     var head = Math.max(0, characters - port.length() - ELLIPSIS.length());
+    head -= head > 0 && Character.isLowSurrogate(name.charAt(head)) ? 1 : 0;
     return head == 0 && !port.isEmpty() ? port : name.substring(0, head) + ELLIPSIS + port;
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /// @param behind the later messages that share this one's place, because the link is full
 record Chip(
     InFlightMessage message,
+    ProcessNames names,
     MessageContent content,
     MessageContent shown,
     Segment link,
@@ -43,13 +45,13 @@ record Chip(
   }
 
   Chip showing(MessageContent part, double fontSize) {
-    return new Chip(message, content, part, link, fontSize, center, behind);
+    return new Chip(message, names, content, part, link, fontSize, center, behind);
   }
 
   /// Returns this chip with another one behind it.
   Chip before(Chip later) {
     var all = Stream.concat(behind.stream(), Stream.of(later)).toList();
-    return new Chip(message, content, shown, link, em, center, all);
+    return new Chip(message, names, content, shown, link, em, center, all);
   }
 
   Box box() {
@@ -81,7 +83,8 @@ record Chip(
   }
 
   String description() {
-    var text = TEXTS.get("described", id().name(), message.link().from(), message.link().to());
+    var text =
+        names.in(TEXTS.get("described", id().name(), message.link().from(), message.link().to()));
     return content.cells().isEmpty() ? text : text + ": " + contentText();
   }
 }

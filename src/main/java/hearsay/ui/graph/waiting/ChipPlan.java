@@ -87,7 +87,15 @@ final class ChipPlan {
             ? MessageContent.NONE
             : MessageContent.of(message.message(), replicas, Replicas.MAX_ROW_ENTRIES);
     var link = room.segment(message.link()).orElseThrow();
-    return new Chip(message, content, MessageContent.NONE, link, room.em(), center, List.of());
+    return new Chip(
+        message,
+        replicas.names(),
+        content,
+        MessageContent.NONE,
+        link,
+        room.em(),
+        center,
+        List.of());
   }
 
   private static Chip largest(Chip compact, List<Chip> others, Replicas replicas, Room room) {

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector.content;
 
+import hearsay.base.text.ProcessNames;
 import java.util.List;
 
 /// The inspector's complete content. It is an immutable value, so the pane can compare it with the
@@ -21,6 +22,22 @@ public record Inspection(
 
   public static final Inspection NONE =
       new Inspection("", "", "", Tone.PLAIN, List.of(), List.of());
+
+  /// Puts a story's names into every text but those of an encoded message.
+  public Inspection with(ProcessNames names) {
+    if (names.isEmpty()) {
+      return this;
+    }
+    return new Inspection(
+        names.in(title),
+        names.in(subtitle),
+        names.in(state),
+        tone,
+        sections.stream().map(it -> it.with(names)).toList(),
+        actions.stream()
+            .map(it -> new Action(names.in(it.label()), it.command(), it.isEnabled()))
+            .toList());
+  }
 
   /// Returns content that only explains why the selection has no details.
   public static Inspection notice(String title, String subtitle, String text) {

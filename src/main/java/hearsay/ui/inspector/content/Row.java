@@ -1,5 +1,6 @@
 package hearsay.ui.inspector.content;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.ui.model.selection.Selection;
 import java.util.List;
@@ -36,6 +37,18 @@ public sealed interface Row {
     CHANGED,
     /// The row shows a counter entry that is missing updates.
     BEHIND
+  }
+
+  default Row with(ProcessNames names) {
+    return switch (this) {
+      case Text(var text, var tone) -> new Text(names.in(text), tone);
+      case Cells(var cells, var highlight, var target) ->
+          new Cells(
+              cells.stream().map(it -> new Cell(names.in(it.text()), it.style())).toList(),
+              highlight,
+              target);
+      case Field _, Bytes _ -> this;
+    };
   }
 
   static Row text(String text) {

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector.content;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +28,13 @@ public record Section(String title, String copy, List<SectionColumn> columns, Li
     return of(title, SectionColumn.FACTS, List.of(rows));
   }
 
+  Section with(ProcessNames names) {
+    return new Section(
+        names.in(title), copy, columns, rows.stream().map(it -> it.with(names)).toList());
+  }
+
   private static List<Row> bounded(List<Row> rows) {
-    if (rows.size() <= MAX_ROWS) {
+    if (rows.size() <= MAX_ROWS + 1) { // the extra row may already state what was omitted
       return List.copyOf(rows);
     }
     var some = new ArrayList<>(rows.subList(0, MAX_ROWS));

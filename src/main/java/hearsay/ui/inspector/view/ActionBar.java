@@ -56,7 +56,7 @@ final class ActionBar extends TilePane {
       menu.getItems().add(item(TEXTS.get("do.compare.none"), ""));
     }
     others.stream()
-        .map(other -> item(TEXTS.get("do.compare.with", other), other))
+        .map(other -> item(TEXTS.get("do.compare.with", viewModel.names().name(other)), other))
         .forEach(menu.getItems()::add);
     return menu;
   }

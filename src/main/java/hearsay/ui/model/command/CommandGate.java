@@ -165,7 +165,7 @@ public final class CommandGate {
   public <T> void act(
       String words, RunningCluster.Action<T> action, Consumer<T> done, Consumer<String> failed) {
     if (enter()) {
-      running.act(words, action, done, failed);
+      running.act(latest().names().in(words), action, done, failed);
     }
   }
 

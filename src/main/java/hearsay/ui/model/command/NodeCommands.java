@@ -80,7 +80,7 @@ public final class NodeCommands {
             reason ->
                 notices.add(
                     new Notice(
-                        TEXTS.phrase("restart.failed", node, reason),
+                        TEXTS.phrase("restart.failed", gate.latest().names().name(node), reason),
                         TEXTS.phrase("again"),
                         () -> restart(node))));
   }
@@ -105,7 +105,7 @@ public final class NodeCommands {
     } else if (gate.requiring(Control.NODES).isOpen()) {
       gate.confirmation()
           .ask(
-              () -> TEXTS.get("held.alone", loss.get().text(), node),
+              () -> gate.latest().names().in(TEXTS.get("held.alone", loss.get().text(), node)),
               () -> TEXTS.get("remove.yes"),
               () -> remove(node));
     }

@@ -186,7 +186,10 @@ public final class OperationCommands {
   public void onEvent(JournalEvent event) {
     trackRefusals(event);
     if (event instanceof JournalEvent.OperationsRefused) {
-      captions.showText(EventText.line(event)); // the reason does not fit on a small card
+      captions.showText(
+          gate.latest()
+              .names()
+              .draft(() -> EventText.line(event))); // the reason does not fit on a small card
     }
   }
 

@@ -76,7 +76,8 @@ public final class PartitionOffers {
         .map(
             node ->
                 new PartitionOffer(
-                    snapshot.get().displayName(node), Partitions.isolate(node, links())))
+                    snapshot.get().names().name(snapshot.get().displayName(node)),
+                    Partitions.isolate(node, links())))
         .toList();
   }
 

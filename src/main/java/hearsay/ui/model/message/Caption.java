@@ -1,6 +1,7 @@
 package hearsay.ui.model.message;
 
 import hearsay.base.text.Phrase;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import java.nio.file.Path;
@@ -43,7 +44,8 @@ public record Caption(Object content, Action action) {
   }
 
   public String text() {
-    return content.toString();
+    boolean quotesUser = action instanceof ShowFile || action instanceof RestoreBookmark;
+    return quotesUser ? ProcessNames.verbatim(content.toString()) : content.toString();
   }
 
   public boolean isShown() {

@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static hearsay.ui.model.narration.StatusFollower.setIfChanged;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Topic;
@@ -41,6 +42,10 @@ public final class VerdictViewModel {
   /// The headline, with the line under it as the detail.
   public ReadOnlyObjectProperty<VerdictText> verdictProperty() {
     return verdict.getReadOnlyProperty();
+  }
+
+  public ProcessNames names() {
+    return shown.names();
   }
 
   public ReadOnlyObjectProperty<Topic> lineTopicProperty() {

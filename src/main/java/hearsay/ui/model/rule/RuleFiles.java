@@ -1,6 +1,7 @@
 package hearsay.ui.model.rule;
 
 import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault;
 import hearsay.journal.event.Topology;
@@ -129,7 +130,7 @@ public final class RuleFiles implements AutoCloseable {
     cancelLoading();
     choice.dismissConfirmation();
     notices.withdrawRefusal();
-    captions.showText(TEXTS.phrase("loading", source.name()));
+    captions.showText(TEXTS.phrase("loading", new ProcessNames.Verbatim(source.name())));
     try (var thread = new SerialExecutor("hearsay-rule-load")) {
       loading = new Loading(source, thread.submit(() -> LoadedRule.load(source)), then);
     }
@@ -156,7 +157,7 @@ public final class RuleFiles implements AutoCloseable {
   private void startStory(LoadedRule loaded, FileVersion checked, ModelStory story) {
     if (!loaded.version().hasSameContent(checked)) {
       loaded.closeAsync();
-      captions.showText(TEXTS.phrase("changed", loaded.source().name()));
+      captions.showText(TEXTS.phrase("changed", new ProcessNames.Verbatim(loaded.source().name())));
       return;
     }
     int nodes = Math.max(MIN_STORY_NODES, story.nodes());

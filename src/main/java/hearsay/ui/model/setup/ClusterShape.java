@@ -178,7 +178,7 @@ public final class ClusterShape {
               () ->
                   TEXTS.get(
                       "nodes.losing",
-                      NodeNames.namesOrCount(leaving, TEXTS.get("nodes")),
+                      gate.latest().names().in(NodeNames.namesOrCount(leaving, TEXTS.get("nodes"))),
                       held.get().text()),
               () -> TEXTS.get("nodes.losing.yes"),
               change);

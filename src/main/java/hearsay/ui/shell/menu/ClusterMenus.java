@@ -2,6 +2,7 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.engine.crdt.DeliveryOrder;
@@ -93,7 +94,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
                     node.clockOffsetMillis(),
                     CartText::clockName,
                     offset -> lab.nodes().setClockOffset(node.name(), offset)))
-        .withText(() -> NodeNames.printable(node.name()));
+        .withText(() -> names().in(NodeNames.printable(node.name())));
   }
 
   /// The rule of the displayed cluster.
@@ -213,7 +214,13 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   Stream<Action> nodeActions(Predicate<NodeSnapshot> filter, Consumer<String> handler) {
     return sortedNodes(filter)
         .map(NodeSnapshot::name)
-        .map(node -> Action.named(NodeNames.printable(node), () -> handler.accept(node)));
+        .map(
+            node ->
+                Action.named(names().in(NodeNames.printable(node)), () -> handler.accept(node)));
+  }
+
+  ProcessNames names() {
+    return lab.snapshotProperty().get().names();
   }
 
   private Stream<NodeSnapshot> sortedNodes(Predicate<NodeSnapshot> filter) {

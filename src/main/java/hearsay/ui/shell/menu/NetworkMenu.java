@@ -170,11 +170,14 @@ record NetworkMenu(
             .map(
                 link ->
                     Action.named(
-                        isDirected
-                            ? NodeNames.printable(link.from())
-                                + " → "
-                                + NodeNames.printable(link.to())
-                            : NodeNames.undirected(link),
+                        cluster
+                            .names()
+                            .in(
+                                isDirected
+                                    ? NodeNames.printable(link.from())
+                                        + " → "
+                                        + NodeNames.printable(link.to())
+                                    : NodeNames.undirected(link)),
                         () -> handler.accept(link)))
             .collect(Collectors.toCollection(ArrayList::new));
     if (actions.size() > MAX_LINKS) {

@@ -98,8 +98,8 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
         };
   }
 
-  private static Action withDigit(Action action, Mode mode, boolean hasShift) {
-    var node = action.text().get();
+  private Action withDigit(Action action, Mode mode, boolean hasShift) {
+    var node = cluster.names().node(action.text().get()).orElseGet(action.text());
     return node.matches("n[1-9]")
         ? action.withKeys(
             mode.keys().apply(KeyCode.getKeyCode(node.substring(1))).withShift(hasShift))

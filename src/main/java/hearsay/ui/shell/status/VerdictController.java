@@ -1,6 +1,7 @@
 package hearsay.ui.shell.status;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
@@ -99,6 +100,7 @@ public final class VerdictController {
             viewModel.timeline().liveProperty(),
             viewModel.captions().currentProperty(),
             viewModel.verdict().lineTopicProperty(),
+            viewModel.snapshotProperty().map(ClusterSnapshot::names),
             viewModel.verdict().restartProperty(),
             viewModel.verdict().comparedProperty(),
             viewModel.hints().dueProperty(),
@@ -211,18 +213,19 @@ public final class VerdictController {
   }
 
   private void showLine() {
+    var names = viewModel.snapshotProperty().get().names();
     var occupant = occupant();
     var notice = notice().filter(_ -> occupant == Topic.NOTICE);
     captionText.setText(
         notice
             .map(it -> it.hasAction() ? it.text() : it.text() + "\n" + it.remedy())
-            .orElseGet(caption()::text));
+            .orElseGet(() -> names.in(caption()::text)));
     captionText.pseudoClassStateChanged(TROUBLE, notice.filter(it -> !it.isInfo()).isPresent());
     captionText.pseudoClassStateChanged(NOTICE, notice.isPresent());
-    var action = new Caption("", action(occupant)).actionText();
+    var action = names.in(new Caption("", action(occupant)).actionText());
     captionAction.setText(notice.filter(Notice::hasAction).map(Notice::remedy).orElse(action));
     dismiss.setText(TEXTS.get("dismiss", Math.max(0, viewModel.notices().shown().size() - 1)));
-    firstHint.setText(occupant == statusTopic() ? hintText() : "");
+    firstHint.setText(occupant == statusTopic() ? names.in(hintText()) : "");
     Visibility.set(firstHint, !firstHint.getText().isEmpty());
     // The hint stays at the right edge while the line changes.
     detail.setMaxWidth(firstHint.isVisible() ? Double.MAX_VALUE : Region.USE_COMPUTED_SIZE);

@@ -71,7 +71,7 @@ public final class WhyController {
     var verdict = judgement.verdictProperty();
     LocalizedBindings.bind(
         heal.textProperty(),
-        () -> TEXTS.get("heal", NodeNames.links(verdict.get().heal())),
+        () -> TEXTS.get("heal", judgement.names().in(NodeNames.links(verdict.get().heal()))),
         verdict);
     LocalizedBindings.bind(closeWhy.textProperty(), () -> TEXTS.get("close"));
     var obstacle = gate.obstacleProperty();

@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration.custom;
 
 import hearsay.base.text.Detail;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.NodeNames;
@@ -83,7 +84,8 @@ public sealed interface CustomClaim extends Claim {
       }
       case AllRight(var nodes, var value) ->
           texts.get(value instanceof RuleValue.Count ? "right.counter" : "right.cart", nodes);
-      case Replicated(var ruleName) -> texts.get("runs", NodeNames.printable(ruleName));
+      case Replicated(var ruleName) ->
+          texts.get("runs", ProcessNames.verbatim(NodeNames.printable(ruleName)));
     };
   }
 

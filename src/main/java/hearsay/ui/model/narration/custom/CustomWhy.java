@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration.custom;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
@@ -33,7 +34,12 @@ public final class CustomWhy {
     for (var defect : audit.defects()) {
       switch (defect) {
         case CustomClaim.Fault(var nodes, var reason) ->
-            lines.add(RULE.get("why.fault", Mentions.text(nodes), nodes.size(), reason.text()));
+            lines.add(
+                RULE.get(
+                    "why.fault",
+                    Mentions.text(nodes),
+                    nodes.size(),
+                    ProcessNames.verbatim(reason.text())));
         case CustomClaim.AllWrong _, CustomClaim.SomeWrong _ -> {
           if (!lines.isEmpty()) { // a fault has taken the headline
             lines.add(defect.text() + ".");
@@ -65,7 +71,7 @@ public final class CustomWhy {
               Texts.of(CustomWhy.class, "cart")
                   .get("why.expected", CartNames.items(ExpectedCart.ofAll(now)));
         });
-    lines.add(RULE.get("why.method", NodeNames.printable(now.ruleName())));
+    lines.add(RULE.get("why.method", ProcessNames.verbatim(NodeNames.printable(now.ruleName()))));
     return lines;
   }
 
@@ -74,7 +80,7 @@ public final class CustomWhy {
     if (text.codePointCount(0, text.length()) > MAX_STATE_CHARACTERS) {
       text = text.substring(0, text.offsetByCodePoints(0, MAX_STATE_CHARACTERS)) + "…";
     }
-    return RULE.get("why.state", node, text);
+    return RULE.get("why.state", node, ProcessNames.verbatim(text));
   }
 
   private static String printed(ReplicaState state) {

@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration.custom;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -117,7 +118,7 @@ final class RuleAudit {
   /// one.
   List<String> evidence(Defect defect) {
     return switch (defect) {
-      case CustomClaim.Fault(_, var reason) -> List.of(reason.text());
+      case CustomClaim.Fault(_, var reason) -> List.of(ProcessNames.verbatim(reason.text()));
       case CustomClaim.AllWrong _, CustomClaim.SomeWrong _ -> derivation(first(Reading::isWrong));
       case CustomClaim.Diverged(_, var oneShows, _, var otherShows)
           when oneShows.equals(otherShows) ->
