@@ -21,7 +21,7 @@ final class NameList {
 
   /// A list such as "New York, Paris" or "Ann and Bob", which has more words than names.
   private static final Pattern PROSE =
-      Pattern.compile("(?=.*,).*[^\\h,]\\h++[^,].*|.*\\h(?:and|und|ve)\\h++\\H+");
+      Pattern.compile("(?=.*,).*[\\p{L}\\p{M}]{2}\\h++[^,].*|.*\\h(?:and|und|ve)\\h++\\H+");
 
   /// The longest name, in which a letter's accents and vowel signs do not count.
   private static final Pattern SHORT =

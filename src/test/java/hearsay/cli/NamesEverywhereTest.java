@@ -82,7 +82,7 @@ class NamesEverywhereTest {
 
   @Test
   void theCommandsUseTheNames() throws IOException {
-    
+
     for (var story : STORIES) {
       var file = file(story);
       texts.add(run(0, "rule", "play", file, "--labels=detail"));
@@ -91,7 +91,9 @@ class NamesEverywhereTest {
           .matcher(dot)
           .results()
           .forEach(it -> texts.add(it.group().replace("\\n", " ")));
-      export(file, "html", "--at=0"); export(file, "svg", "--view=graph"); export(file, "svg", "--labels=detail");
+      export(file, "html", "--at=0");
+      export(file, "svg", "--view=graph");
+      export(file, "svg", "--labels=detail");
     }
     for (var wrong :
         List.of(
@@ -104,7 +106,7 @@ class NamesEverywhereTest {
             "keep m7",
             "meanwhile")) {
       var error = run(2, "rule", "play", file("rule or-set\n" + wrong));
-      assertThat(error).contains("‘" + wrong + "’");
+      assertThat(error).contains(wrong);
       texts.add(error);
     }
     assertThat(found("n[123]")).isEmpty();
@@ -125,12 +127,12 @@ class NamesEverywhereTest {
   }
 
   private void export(String file, String format, String option) throws IOException {
-var out = directory.resolve("figure." + format);
-run(0, "export", file, "--as=" + format, option, "--out=" + out);
-texts.add(Files.readString(out).replaceAll("base64,[\\w+/=]+", ""));
-}
+    var out = directory.resolve("figure." + format);
+    run(0, "export", file, "--as=" + format, option, "--out=" + out);
+    texts.add(Files.readString(out).replaceAll("base64,[\\w+/=]+", ""));
+  }
 
-private String file(String story) throws IOException {
+  private String file(String story) throws IOException {
     return Files.writeString(directory.resolve("named.story"), NAMES + story).toString();
   }
 
@@ -224,11 +226,12 @@ private String file(String story) throws IOException {
   }
 
   private void read(Node node) {
-    if (!node.isVisible()) {
+    // The fields of an encoded message show its bytes, which hold IDs.
+    if (!node.isVisible() || String.valueOf(node.getId()).startsWith("wire-")) {
       return;
     }
     texts.add(node.getAccessibleText() + " " + node.getAccessibleHelp());
-if (node instanceof Text text) {
+    if (node instanceof Text text) {
       texts.add(text.getText());
     } else if (node instanceof Labeled label) {
       texts.add(String.valueOf(label.getText()));

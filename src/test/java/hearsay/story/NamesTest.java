@@ -68,6 +68,7 @@ class NamesTest {
         "n1=e n1=e' n1=e’’ | n1=e n1=e′ n1=e′′",
         "n1=a n1=A n1=add n1=restart | n1=a n1=A n1=add n1=restart",
         "names P Q R S; clock S 30 s fast; P<->s | clock n4 30 s fast n1>n4 n4>n1",
+        "names P, Q R; R+1#2 | n3+1",
         "names P Q; P=Q n2=P; crash Q | n1=Q n2=P crash n2",
         "n1=a; start over; n1=a | n1=a start over n1=a"
       })

@@ -69,10 +69,18 @@ final class ClockTable {
   /// Returns a heading and its cells with equal widths, or nothing if all the cells are empty.
   private List<String> column(String key, Function<Row, String> text) {
     var cells = Stream.concat(Stream.of(HEADINGS.get(key)), rows.stream().map(text)).toList();
-    var format = "%-" + cells.stream().mapToInt(String::length).max().orElseThrow() + "s";
+    int widest = cells.stream().mapToInt(ClockTable::width).max().orElseThrow();
     return cells.stream().skip(1).allMatch(String::isEmpty)
         ? List.of()
-        : cells.stream().map(format::formatted).toList();
+        : cells.stream().map(it -> it + " ".repeat(widest - width(it))).toList();
+  }
+
+  /// Counts the columns of a terminal, where an accent has none and an East Asian letter has two.
+  private static int width(String text) {
+    var spaced =
+        text.replaceAll("[\\p{Mn}\\p{Cf}]", "")
+            .replaceAll("[\\p{IsHan}\\p{InHiragana}\\p{InKatakana}\\p{IsHangul}]", "  ");
+    return spaced.codePointCount(0, spaced.length());
   }
 
   private String step(Row row) {

@@ -285,7 +285,7 @@ public final class SpaceTimeView extends StackPane {
     /// Describes a diagram element. Returns an empty string if its journal entry no longer exists.
     static String text(Timeline timeline, DiagramHits.Hit hit) {
       if (hit.selection() instanceof Selection.Node(var name)) {
-        return name;
+        return timeline.journal().latest().names().name(name);
       }
       var entry = timeline.journal().find(hit.position()).orElse(null);
       if (entry == null) {

@@ -36,6 +36,7 @@ final class CartFace implements CardFace {
   private static final String SHEET = "/hearsay/assets/styles/cart.css";
 
   private static final int NAME_CHARACTERS = 8;
+  private static final int ROOMY_NAME_CHARACTERS = 12;
 
   /// The margin, the gap and the heights of the header and the foot, in em.
   private record Spacing(double margin, double gap, double header, double foot) {
@@ -102,7 +103,12 @@ final class CartFace implements CardFace {
     var content = model.content();
     var cart = requireNonNull(content.cart());
     details = content.sentences();
-    name.setText(model.shortTitle(NAME_CHARACTERS));
+    var hasRoom =
+        metrics.size() == CardSize.FULL
+            && cart.time().isEmpty()
+            && cart.clock().isEmpty()
+            && !model.isDown();
+    name.setText(model.shortTitle(hasRoom ? ROOMY_NAME_CHARACTERS : NAME_CHARACTERS));
     port.show(metrics.size() == CardSize.FULL ? model.port() : 0);
     state.setText(model.statusText());
     clock.setText(cart.time().isEmpty() ? cart.clock() : cart.time());

@@ -8,6 +8,7 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
+import hearsay.ui.graph.model.CardTitles;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
@@ -130,7 +131,9 @@ final class FullFace implements CardFace {
   public void show(CardModel model, CardMetrics metrics) {
     arrange(model.lifecycle());
     // Only the names of external nodes are set in the smaller font.
-    name.setText(model.shortTitle(maxNameLength(metrics) - (model.isExternal() ? 0 : 1)));
+    var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
+    var forStatus = model.isDown() ? model.statusText().length() - 1 : 0;
+    name.setText(model.shortTitle(Math.max(CardTitles.MIN_WIDTH, room - forStatus)));
     state.setText(model.statusText());
     // A long value takes priority, since the dashed border also marks the node as external.
     Visibility.set(state, !model.isExternal() || model.value().length() < 2);

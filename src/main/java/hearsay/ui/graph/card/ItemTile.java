@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
@@ -30,6 +31,8 @@ final class ItemTile extends Pane {
   private static final double MIN_STACKED_HEIGHT = 2;
   private static final double MAX_BUTTON = 1.35;
   private static final double INSET = 0.14;
+
+  private static final int DOT_CHARACTERS = 9;
 
   private record Look(CartContent.Slot slot, double width, double height, double em) {}
 
@@ -124,7 +127,9 @@ final class ItemTile extends Pane {
       y += line;
     }
     for (var i = 0; i < dotLines; i++) {
-      var text = dots.get(i).figure() + (i == dotLines - 1 && dots.size() > dotLines ? "…" : "");
+      var text =
+          ShortNames.withoutMiddle(dots.get(i).figure(), DOT_CHARACTERS)
+              + (i == dotLines - 1 && dots.size() > dotLines ? "…" : "");
       showLine(
           views.next(), text, true, new Box(box.x(), y + i * line, box.width(), line), dots.get(i));
     }

@@ -8,9 +8,9 @@ import hearsay.journal.description.Description.Row;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardContent;
-import hearsay.ui.graph.model.CardTitles;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.layout.Pane;
@@ -34,6 +34,11 @@ final class StateRow extends Pane {
 
   /// The factor by which text may shrink before the row becomes a bar.
   private static final double MIN_SCALE = 0.45;
+
+  /// The range of a label's length, in characters.
+  private static final int MIN_LABEL = 4;
+
+  private static final int MAX_LABEL = 12;
 
   private static final Row NO_ENTRIES = new Row(Kind.ENTRIES, "", "", List.of());
 
@@ -87,7 +92,7 @@ final class StateRow extends Pane {
     shown = state;
     setPrefSize(width, height);
     var cells = state.cells();
-    var labels = shortLabels(state);
+    var labels = fittingLabels(cells, width / height);
     var needed = new double[cells.size()];
     Arrays.setAll(needed, i -> height * StateCell.aspect(labels.get(i), cells.get(i).figure()));
     var total = Arrays.stream(needed).sum();
@@ -115,11 +120,34 @@ final class StateRow extends Pane {
     }
   }
 
-  private static List<String> shortLabels(Row state) {
-    var labels = state.cells().stream().map(Cell::label).toList();
-    var width = CardTitles.MIN_WIDTH;
-    var tooLong = labels.stream().filter(label -> label.length() > width).toList();
-    var shortened = ShortNames.of(tooLong, width, name -> ShortNames.withoutMiddle(name, width));
+  /// Returns the longest labels that leave the figures legible in a row of this aspect ratio.
+  private static List<String> fittingLabels(List<Cell> cells, double aspect) {
+    var whole = cells.stream().map(Cell::label).toList();
+    if (whole.stream().allMatch(label -> label.length() <= MIN_LABEL)) {
+      return whole;
+    }
+    for (var length = MAX_LABEL; ; length--) {
+      var labels = shortened(whole, length);
+      var needed =
+          IntStream.range(0, cells.size())
+              .mapToDouble(i -> StateCell.aspect(labels.get(i), cells.get(i).figure()) + GAP)
+              .sum();
+      if (length == MIN_LABEL || MIN_PLUS_SCALE * needed <= aspect) {
+        return labels;
+      }
+    }
+  }
+
+  /// A word is best known by its start, but a number or a prime at the end must stay.
+  private static List<String> shortened(List<String> labels, int length) {
+    var shortened =
+        ShortNames.of(
+            labels,
+            length,
+            name ->
+                name.chars().allMatch(Character::isLetter)
+                    ? name.substring(0, length - 1) + "."
+                    : ShortNames.withoutMiddle(name, length));
     return labels.stream().map(label -> shortened.getOrDefault(label, label)).toList();
   }
 

@@ -55,6 +55,7 @@ record RowViews(ByteHighlight marking, Consumer<Selection> select) {
 
   private Node field(Row.Field row, List<SectionColumn> columns, double[] ems) {
     var pane = new CellsPane(row.cells(), columns, ems);
+    pane.setId("wire-" + row.offset());
     var bytes = new ByteHighlight.Bytes(row.offset(), row.length());
     clickable(pane, () -> marking.click(bytes));
     pane.setOnMouseEntered(event -> marking.hover(bytes));
