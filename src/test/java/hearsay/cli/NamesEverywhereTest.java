@@ -101,7 +101,7 @@ class NamesEverywhereTest {
             "Zed+1",
             "Zed>Zed",
             "m7 → Zed",
-            "Restart Zed",
+            "Read at Zed",
             "crash",
             "keep m7",
             "meanwhile")) {

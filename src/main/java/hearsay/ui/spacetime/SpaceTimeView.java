@@ -234,7 +234,7 @@ public final class SpaceTimeView extends StackPane {
     return switch (selection) {
       case Selection.Event(var position) ->
           DiagramTooltip.text(timeline, new DiagramHits.Hit(selection, position));
-      case Selection.Node(var name) -> name;
+      case Selection.Node(var name) -> timeline.journal().latest().names().name(name);
       case Selection.None _, Selection.Frame _, Selection.Direction _ -> "";
     };
   }
