@@ -117,7 +117,7 @@ record AnswerForm(
   }
 
   private Region number() {
-    var field = new TextField();
+    var field = draftField();
     field.getStyleClass().add("answer-number");
     field.setAccessibleText(TEXTS.get("ask.number"));
     field
@@ -133,9 +133,15 @@ record AnswerForm(
     return new VBox(field, error);
   }
 
+  /// The pane can be rebuilt while an answer is being typed, as after practice.
+  private TextField draftField() {
+    var typed = draft.get();
+    return new TextField(typed == null ? "" : typed.text());
+  }
+
   private Region vector() {
     int size = Value.Vector.sizeIn(cluster);
-    var field = new TextField();
+    var field = draftField();
     field.getStyleClass().addAll("answer-number", "answer-vector");
     field.setAccessibleText(TEXTS.get("ask.vector"));
     field.setPromptText(

@@ -35,6 +35,20 @@ record LessonList(Lessons lessons, Runnable openFile) {
                 TEXTS.get("choice.practice.about"),
                 new Region(),
                 lessons.practice()::open));
+    var unsaved = lessons.unsaved();
+    for (var lesson : unsaved) {
+      if (!Course.LESSONS.contains(lesson.id())) {
+        column
+            .getChildren()
+            .add(
+                entry(
+                    "lesson-" + lesson.id(),
+                    lessons.text(lesson.title()),
+                    TEXTS.get("choice.unsaved"),
+                    new Region(),
+                    () -> lessons.start(lesson)));
+      }
+    }
     if (!known.isEmpty()) {
       var core = known.stream().filter(lesson -> Course.CORE.contains(lesson.id())).toList();
       var text = TEXTS.get("choice.core", CORE_SIGN, core.size(), minutes(core), minutes(known));
@@ -45,7 +59,8 @@ record LessonList(Lessons lessons, Runnable openFile) {
       if (!members.isEmpty()) {
         column.getChildren().add(PageParts.label(unit.heading(), "lesson-unit"));
         for (var lesson : members) {
-          column.getChildren().add(entry(lesson));
+          boolean isUnsaved = unsaved.stream().anyMatch(it -> it.id().equals(lesson.id()));
+          column.getChildren().add(entry(lesson, isUnsaved));
           Topic.ofLesson(lesson.id()).map(this::entry).ifPresent(column.getChildren()::add);
         }
       }
@@ -76,7 +91,7 @@ record LessonList(Lessons lessons, Runnable openFile) {
     return button;
   }
 
-  private Button entry(Lesson lesson) {
+  private Button entry(Lesson lesson, boolean isUnsaved) {
     var id = lesson.id();
     var isCompleted = lessons.completed().contains(id);
     var score = lessons.bestScore(id).filter(best -> best.total() > 0);
@@ -99,7 +114,7 @@ record LessonList(Lessons lessons, Runnable openFile) {
         entry(
             "lesson-" + id,
             Course.number(id).orElseThrow() + " " + lessons.text(lesson.title()),
-            Course.summary(id),
+            isUnsaved ? TEXTS.get("choice.unsaved") : Course.summary(id),
             status,
             () -> lessons.start(lesson));
     score

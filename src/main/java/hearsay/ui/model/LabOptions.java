@@ -159,9 +159,7 @@ public record LabOptions(
     }
     if (source.lesson != null) {
       sessions.labelWith(source.lesson.typedSeed());
-      lessons
-          .handIn()
-          .assign(source.lesson.lesson(), source.lesson.seed(), source.lesson.typedSeed());
+      lessons.handIn().assign(source.lesson.seed(), source.lesson.typedSeed());
       source.lesson.begin(lessons);
     }
   }

@@ -106,6 +106,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Steps steps;
   private final RuleFiles rules;
   private final Lessons lessons;
+  private final PracticePlayback practicePlayback;
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
   private final StatusFollower story;
@@ -198,7 +199,7 @@ public final class LabViewModel implements AutoCloseable {
     var compared = twin.shownProperty().map(LabViewModel::selection);
     inspector = new InspectorOpener(panes, appearance, question, selection, compared);
     followLessons();
-    new PracticePlayback(this);
+    practicePlayback = new PracticePlayback(this);
     announceLessonsAndRules();
   }
 
@@ -495,6 +496,7 @@ public final class LabViewModel implements AutoCloseable {
   /// @param realNanos the time of the frame, on the scale of [System#nanoTime]
   public void pulse(long realNanos) {
     collectBackgroundWork();
+    practicePlayback.onFrame();
     steps.beforeFrame();
     var reading = running.read();
     updateLiveParts(reading, realNanos);

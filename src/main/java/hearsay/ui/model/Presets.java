@@ -140,17 +140,17 @@ public final class Presets {
         TEXTS.get("preset.opening"),
         progress -> {
           var preset = WindowPreset.read(file);
-          var lesson = lesson(preset);
-          return () -> show(preset, lesson, name(file));
+          long seed = System.nanoTime();
+          var lesson = lesson(preset, seed);
+          return () -> show(preset, lesson, seed, name(file));
         },
         this::failed);
   }
 
-  private static Optional<Lesson> lesson(WindowPreset preset) throws IOException {
+  private static Optional<Lesson> lesson(WindowPreset preset, long seed) throws IOException {
     if (preset.lesson().isEmpty()) {
       return Optional.empty();
     }
-    var seed = System.nanoTime();
     var read =
         LessonLibrary.open()
             .find(preset.lesson(), seed)
@@ -162,14 +162,14 @@ public final class Presets {
     return read.lesson();
   }
 
-  private void show(WindowPreset preset, Optional<Lesson> lesson, String name) {
+  private void show(WindowPreset preset, Optional<Lesson> lesson, long seed, String name) {
     var start = preset.start();
     var isSame = choice.fileName().isEmpty() && current.nodes().equals(start.cluster());
     appearance.show(preset);
     panes.temporarily(() -> panes.load(preset.panes()));
     captions.showText(TEXTS.phrase("preset.shown", new ProcessNames.Verbatim(name)));
     if (lesson.isPresent()) {
-      choice.askToEndRun(() -> lessons.start(lesson.get()));
+      choice.askToEndRun(() -> lessons.start(lesson.get(), seed));
     } else if (!isSame) {
       choice.askToEndRun(() -> choice.start(start.cluster()));
     }

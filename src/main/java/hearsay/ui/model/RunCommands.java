@@ -26,8 +26,7 @@ public record RunCommands(
   /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead.
   public void startOver() {
     if (lessons.isPlaying()) {
-      gate.confirmation()
-          .ask(TEXTS.phrase("lesson.again"), TEXTS.phrase("lesson.again.yes"), lessons::restart);
+      lessons.askToRestart();
     } else if (lessons.isHidden()) {
       lessons.close();
       if (!isBusy.getAsBoolean()) { // otherwise the previous setup is starting already
@@ -49,9 +48,17 @@ public record RunCommands(
   }
 
   /// Returns whether the window may close immediately. If the result is false, `quit` runs once
-  /// pending files are written and the user has agreed to lose any unsaved bookmarks.
+  /// pending files are written and the user has agreed to lose any unsaved answers and bookmarks.
   public boolean mayQuit(Runnable quit) {
     if (sessions.deferQuit(() -> tryAgain(quit))) {
+      return false;
+    }
+    var unsaved = lessons.unsaved();
+    if (!unsaved.isEmpty()) {
+      var title = lessons.text(unsaved.getFirst().title());
+      var key = sessions.hasUnsavedBookmarks() ? "quit.both" : "quit.answers";
+      gate.confirmation()
+          .ask(TEXTS.phrase(key, unsaved.size(), title), TEXTS.phrase("quit.yes"), quit);
       return false;
     }
     if (!sessions.hasUnsavedBookmarks()) {

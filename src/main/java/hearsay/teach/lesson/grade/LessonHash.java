@@ -13,10 +13,10 @@ import java.util.zip.CRC32;
 /// Translations, hints, explanations and the layout of the YAML file do not affect it.
 ///
 /// Saved answers store the hash, so its definition is part of their format.
-final class LessonHash {
+public final class LessonHash {
   private LessonHash() {}
 
-  static String of(Lesson lesson) {
+  public static String of(Lesson lesson) {
     var setup = lesson.setup();
     var parts = new ArrayList<String>();
     parts.add(setup.rule().keyword() + " " + setup.topology().text());

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// The state machine that steps through a lesson, running each page once.
 ///
@@ -86,13 +87,45 @@ public final class LessonPlayer {
   /// Creates a player and enters the first page. `nanos` must come from the same clock as the
   /// timestamps passed to [#pulse].
   public LessonPlayer(Lesson lesson, LessonCluster cluster, long nanos) {
+    this(lesson, cluster, nanos, null);
+  }
+
+  /// Creates a player that continues from a [#checkpoint], if there is one. The fresh cluster
+  /// catches up by replaying the earlier pages with their model solutions.
+  public LessonPlayer(
+      Lesson lesson, LessonCluster cluster, long nanos, @Nullable Progress checkpoint) {
     this.lesson = lesson;
     this.cluster = cluster;
     this.pulseNanos = nanos;
     this.snapshots = new Snapshots(cluster.snapshot(), Map.of()).remembering(START);
     this.isManual = lesson.startsManual();
     restoreDelivery();
-    enter(0);
+    if (checkpoint == null) {
+      enter(0);
+      return;
+    }
+    visits.addAll(checkpoint.visits());
+    shownPage = checkpoint.shownPage();
+    phase = checkpoint.phase();
+    if (phase != Phase.FINISHED) {
+      script.addAll(recovery().catchUp());
+      script.add(new Instruction.Recovered());
+    }
+  }
+
+  /// Returns the student's work so far, at the start of the first page that is not complete.
+  public Progress checkpoint() {
+    var kept = new ArrayList<>(visits);
+    if (phase.isDone()) {
+      kept.add(kept.removeLast().left(snapshots.now().position()));
+    }
+    if (progress().isComplete(lesson)) {
+      return new Progress(kept.size(), Phase.FINISHED, kept, false, false);
+    }
+    if (phase.isDone()) {
+      kept.add(PageVisit.BEGUN);
+    }
+    return new Progress(kept.size() - 1, Phase.ENTERING, kept, false, false);
   }
 
   /// Advances the lesson as far as possible without user input. `nanos` is monotonic real time.
@@ -129,6 +162,12 @@ public final class LessonPlayer {
     }
     if (attempt != Attempt.NONE && page().task() instanceof Task.Turn turn) {
       watchAttempt(turn, elapsedNanos);
+    } else if (script.contains(new Instruction.Recovered())) {
+      countStillTime(elapsedNanos);
+      // A request that waits for its timeout changes nothing until then.
+      if (settledNanos > settledTimeoutNanos() && now.requests().waiting().isEmpty()) {
+        dropAwait();
+      }
     }
     if (isSkipping) {
       continueSkipping();
@@ -145,6 +184,10 @@ public final class LessonPlayer {
           case Task.Turn _ -> Phase.TURN;
           case Task.Question _ -> Phase.ASKING;
         });
+    // The lesson was left between an answer and its outcome.
+    if (visits.getLast().answer() != null && page().task() instanceof Task.Question question) {
+      reveal(question);
+    }
   }
 
   private void conclude(Task.Question question) {
@@ -400,7 +443,7 @@ public final class LessonPlayer {
     enqueue(turn.solution());
   }
 
-  private void watchAttempt(Task.Turn turn, long elapsedNanos) {
+  private void countStillTime(long elapsedNanos) {
     var now = snapshots.now();
     var isStill =
         cluster.isIdle()
@@ -409,18 +452,26 @@ public final class LessonPlayer {
                 ? !recovery().isPausedByUser(now)
                 : Expression.SETTLED.holds(snapshots));
     settledNanos = isStill ? settledNanos + Math.min(elapsedNanos, MAX_PULSE_NANOS) : 0;
+  }
+
+  /// Goes on with a replay, in which a condition may have held too briefly to be seen.
+  private void dropAwait() {
+    if (script.element() instanceof Instruction.Await) {
+      script.remove();
+    }
+    settledNanos = 0;
+    waitedNanos = 0;
+  }
+
+  private void watchAttempt(Task.Turn turn, long elapsedNanos) {
+    countStillTime(elapsedNanos);
     boolean isLastChance = attempt == Attempt.REPLAY && script.isEmpty();
     long limitNanos = Math.max(settledTimeoutNanos(), isLastChance ? SOLUTION_TIMEOUT_NANOS : 0);
     if (settledNanos > limitNanos || progress().isOverdue()) {
       if (attempt == Attempt.REPAIR) {
         begin(Attempt.REPLAY, turn);
       } else if (!script.isEmpty()) {
-        // A condition of an earlier step may hold too briefly to be seen.
-        if (script.element() instanceof Instruction.Await) {
-          script.remove();
-        }
-        settledNanos = 0;
-        waitedNanos = 0;
+        dropAwait();
       } else {
         setPhase(isSkipping ? Phase.READY : Phase.TURN);
         hasSolutionFailed = true;

@@ -68,6 +68,21 @@ public record Progress(
     return phase == Phase.FINISHED || (phase.isDone() && visits.size() == lesson.pages().size());
   }
 
+  /// Whether the student has answered a question, or done a task without *Show me* or *Skip*.
+  public boolean hasOwnWork(Lesson lesson) {
+    for (int page = 0; page < visits.size(); page++) {
+      var visit = visits.get(page);
+      boolean isTaskDone =
+          lesson.pages().get(page).task() instanceof Task.Turn
+              && (page < pagesCompleted() || phase.isDone());
+      if (visit.answer() != null
+          || (isTaskDone && !visit.isSolutionShown() && !visit.isSkipped())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public boolean hasTaskLeft(Lesson lesson) {
     return tasksLeft(lesson).findAny().isPresent();
   }

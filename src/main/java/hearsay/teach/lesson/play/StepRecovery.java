@@ -66,6 +66,13 @@ record StepRecovery(Lesson lesson, int page) {
     plan.add(new Instruction.Reset());
     plan.add(new Instruction.RestoreDelivery());
     plan.add(new Instruction.Remember(LessonPlayer.START));
+    plan.addAll(catchUp());
+    return plan;
+  }
+
+  /// Returns instructions that take a cluster from the lesson's start to this page's task.
+  List<Instruction> catchUp() {
+    var plan = new ArrayList<Instruction>();
     for (int index = 0; index <= page; index++) {
       var step = lesson.pages().get(index);
       plan.addAll(Instruction.of(step.entryCommands()));

@@ -60,6 +60,11 @@ public final class LessonBoxes {
     return diagnoses.getOrDefault(answeredPage, Optional.empty());
   }
 
+  /// Takes the boxes off the diagram until the next [#follow].
+  void hide() {
+    open.set(null);
+  }
+
   void reset() {
     diagnoses.clear();
     shownUntil.clear();

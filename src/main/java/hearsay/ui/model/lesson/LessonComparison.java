@@ -136,12 +136,10 @@ public final class LessonComparison {
     if (timeline.isRecording()) {
       sessions.close();
     }
-    while (journals.size() < progress.pagesCompleted()) {
-      journals.add(timeline.journal());
-    }
+    var pages = journals(progress, timeline.journal());
     if (progress.isPast()) {
       showAgain(
-          journals.get(progress.shownPage()), progress.visits().get(progress.shownPage()).leftAt());
+          pages.get(progress.shownPage()), progress.visits().get(progress.shownPage()).leftAt());
     } else if (!timeline.isLive()) {
       timeline.backToLive();
     }
@@ -156,6 +154,18 @@ public final class LessonComparison {
       sessions.showEnd(
           () -> TEXTS.get("world.earlier"), journal.recordedUntil(position), List.of());
     }
+  }
+
+  /// Returns the journal of each completed page. `latest` is that of the pages not yet followed.
+  List<Journal> journals(Progress progress, @Nullable Journal latest) {
+    while (latest != null && journals.size() < progress.pagesCompleted()) {
+      journals.add(latest);
+    }
+    return List.copyOf(journals);
+  }
+
+  void restore(List<Journal> earlier) {
+    journals.addAll(earlier);
   }
 
   void reset() {

@@ -36,12 +36,12 @@ final class LessonLoader {
   }
 
   /// Returns the seed that selected this variant. A lesson that was loaded elsewhere must have been
-  /// loaded with the seed given to [#useSeed] or [#remember].
+  /// loaded with the seed given to [#useSeed].
   long seedOf(Lesson lesson) {
     return usedSeeds.getOrDefault(lesson.id(), seeds.getAsLong());
   }
 
-  void remember(Lesson lesson, long seed) {
+  private void remember(Lesson lesson, long seed) {
     usedSeeds.put(lesson.id(), seed);
   }
 

@@ -9,6 +9,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task.Question;
+import hearsay.teach.lesson.grade.LessonHash;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.LessonPlayer;
 import hearsay.teach.lesson.play.Phase;
@@ -16,11 +17,13 @@ import hearsay.teach.lesson.play.Progress;
 import hearsay.teach.lesson.vote.VoteOptions;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.LabSettings.LessonScore;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +34,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /// View model of the lesson pane: the list of lessons and the progress of the current one.
@@ -65,7 +69,8 @@ public final class Lessons {
   private final Captions captions;
   private final UserActivity activity;
   private final LessonLoader loader;
-  private final HandIn handIn;
+  private final Confirmation confirmation;
+  private final HandIn handIn = new HandIn();
   private final LessonStage stage;
   private final PreviousSetup previous;
   private final Practice practice;
@@ -79,6 +84,12 @@ public final class Lessons {
   private final LessonAnswer answer = new LessonAnswer(this);
   private @Nullable LessonPlayer player;
   private boolean isHidden;
+
+  /// Whether practice has the stage. A lesson is then hidden, waits, and conceals nothing.
+  private boolean isAside;
+
+  /// The page to which the draft answer belongs; -1 for none.
+  private int draftPage = -1;
 
   private long pulseNanos = System.nanoTime();
 
@@ -99,7 +110,7 @@ public final class Lessons {
     this.comparison = comparison;
     this.captions = captions;
     loader = new LessonLoader(notices::add);
-    handIn = new HandIn(loader);
+    confirmation = choice.confirmation();
     stage = new LessonStage(running, choice, captions);
     previous = new PreviousSetup(running, choice, notices);
     practice = new Practice(activity);
@@ -215,21 +226,91 @@ public final class Lessons {
 
   /// Returns what the pane shows, or would show if the user had not hidden it.
   View unhiddenView() {
-    return isHidden
+    return isHidden && !isAside
         ? new View.Playing(requireNonNull(lesson), requireNonNull(player).progress())
         : view.get();
   }
 
-  /// Restarts the lesson on a fresh cluster.
+  /// Returns the lessons with answers that are not saved, the current one first.
+  public List<Lesson> unsaved() {
+    var all = new ArrayList<>(handIn.keptLessons());
+    if (player != null
+        && handIn.isUnsaved(requireNonNull(lesson), handIn.seed(), player.progress())) {
+      all.addFirst(lesson);
+    }
+    return all;
+  }
+
+  private Optional<Lesson> unsaved(String id) {
+    return unsaved().stream().filter(it -> it.id().equals(id)).findFirst();
+  }
+
+  /// Restarts the lesson on a fresh cluster. Asks first if that discards answers.
   public void restart() {
     if (lesson != null) {
-      start(lesson);
+      startAfresh(lesson, handIn.seed(), () -> {});
     }
+  }
+
+  /// Like [#restart], but always asks.
+  public void askToRestart() {
+    if (lesson != null && unsaved(lesson.id()).isPresent()) {
+      restart();
+    } else {
+      confirmation.ask(
+          TEXTS.phrase("lesson.again"), TEXTS.phrase("lesson.again.yes"), this::restart);
+    }
+  }
+
+  /// Starts a lesson on its first page. Nothing else discards answers while the window is open.
+  private void startAfresh(Lesson wanted, long seed, Runnable then) {
+    Runnable discard =
+        () -> {
+          begin(wanted);
+          handIn.forget(wanted.id());
+          handIn.setSeed(seed);
+          then.run();
+        };
+    if (unsaved(wanted.id()).isEmpty()) {
+      discard.run();
+    } else {
+      practice.close(); // it would cover the prompt
+      confirmation.ask(TEXTS.phrase("lesson.discard"), TEXTS.phrase("lesson.again.yes"), discard);
+    }
+  }
+
+  /// Clears the stage for practice, and returns what brings the pane back as it was.
+  public Subscription setAside() {
+    var before = view.get();
+    if (before instanceof View.Starting) {
+      return Subscription.EMPTY;
+    }
+    boolean wasHidden = isHidden;
+    isAside = true;
+    isHidden = player != null;
+    comparison.leave();
+    boxes.hide();
+    view.set(new View.Closed());
+    return () -> {
+      if (isAside) { // otherwise the lesson has been left meanwhile
+        isAside = false;
+        isHidden = wasHidden;
+        if (before instanceof View.Playing playing) {
+          boxes.follow(playing);
+        }
+        view.set(before);
+      }
+    };
   }
 
   /// Shows or hides the lesson pane. Hiding the pane ends a lesson only if no tasks remain.
   public void toggle() {
-    if (view.get() instanceof View.Playing(var playing, var progress)
+    if (isAside) {
+      practice.close();
+      if (view.get() instanceof View.Closed) {
+        toggle();
+      }
+    } else if (view.get() instanceof View.Playing(var playing, var progress)
         && progress.hasTaskLeft(playing)) {
       isHidden = true;
       stage.markUnwatched();
@@ -240,7 +321,7 @@ public final class Lessons {
     } else if (player == null) {
       choose();
     } else if (stage.isInvalidatedFor(requireNonNull(lesson), player.progress())) {
-      restart();
+      start(lesson, handIn.seed());
     } else {
       isHidden = false;
       show(player);
@@ -287,7 +368,15 @@ public final class Lessons {
     return isHidden;
   }
 
+  /// Every way out of a lesson ends here, and keeps its unsaved answers for [#start].
   private void leave(View next) {
+    if (player != null) {
+      var progress = player.checkpoint();
+      var journals = comparison.journals(progress, player.snapshots().journal());
+      handIn.keep(requireNonNull(lesson), progress, journals);
+    }
+    isAside = false;
+    draftPage = -1;
     player = null;
     isHidden = false;
     comparison.reset();
@@ -307,16 +396,34 @@ public final class Lessons {
     loader.load(
         path,
         (found, watch) -> {
-          start(found);
-          reloader.follow(watch, found);
+          var same =
+              unsaved(found.id()).filter(it -> LessonHash.of(it).equals(LessonHash.of(found)));
+          if (same.isPresent()) {
+            begin(found);
+            reloader.follow(watch, found);
+          } else {
+            startAfresh(found, loader.seedOf(found), () -> reloader.follow(watch, found));
+          }
         });
   }
 
-  /// Starts the cluster that the lesson needs, and then starts the lesson.
-  public void start(Lesson lesson) {
+  /// Starts the cluster that the lesson needs, and then starts the lesson. If it has unsaved
+  /// answers, it continues after them, in the variant to which they belong.
+  public void start(Lesson wanted) {
+    start(wanted, loader.seedOf(wanted));
+  }
+
+  /// Like [#start(Lesson)], for a variant that the caller has loaded with `seed`.
+  public void start(Lesson wanted, long seed) {
+    begin(unsaved(wanted.id()).orElse(wanted));
+    handIn.setSeed(seed);
+  }
+
+  private void begin(Lesson wanted) {
+    practice.close();
     previous.save();
-    leave(new View.Starting(lesson));
-    stage.start(lesson);
+    leave(new View.Starting(wanted));
+    stage.start(wanted);
   }
 
   /// Starts a lesson on the running cluster, which must already have the lesson's setup.
@@ -324,7 +431,14 @@ public final class Lessons {
     lesson = wanted;
     previous.saveDefaultIfAbsent();
     stage.onLessonStarted();
-    player = new LessonPlayer(wanted, stage, pulseNanos);
+    var kept = handIn.find(wanted.id()).orElse(null);
+    if (kept != null) {
+      handIn.forget(wanted.id());
+      handIn.setSeed(kept.seed());
+      comparison.restore(kept.journals());
+      captions.showText(TEXTS.phrase("lesson.continued"));
+    }
+    player = new LessonPlayer(wanted, stage, pulseNanos, kept == null ? null : kept.progress());
     show(player);
   }
 
@@ -346,6 +460,9 @@ public final class Lessons {
     votes.onFrame();
     practice.onFrame();
     pulseNanos = realNanos;
+    if (isAside) {
+      return;
+    }
     var present = player;
     // The old cluster still has the move that is being taken back, which must not reach the goal.
     if (present != null && !running.isContinuing()) {
@@ -380,7 +497,8 @@ public final class Lessons {
     mistake.set(present.mistake().map(this::text).orElse(""));
     var next = new View.Playing(requireNonNull(lesson), present.progress());
     if (!next.equals(view.get())) {
-      if (!isSamePage(next)) {
+      if (draftPage != next.progress().shownPage()) {
+        draftPage = next.progress().shownPage();
         answer.clear();
       }
       boxes.follow(next);
@@ -391,11 +509,6 @@ public final class Lessons {
         activity.addScore(new LessonScore(next.lesson().id(), score.points(), score.total()));
       }
     }
-  }
-
-  private boolean isSamePage(View.Playing next) {
-    return view.get() instanceof View.Playing(_, var before)
-        && before.shownPage() == next.progress().shownPage();
   }
 
   /// Takes the next step, as the forward key of a presentation remote does. It turns the page,
@@ -515,7 +628,7 @@ public final class Lessons {
 
   private void withPlayer(Consumer<LessonPlayer> action) {
     var present = player;
-    if (present == null) {
+    if (present == null || isAside) {
       return;
     }
     action.accept(present);

@@ -68,7 +68,7 @@ public final class Continuation implements History {
       return Optional.empty();
     }
     if (isInLesson.getAsBoolean()) {
-      return Optional.of(TEXTS.get("continue.lesson"));
+      return Optional.of(TEXTS.get(timeline.isRecording() ? "continue.watch" : "continue.lesson"));
     }
     if (!running.abilities().isBuiltIn()) {
       return Optional.of(TEXTS.get("continue.engine", running.abilities().name()));

@@ -297,18 +297,10 @@ public final class FileMenu {
 
   public void saveAnswers(@Nullable Window owner) {
     if (lessons.viewProperty().get() instanceof Lessons.View.Playing playing) {
-      var answers = lessons.handIn().answers(playing);
-      var typedSeed = lessons.handIn().typedSeed();
       chooseExportFile(
           owner,
-          answers.lesson() + "-answers.txt",
-          file ->
-              sessions.export(
-                  file,
-                  progress -> {
-                    answers.save(file, typedSeed);
-                    return "";
-                  }));
+          playing.lesson().id() + "-answers.txt",
+          file -> sessions.export(file, lessons.handIn().saver(playing, file)));
     }
   }
 

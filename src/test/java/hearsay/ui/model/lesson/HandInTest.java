@@ -16,7 +16,7 @@ class HandInTest {
   void answersHoldWhatTheStudentDidAndSaw() throws IOException {
     try (var driver = new LessonDriver("late-joiner")) {
       var lessons = driver.lessons;
-      lessons.handIn().assign(driver.view().lesson(), 1, "1");
+      lessons.handIn().assign(1, "1");
       lessons.handIn().studentProperty().set(" Anna Lee ");
       driver.until(
           () -> {

@@ -1,0 +1,72 @@
+package hearsay.ui.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import hearsay.cluster.Cluster;
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.Page;
+import hearsay.teach.lesson.play.HeadlessCluster;
+import hearsay.teach.lesson.play.LessonPlayer;
+import hearsay.teach.lesson.play.Phase;
+import hearsay.teach.lesson.play.Progress;
+import hearsay.ui.model.lesson.Course;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Leaving a lesson and returning to it must not change a correct answer.
+@Tag("long")
+class ContinuedLessonsTest {
+  private static final long HOP_NANOS = 20_000_000;
+
+  static List<String> lessons() {
+    return Course.LESSONS.stream()
+        .filter(id -> lastQuestion(LessonDriver.builtIn(id)) > 0)
+        .toList();
+  }
+
+  private static int lastQuestion(Lesson lesson) {
+    return IntStream.range(0, lesson.pages().size())
+        .filter(page -> lesson.pages().get(page).task() instanceof Page.Task.Question)
+        .max()
+        .orElse(-1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void lastQuestionHasTheSameKeyAfterCatchingUp(String id) throws IOException {
+    var lesson = LessonDriver.builtIn(id);
+    int page = lastQuestion(lesson);
+    try (var first = new HeadlessCluster(lesson, Cluster::start, HOP_NANOS, 1);
+        var second = new HeadlessCluster(lesson, Cluster::start, HOP_NANOS, 1)) {
+      var player = new LessonPlayer(lesson, first, System.nanoTime());
+      playTo(player, page, Phase.ASKING);
+      var continued = new LessonPlayer(lesson, second, System.nanoTime(), player.checkpoint());
+      var expected = playTo(player, page, Phase.REVEALED).visits().getLast().outcome();
+      assertThat(playTo(continued, page, Phase.REVEALED).visits().getLast().outcome())
+          .isEqualTo(expected);
+    }
+  }
+
+  private static Progress playTo(LessonPlayer player, int page, Phase phase) {
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(2))
+        .until(
+            () -> {
+              if (player.progress().phase() == Phase.ASKING) {
+                player.skip();
+              }
+              player.solve();
+              player.next();
+              player.pulse(System.nanoTime());
+              return player.progress().shownPage() == page && player.progress().phase() == phase;
+            });
+    return player.progress();
+  }
+}
