@@ -1,6 +1,7 @@
 package hearsay.ui.lesson;
 
 import hearsay.ui.control.FormControls;
+import java.util.regex.Pattern;
 import javafx.geometry.Orientation;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -10,10 +11,19 @@ import javafx.scene.layout.Region;
 
 /// Factory methods for the labels and buttons on lesson pages.
 final class PageParts {
+  /// A vector of numbers, nodes or letters, with the name that it is given, as in `V = (2, 0, 0)`.
+  private static final Pattern VECTOR =
+      Pattern.compile("(\\b\\p{Lu} = )?\\((\\p{L}?\\d*, )+\\p{L}?\\d*\\)");
+
   private PageParts() {}
 
+  /// Keeps each vector in a text on one line.
+  static String unbroken(String text) {
+    return VECTOR.matcher(text).replaceAll(vector -> vector.group().replace(' ', '\u00a0'));
+  }
+
   static Label label(String content, String style) {
-    var label = new Label(content);
+    var label = new Label(unbroken(content));
     label.setWrapText(true);
     label.getStyleClass().add(style);
     return label;

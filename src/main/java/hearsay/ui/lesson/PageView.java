@@ -17,7 +17,6 @@ import hearsay.teach.lesson.vote.VoteOptions;
 import hearsay.teach.practice.Marking;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.List;
@@ -93,7 +92,9 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     parts.add(live("lessonMistake", "lesson-mistake", lessons.mistakeProperty()));
     if (phase() != Phase.TURN) {
       parts.add(
-          visit().isSolutionShown() ? quiet("solved") : verdict(TEXTS.get("turn.done"), true));
+          visit().isSolutionShown()
+              ? quiet("solved")
+              : verdict(TEXTS.get(praiseKey(visit().moves(), turn.solutionMoves())), true));
       addMoves(parts, turn);
       return;
     }
@@ -106,6 +107,14 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
         visit().hints() < turn.hints().size()
             ? link("lessonHint", TEXTS.get("hint"), lessons::hint)
             : link("lessonSolve", TEXTS.get("solve"), lessons::solve));
+  }
+
+  /// Moves are counted only in manual mode, and a single one is nothing to praise.
+  static String praiseKey(int moves, int par) {
+    if (moves == 0 || moves > par || par == 1) {
+      return "turn.done";
+    }
+    return moves == par ? "turn.par" : "turn.under_par";
   }
 
   private void addMoves(ObservableList<Node> parts, Task.Turn turn) {
@@ -230,7 +239,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
         new AnswerForm(
             question,
             lessons.cluster(),
-            option -> lessons.text(option.text()),
+            option -> PageParts.unbroken(lessons.text(option.text())),
             lessons.answer().draftProperty());
     var answers = form.build();
     if (answers.lookup(".answer-number") instanceof TextField number) {
@@ -265,7 +274,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   private static Label live(String id, String style, ObservableValue<String> text) {
     var label = label("", style);
     label.setId(id);
-    label.textProperty().bind(text);
+    label.textProperty().bind(text.map(PageParts::unbroken));
     label.textProperty().subscribe(now -> Visibility.set(label, !now.isEmpty()));
     return label;
   }
@@ -296,7 +305,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
 
   private Button nextLesson() {
     var button =
-        Course.after(playing.lesson().id()).isPresent()
+        lessons.after(playing.lesson()).isPresent()
             ? wide("lessonFollowing", TEXTS.get("next.lesson"), lessons::startNextLesson)
             : wide("lessonOthers", TEXTS.get("others"), lessons::choose);
     FormControls.ignoreSecondClick(button);

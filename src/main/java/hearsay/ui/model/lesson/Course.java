@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The built-in lessons, grouped into numbered units in teaching order. Lessons are named by ID.
 public final class Course {
@@ -54,7 +55,7 @@ public final class Course {
   public static final List<String> LESSONS =
       UNITS.stream().flatMap(unit -> unit.lessons().stream()).toList();
 
-  /// The lessons that a student with one hour should take.
+  /// The core path: the main ideas, the lessons of all practice topics, and what those build on.
   public static final Set<String> CORE =
       Set.of(
           "one-click",
@@ -65,9 +66,14 @@ public final class Course {
           "lamport-clocks",
           "vector-clocks",
           "cant-have-it-all",
+          "just-send-it",
           "overtaken",
+          "two-senders",
           "stale-read",
-          "version-vectors");
+          "last-writer",
+          "version-vectors",
+          "removed-item",
+          "or-set");
 
   /// A group of lessons on one topic.
   public record Unit(String key, List<String> lessons) {
@@ -99,8 +105,35 @@ public final class Course {
     return COURSE.get("summary." + lesson);
   }
 
-  /// Returns the following lesson, or empty if `lesson` is the last or not part of the course.
-  public static Optional<String> after(String lesson) {
-    return LESSONS.stream().dropWhile(id -> !id.equals(lesson)).skip(1).findFirst();
+  /// Returns the lesson to take after `lesson`, or empty if its path ends there or it is not part
+  /// of the course. A core lesson leads to the next core lesson, unless the student takes every
+  /// lesson.
+  public static Optional<String> after(String lesson, Predicate<String> isTaken) {
+    boolean isOnCore = CORE.contains(lesson) && !takesAllBefore(lesson, isTaken);
+    return LESSONS.stream()
+        .dropWhile(id -> !id.equals(lesson))
+        .skip(1)
+        .filter(id -> !isOnCore || CORE.contains(id))
+        .findFirst();
+  }
+
+  /// Returns the first lesson not yet taken. The core path comes first, unless the student takes
+  /// every lesson.
+  static Optional<String> firstOpen(Predicate<String> isTaken) {
+    var open = LESSONS.stream().filter(isTaken.negate()).toList();
+    return open.stream()
+        .filter(id -> CORE.contains(id) || takesAllBefore(id, isTaken))
+        .findFirst()
+        .or(() -> open.stream().findFirst());
+  }
+
+  /// Whether there are optional lessons before `lesson`, and the student has taken them all.
+  private static boolean takesAllBefore(String lesson, Predicate<String> isTaken) {
+    var optional =
+        LESSONS.stream()
+            .takeWhile(id -> !id.equals(lesson))
+            .filter(id -> !CORE.contains(id))
+            .toList();
+    return !optional.isEmpty() && optional.stream().allMatch(isTaken);
   }
 }

@@ -157,17 +157,21 @@ public final class Lessons {
         : Optional.empty();
   }
 
-  /// Returns the ID of the lesson after the current one. Outside a lesson, returns the first lesson
-  /// that has not been played to the end or, failing that, the first without a tick.
+  /// Returns the ID of the lesson after the current one on the student's path. Outside a lesson,
+  /// returns the first that has not been played to the end or, failing that, the first without a
+  /// tick.
   public Optional<String> nextLesson() {
-    if (player != null) {
-      return Course.after(requireNonNull(lesson).id());
-    }
-    var open = Course.LESSONS.stream().filter(id -> !completed().contains(id)).toList();
-    return open.stream()
-        .filter(id -> bestScore(id).isEmpty())
-        .findFirst()
-        .or(() -> open.stream().findFirst());
+    return player != null
+        ? after(requireNonNull(lesson))
+        : Course.firstOpen(this::isTaken).or(() -> Course.firstOpen(completed()::contains));
+  }
+
+  public Optional<String> after(Lesson shown) {
+    return Course.after(shown.id(), this::isTaken);
+  }
+
+  private boolean isTaken(String id) {
+    return completed().contains(id) || bestScore(id).isPresent();
   }
 
   /// Starts [#nextLesson], or shows the lesson chooser if there is none.
