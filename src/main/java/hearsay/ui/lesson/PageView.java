@@ -165,25 +165,20 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     parts.addAll(verdict(TEXTS.get(result), outcome.isRight()), happened);
     if (!outcome.isRight()) {
       parts.add(compared("said", prediction, more, "wrong"));
-      lessons
-          .boxes()
-          .diagnosis(playing.progress().shownPage())
-          .map(this::diagnosis)
-          .ifPresent(parts::add);
     }
+    lessons
+        .boxes()
+        .diagnosis(playing.progress().shownPage())
+        .map(this::diagnosis)
+        .ifPresent(parts::add);
     var explanation = label(lessons.text(question.reveal().text()), "lesson-say");
     explanation.setId("lessonExplanation");
     parts.add(explanation);
     addWhatIfLink(parts);
   }
 
-  /// Without earlier boxes, the first mistake may lie before the answer, so no place is named.
   private Node diagnosis(Marking marking) {
-    var isLocated =
-        marking.marks().contains(Marking.Mark.FOLLOWS)
-            || marking.marks().contains(Marking.Mark.RIGHT);
-    var text =
-        label((isLocated ? marking.headline() + ". " : "") + marking.detail(), "lesson-hint");
+    var text = label(marking.headline() + ". " + marking.detail(), "lesson-hint");
     text.setId("lessonDiagnosis");
     return text;
   }

@@ -56,6 +56,7 @@ final class AnswerBoxes extends Pane {
     var field = new TextField();
     field.setId("box-" + (box + 1));
     field.getStyleClass().add("answer-box");
+    field.setDisable(typed.isFinal());
     field.setManaged(false);
     field.setVisible(false);
     field.textProperty().bindBidirectional(typed.textProperty(box));

@@ -123,8 +123,10 @@ public final class SpaceTimeView extends StackPane {
         .allMessagesProperty()
         .subscribe(isAll -> viewModel.show(isAll ? FrameFilter.ALL : FrameFilter.UPDATES));
     // A lesson that chooses the labels also decides whether they are blank.
-    labels.subscribe(kind -> isBlank.set(kind == EventLabels.BOXES));
-    question.openProperty().subscribe(() -> isBlank.set(labels.getValue() == EventLabels.BOXES));
+    Runnable resetBlank =
+        () -> isBlank.set(labels.getValue() == EventLabels.BOXES || lessonBoxes.getValue() != null);
+    Stream.of(labels, question.openProperty(), lessonBoxes)
+        .forEach(it -> it.subscribe(_ -> resetBlank.run()));
     labels.subscribe(kind -> viewModel.setLabels(Labelling.of(kind, isBlank.get())));
     isBlank.subscribe(blank -> viewModel.setLabels(Labelling.of(labels.getValue(), blank)));
     timeline.runProperty().subscribe((_, run) -> fillBoxes(run, chosenLabels));

@@ -215,7 +215,9 @@ class PracticeOnScreenTest {
     assertThat(typed(".answer-number")).isEqualTo("2");
     lab.robot().type(KeyCode.ENTER);
 
-    lab.until(() -> lab.isShown("#lessonDiagnosis") && !lab.isShown("#box-1"));
+    lab.until(() -> lab.isShown("#lessonDiagnosis") && lab.isShown("#box-2:first-mistake"));
+    assertThat(typed("#box-2")).isEqualTo("1");
+    assertThat(lab.isShown("#box-3:follows:disabled")).isTrue();
     var marking = lab.onFx(() -> lessons.boxes().diagnosis(1).orElseThrow());
     assertThat(marking.slip()).contains(Slip.SEND_NOT_COUNTED);
     assertThat(marking.box()).isOne();

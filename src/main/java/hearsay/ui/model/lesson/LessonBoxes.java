@@ -23,8 +23,8 @@ import javafx.beans.property.StringProperty;
 import org.jspecify.annotations.Nullable;
 
 /// Treats a lesson's question about one label, such as `vector(n3)`, as a practice problem. Empty
-/// boxes on the diagram can be filled in, and a wrong answer is diagnosed. Only the answer itself
-/// is graded. Application thread only.
+/// boxes on the diagram can be filled in, and a wrong answer is diagnosed. The boxes then stay,
+/// with their marks. Only the answer itself is graded. Application thread only.
 public final class LessonBoxes {
   private final Supplier<@Nullable Journal> journal;
   private final Runnable submit;
@@ -40,12 +40,15 @@ public final class LessonBoxes {
   private int page = -1;
   private int askedBox;
 
+  /// The texts with which the boxes were opened.
+  private List<String> given = List.of();
+
   LessonBoxes(Supplier<@Nullable Journal> journal, Runnable submit) {
     this.journal = journal;
     this.submit = submit;
   }
 
-  /// The boxes of the open question; null if it has none.
+  /// The boxes on the diagram; null if there are none.
   public ReadOnlyObjectProperty<@Nullable TypedBoxes> openProperty() {
     return open.getReadOnlyProperty();
   }
@@ -90,20 +93,18 @@ public final class LessonBoxes {
     if (hasBoxes && label != null && latest == null) {
       exercise(label).ifPresent(exercise -> openBoxes(exercise, label));
     }
-    open.set(hasBoxes ? latest : null);
     var run = journal.get();
     if (run != null) {
       new ShownPage(playing).labels().ifPresent(kind -> shownUntil.put(kind, run.end()));
     }
     var answer = visits.getLast().answer();
     var outcome = visits.getLast().outcome();
-    if (label != null && answer != null && outcome != null && !outcome.isRight()) {
-      diagnoses.computeIfAbsent(
-          page,
-          _ ->
-              exercise(label)
-                  .flatMap(it -> diagnose(it, label, answer.prediction(), outcome.key().right())));
+    if (label != null && answer != null && outcome != null) {
+      diagnoses.computeIfAbsent(page, _ -> mark(label, answer.prediction(), outcome.key().right()));
     }
+    var phase = playing.progress().phase();
+    boolean isMarked = phase == Phase.REVEALED && latest != null && latest.isFinal();
+    open.set(hasBoxes || isMarked ? latest : null);
   }
 
   /// Boxes whose labels the student has already seen are filled in.
@@ -117,6 +118,7 @@ public final class LessonBoxes {
       }
     }
     latest = boxes;
+    given = boxes.texts();
   }
 
   private Optional<Exercise> exercise(Expression.Label label) {
@@ -126,17 +128,31 @@ public final class LessonBoxes {
         .filter(it -> it.lastBox(label.node()).isPresent());
   }
 
-  /// Checks the answer together with those earlier boxes that can be read.
-  private Optional<Marking> diagnose(
-      Exercise exercise, Expression.Label label, Value answer, Value right) {
+  /// Checks the answer together with the other boxes that can be read, and returns any mistake.
+  private Optional<Marking> mark(Expression.Label label, Value answer, Value right) {
+    var exercise = exercise(label).orElse(null);
+    if (exercise == null) {
+      return Optional.empty();
+    }
     int asked = exercise.lastBox(label.node()).orElseThrow();
+    if (!exercise.boxes().get(asked).answer().equals(right)) {
+      return Optional.empty();
+    }
     var texts = new ArrayList<>(Collections.nCopies(exercise.boxes().size(), ""));
     var typed = latest == null ? List.<String>of() : latest.texts();
-    for (int box = 0; box < Math.min(asked, typed.size()); box++) {
-      texts.set(box, exercise.canRead(typed.get(box)) ? typed.get(box) : "");
+    boolean hasWorking = false;
+    for (int box = 0; box < Math.min(texts.size(), typed.size()); box++) {
+      if (box != askedBox && exercise.canRead(typed.get(box))) {
+        texts.set(box, typed.get(box));
+        hasWorking |= !typed.get(box).equals(given.get(box));
+      }
     }
-    texts.set(asked, answer.text());
-    return Optional.of(exercise.check(texts))
-        .filter(it -> it.hasMistake() && exercise.boxes().get(asked).answer().equals(right));
+    texts.set(asked, answer.label());
+    var marking = exercise.check(texts);
+    // A right answer without working is best shown by the diagram's own labels.
+    if (latest != null && (hasWorking || marking.hasMistake())) {
+      latest = TypedBoxes.marked(exercise, texts, marking);
+    }
+    return Optional.of(marking).filter(Marking::hasMistake);
   }
 }

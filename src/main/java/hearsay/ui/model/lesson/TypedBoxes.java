@@ -22,6 +22,7 @@ public final class TypedBoxes {
   private final Runnable submit;
   private final List<StringProperty> texts = new ArrayList<>();
   private final List<ReadOnlyObjectWrapper<Mark>> marks = new ArrayList<>();
+  private boolean isFinal;
 
   TypedBoxes(Exercise exercise, Runnable submit) {
     this.exercise = exercise;
@@ -33,6 +34,24 @@ public final class TypedBoxes {
       texts.add(text);
       marks.add(mark);
     }
+  }
+
+  /// Returns the boxes of a lesson's answered question. An empty one shows its answer, unmarked.
+  static TypedBoxes marked(Exercise exercise, List<String> typed, Marking marking) {
+    var boxes = new TypedBoxes(exercise, () -> {});
+    boxes.isFinal = true;
+    for (int box = 0; box < typed.size(); box++) {
+      var text = typed.get(box);
+      var mark = marking.marks().get(box);
+      boxes.texts.get(box).set(text.isEmpty() ? exercise.boxes().get(box).answer().label() : text);
+      boxes.marks.get(box).set(mark);
+    }
+    return boxes;
+  }
+
+  /// Whether the boxes can no longer be edited.
+  public boolean isFinal() {
+    return isFinal;
   }
 
   public Exercise exercise() {
