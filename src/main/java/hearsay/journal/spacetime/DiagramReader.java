@@ -37,6 +37,13 @@ public final class DiagramReader implements JournalCursor.Reader {
     return index;
   }
 
+  /// Makes the next read start afresh if entries from `position` on have been indexed.
+  public void forgetFrom(long position) {
+    if (cursor.position() > position) {
+      cursor.reset();
+    }
+  }
+
   @Override
   public void begin(ClusterSnapshot base, long wallMillis) {
     index = indexFrom(base);

@@ -430,7 +430,7 @@ public final class LabViewModel implements AutoCloseable {
 
   public RunCommands run() {
     return new RunCommands(
-        gate, choice, lessons, rules, sessions, this::isWorking, this::resetView);
+        gate, timeline, choice, lessons, rules, sessions, this::isWorking, this::resetView);
   }
 
   public CaptionActions captionActions() {

@@ -49,7 +49,7 @@ final class PracticePlayback {
     var left = timeline.place();
     boolean wasLive = timeline.isLive();
     var live = timeline.liveRun();
-    var run = Run.of(handout.session(), handout::title);
+    var run = Run.ofProblem(handout.session(), handout::title);
     if (timeline.isRecording() && left.run().hasUnsavedBookmarks()) {
       run.follow(left); // so that quitting still asks about them
     }

@@ -2,6 +2,7 @@ package hearsay.ui.model;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
@@ -15,6 +16,7 @@ import java.util.function.BooleanSupplier;
 /// @param resetView restores the view and layout of the first screen
 public record RunCommands(
     CommandGate gate,
+    Timeline timeline,
     ClusterChoice choice,
     Lessons lessons,
     RuleFiles rules,
@@ -23,9 +25,12 @@ public record RunCommands(
     Runnable resetView) {
   private static final Texts TEXTS = Texts.of(RunCommands.class);
 
-  /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead.
+  /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead. A
+  /// practice problem that is being watched goes back to its start.
   public void startOver() {
-    if (lessons.isPlaying()) {
+    if (timeline.run().isProblem()) {
+      timeline.showStart(timeline.run());
+    } else if (lessons.isPlaying()) {
       lessons.askToRestart();
     } else if (lessons.isHidden()) {
       lessons.close();

@@ -123,10 +123,8 @@ public final class SpaceTimeView extends StackPane {
         .allMessagesProperty()
         .subscribe(isAll -> viewModel.show(isAll ? FrameFilter.ALL : FrameFilter.UPDATES));
     // A lesson that chooses the labels also decides whether they are blank.
-    Runnable resetBlank =
-        () -> isBlank.set(labels.getValue() == EventLabels.BOXES || lessonBoxes.getValue() != null);
     Stream.of(labels, question.openProperty(), lessonBoxes)
-        .forEach(it -> it.subscribe(_ -> resetBlank.run()));
+        .forEach(it -> it.subscribe(_ -> resetBlank(lessonBoxes.getValue())));
     labels.subscribe(kind -> viewModel.setLabels(Labelling.of(kind, isBlank.get())));
     isBlank.subscribe(blank -> viewModel.setLabels(Labelling.of(labels.getValue(), blank)));
     timeline.runProperty().subscribe((_, run) -> fillBoxes(run, chosenLabels));
@@ -150,6 +148,12 @@ public final class SpaceTimeView extends StackPane {
         .forEach(type -> diagram.addEventFilter(type, any -> tip.hide()));
     diagram.layoutBoundsProperty().subscribe(tip::hide);
     pulses.add(this::onFrame);
+  }
+
+  /// A lesson's marked boxes take the place of the labels that they were about.
+  private void resetBlank(@Nullable TypedBoxes typed) {
+    var kind = labels.getValue();
+    isBlank.set(kind == EventLabels.BOXES || (typed != null && kind == typed.exercise().labels()));
   }
 
   /// Turns empty boxes off when a fresh run begins. A lesson decides that for itself.
@@ -187,8 +191,14 @@ public final class SpaceTimeView extends StackPane {
       return;
     }
     shownAtNanos = showing.wallNanos();
-    // Never read entries beyond the live snapshot.
-    var end = showing.isLive() ? showing.snapshot().position() : Long.MAX_VALUE;
+    // Never read entries beyond the live snapshot, or the step of a problem that is being watched.
+    var end =
+        showing.isLive() || timeline.run().isProblem()
+            ? showing.snapshot().position()
+            : Long.MAX_VALUE;
+    if (timeline.run().isProblem()) {
+      reader.forgetFrom(end);
+    }
     var journal = timeline.journal();
     var index = reader.read(journal, end, showing.wallNanos() / 1_000_000);
     index.classifyInFlight(showing.snapshot());

@@ -71,7 +71,12 @@ class WholeCourseTest {
 
     var scores = new HashMap<String, String>();
     for (var id : Course.LESSONS) {
-      student.press(scores.isEmpty() ? "#lesson-" + id : "#lessonFollowing");
+      // Next lesson follows the core path until the student takes the first lesson outside it.
+      boolean leavesCore = id.equals("same-version");
+      if (leavesCore) {
+        student.press("#lessonAll");
+      }
+      student.press(scores.isEmpty() || leavesCore ? "#lesson-" + id : "#lessonFollowing");
       scores.put(id, take(id, models.get(id).get()));
     }
     student.press("#lessonOthers");

@@ -81,6 +81,9 @@ class PracticePlaybackTest {
     model.steps().next();
     model.steps().next();
     assertThat(taken()).isEqualTo(4);
+    model.run().startOver();
+    assertThat(taken()).isZero();
+    assertThat(model.steps().listProperty().get().steps()).hasSize(4);
   }
 
   @Test

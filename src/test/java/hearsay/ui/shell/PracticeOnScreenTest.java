@@ -200,7 +200,7 @@ class PracticeOnScreenTest {
             - say: {en: When?}
               labels: boxes
               do: ["n1>n2"]
-              ask: {form: number, answer: lamport(n2), reveal: {say: {en: So.}}}
+              ask: {form: number, answer: lamport(n2), reveal: {labels: lamport, say: {en: So.}}}
             """);
     var file = Files.writeString(folder.resolve("small.yaml"), lesson + "show: space-time\n");
     var lessons = lab.viewModel().lessons();

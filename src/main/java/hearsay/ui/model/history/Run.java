@@ -50,6 +50,7 @@ public final class Run {
   private @Nullable Run following;
   private @Nullable Run counterpart;
   private RowOrder rows = RowOrder.DEFAULT;
+  private boolean isProblem;
 
   private Run(Journal journal, @Nullable Supplier<String> title, Layout layout) {
     this.journal = journal;
@@ -69,6 +70,17 @@ public final class Run {
     run.bookmarks = recording.bookmarks();
     run.savedBookmarks = recording.bookmarks();
     return run;
+  }
+
+  public static Run ofProblem(Session recording, Supplier<String> title) {
+    var run = of(recording, title);
+    run.isProblem = true;
+    return run;
+  }
+
+  /// Whether this is the run of a practice problem, whose later events would give answers away.
+  public boolean isProblem() {
+    return isProblem;
   }
 
   /// Returns a new run with this one's layout.
@@ -236,8 +248,8 @@ public final class Run {
   /// Returns the bookmarks that a recorded story has after its steps, named as the story wrote
   /// them.
   List<Bookmark> storyBookmarks() {
-    if (bookmarks.isEmpty()) {
-      return List.of();
+    if (bookmarks.isEmpty() || isProblem) {
+      return bookmarks;
     }
     var names = steps().stream().map(it -> withoutTime(it.step().toString())).collect(toSet());
     return bookmarks.stream().filter(it -> names.contains(withoutTime(it.name()))).toList();

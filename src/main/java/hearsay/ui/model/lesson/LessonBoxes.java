@@ -103,7 +103,12 @@ public final class LessonBoxes {
       diagnoses.computeIfAbsent(page, _ -> mark(label, answer.prediction(), outcome.key().right()));
     }
     var phase = playing.progress().phase();
-    boolean isMarked = phase == Phase.REVEALED && latest != null && latest.isFinal();
+    // Marked boxes show every label, which the lesson may keep for a later question.
+    boolean isMarked =
+        phase == Phase.REVEALED
+            && latest != null
+            && latest.isFinal()
+            && current.revealedLabels() == latest.exercise().labels();
     open.set(hasBoxes || isMarked ? latest : null);
   }
 
@@ -140,18 +145,20 @@ public final class LessonBoxes {
     }
     var texts = new ArrayList<>(Collections.nCopies(exercise.boxes().size(), ""));
     var typed = latest == null ? List.<String>of() : latest.texts();
-    boolean hasWorking = false;
+    var own = new ArrayList<>(texts);
     for (int box = 0; box < Math.min(texts.size(), typed.size()); box++) {
       if (box != askedBox && exercise.canRead(typed.get(box))) {
         texts.set(box, typed.get(box));
-        hasWorking |= !typed.get(box).equals(given.get(box));
+        own.set(box, typed.get(box).equals(given.get(box)) ? "" : typed.get(box));
       }
     }
+    boolean hasWorking = own.stream().anyMatch(text -> !text.isEmpty());
+    own.set(asked, answer.label());
     texts.set(asked, answer.label());
     var marking = exercise.check(texts);
     // A right answer without working is best shown by the diagram's own labels.
     if (latest != null && (hasWorking || marking.hasMistake())) {
-      latest = TypedBoxes.marked(exercise, texts, marking);
+      latest = TypedBoxes.marked(exercise, own, marking);
     }
     return Optional.of(marking).filter(Marking::hasMistake);
   }

@@ -42,9 +42,10 @@ public final class TypedBoxes {
     boxes.isFinal = true;
     for (int box = 0; box < typed.size(); box++) {
       var text = typed.get(box);
-      var mark = marking.marks().get(box);
+      // There is no second check, so no wrong box stays open.
+      var mark = marking.marks().get(box) == Mark.OPEN ? Mark.WRONG : marking.marks().get(box);
       boxes.texts.get(box).set(text.isEmpty() ? exercise.boxes().get(box).answer().label() : text);
-      boxes.marks.get(box).set(mark);
+      boxes.marks.get(box).set(text.isEmpty() ? Mark.OPEN : mark);
     }
     return boxes;
   }
