@@ -303,6 +303,9 @@ public final class Lessons {
           boxes.follow(playing);
         }
         view.set(before);
+        if (before instanceof View.Choice(var known) && known.isEmpty()) {
+          choose(); // the list was still loading
+        }
       }
     };
   }
