@@ -75,8 +75,9 @@ public final class FaultsPane extends VBox {
       button.setId("scope-" + scope);
       LocalizedBindings.bind(
           button.textProperty(),
-          () -> model.names().in(scope.text(model.linkProperty().get())),
-          model.linkProperty());
+          () -> model.names().getValue().in(scope.text(model.linkProperty().get())),
+          model.linkProperty(),
+          model.names());
       button.setToggleGroup(group);
       if (scope != Scope.ALL) {
         button.disableProperty().bind(model.linkProperty().isNull());

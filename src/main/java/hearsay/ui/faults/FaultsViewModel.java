@@ -34,6 +34,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ public final class FaultsViewModel {
   private final PickedFrame frame;
   private final ObjectProperty<Scope> scope = new SimpleObjectProperty<>(Scope.ALL);
   private final ObjectProperty<@Nullable Link> link = new SimpleObjectProperty<>(null);
+  private final ObservableValue<ProcessNames> names;
   private final ReadOnlyStringWrapper preview = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper time = new ReadOnlyStringWrapper("");
   private final ReadOnlyBooleanWrapper applicable = new ReadOnlyBooleanWrapper();
@@ -73,6 +75,7 @@ public final class FaultsViewModel {
     selection = selectionState.selectionProperty();
     frame = new PickedFrame(commands.messages());
     now = snapshot.get();
+    names = snapshot.map(ClusterSnapshot::names);
     refresh();
     selection.subscribe(this::follow);
     scope.subscribe((before, after) -> show());
@@ -272,11 +275,11 @@ public final class FaultsViewModel {
         form.isEdited() && form.isValid()
             ? FaultsPreview.of(now, wanted())
             : new FaultsPreview("", List.of());
-    preview.set(names().in(String.join("\n", previewed.lines())));
+    preview.set(now.names().in(String.join("\n", previewed.lines())));
     applicable.set(!previewed.caption().isEmpty() && obstacle.get().isEmpty());
   }
 
-  ProcessNames names() {
-    return now.names();
+  ObservableValue<ProcessNames> names() {
+    return names;
   }
 }

@@ -88,7 +88,7 @@ final class LinkLayer {
         server.isVisible() ? new Object() : List.of(frame.drawn(), isWide, palette, plan.metrics()),
         surface -> {
           server.paintRoutes(surface, serverPainter);
-          painter.paint(surface, frame, plan.boxes().values());
+          painter.paint(surface, frame, plan.boxes().values(), now.snapshot().names());
         });
   }
 }

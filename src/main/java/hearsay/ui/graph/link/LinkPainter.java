@@ -1,5 +1,6 @@
 package hearsay.ui.graph.link;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
@@ -84,11 +85,11 @@ public final class LinkPainter {
   }
 
   public void paint(Surface surface, LinkFrame frame) {
-    paint(surface, frame, List.of());
+    paint(surface, frame, List.of(), ProcessNames.NONE);
   }
 
   /// Paints the links, keeping delay labels clear of `cards`.
-  public void paint(Surface surface, LinkFrame frame, Collection<Box> cards) {
+  public void paint(Surface surface, LinkFrame frame, Collection<Box> cards, ProcessNames names) {
     var drawn = frame.lines().size() - frame.walled().size();
     var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, drawn), 0.04, 0.25);
     var length =
@@ -122,7 +123,9 @@ public final class LinkPainter {
     frame
         .shown()
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
-        .forEach(line -> surface.named(() -> name(line), () -> line(surface, line, tree, frame)));
+        .forEach(
+            line ->
+                surface.named(() -> names.in(name(line)), () -> line(surface, line, tree, frame)));
     // Labels come after all lines, so that no line crosses them.
     paintDelays(surface, frame, cards);
     frame.lines().stream()
