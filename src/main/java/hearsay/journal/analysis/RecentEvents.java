@@ -28,6 +28,7 @@ public final class RecentEvents {
   private final Map<String, Long> timerStarts = new HashMap<>();
   private final LinkChanges links = new LinkChanges();
   private long manualSinceNanos;
+  private long networkChangedAt = -1;
   private @Nullable ClientRequest request;
   private @Nullable JournalEvent nodeChange;
   private boolean isUpdateNewer = true;
@@ -55,6 +56,7 @@ public final class RecentEvents {
     var event = entry.event();
     links.accept(event);
     if (changesNetwork(event)) {
+      networkChangedAt = entry.position();
       isUpdateNewer = false;
       isRequestNewer = false;
     }
@@ -155,6 +157,11 @@ public final class RecentEvents {
   /// postponed by the time that it has spent in manual mode.
   public Optional<Long> timerStartNanos(String node) {
     return Optional.ofNullable(timerStarts.get(node));
+  }
+
+  /// The position of the latest event that [#changesNetwork], or -1.
+  public long networkChangedAt() {
+    return networkChangedAt;
   }
 
   public LinkChanges links() {

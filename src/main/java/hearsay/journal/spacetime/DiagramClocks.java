@@ -103,6 +103,13 @@ public final class DiagramClocks {
     return Optional.empty();
   }
 
+  /// Returns the last event that began before `position`. An arrival stands for all that it causes.
+  public Optional<Stamped> lastBefore(long position) {
+    return events.reversed().stream()
+        .filter(it -> it.event().first() < position && !it.event().isFollowUp())
+        .findFirst();
+  }
+
   /// Returns the further events that an arrival causes, in order.
   public List<Stamped> followUps(Stamped arrival) {
     return events.stream()

@@ -78,8 +78,14 @@ public final class Announcer {
 
   /// Announces lesson text and new events. Link and clock events are omitted if the lesson asks the
   /// student to find a fault, because they would reveal the answer.
+  ///
+  /// @param omitsValues whether the status describes updates and arrivals by the diagram's labels
   void onFrame(
-      List<JournalEntry> fresh, boolean isHunt, boolean isStatusHidden, ProcessNames names) {
+      List<JournalEntry> fresh,
+      boolean isHunt,
+      boolean isStatusHidden,
+      boolean omitsValues,
+      ProcessNames names) {
     if (fresh.isEmpty() && waiting.isEmpty()) {
       return;
     }
@@ -89,6 +95,7 @@ public final class Announcer {
                 SpokenEvents.of(
                     fresh.stream()
                         .map(JournalEntry::event)
+                        .filter(event -> !omitsValues || !statesAValue(event))
                         .filter(
                             event ->
                                 !isHunt
@@ -103,6 +110,11 @@ public final class Announcer {
     if (!lines.isEmpty()) {
       line.set(String.join(" ", lines.stream().map(Announcer::sentence).toList()));
     }
+  }
+
+  private static boolean statesAValue(JournalEvent event) {
+    return event instanceof JournalEvent.OperationsApplied
+        || event instanceof JournalEvent.FrameDelivered;
   }
 
   /// Adds a full stop if needed, so that the screen reader pauses.

@@ -32,6 +32,7 @@ import hearsay.ui.model.narration.FirstHints;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
+import hearsay.ui.model.narration.clock.ShownDiagram;
 import hearsay.ui.model.pulse.Approach;
 import hearsay.ui.model.pulse.ArrivalPacer;
 import hearsay.ui.model.pulse.JournalReader;
@@ -110,6 +111,7 @@ public final class LabViewModel implements AutoCloseable {
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
   private final StatusFollower story;
+  private final ShownDiagram diagram;
   private final FirstHints hints;
   private final ObservableMap<String, double[]> positions = FXCollections.observableHashMap();
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
@@ -190,6 +192,7 @@ public final class LabViewModel implements AutoCloseable {
             captions,
             notices,
             activity);
+    diagram = new ShownDiagram(timeline, appearance, panes, question, lessons.boxes());
     steps = new Steps(running, timeline, gate, pace, continuation, storyPlayer, lessons, captions);
     var current = new CurrentSetup(appearance, choice, pace);
     var presets = new Presets(current, panes, lessons, captions, notices);
@@ -424,6 +427,10 @@ public final class LabViewModel implements AutoCloseable {
     return story;
   }
 
+  public ShownDiagram diagram() {
+    return diagram;
+  }
+
   public MomentLinks momentLinks() {
     return new MomentLinks(timeline, selection, sessions, captions, notices);
   }
@@ -539,7 +546,12 @@ public final class LabViewModel implements AutoCloseable {
       operations.onEvent(entry.event());
       notices.onEvent(entry.event());
     }
-    announcer.onFrame(reading.fresh(), lessons.isHunt(), question.isStatusHidden(), now.names());
+    announcer.onFrame(
+        reading.fresh(),
+        lessons.isHunt(),
+        question.isStatusHidden(),
+        diagram.isNarrated(now.nodes().size()),
+        now.names());
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
     }
@@ -562,7 +574,8 @@ public final class LabViewModel implements AutoCloseable {
     operations.onFrame(showing.snapshot());
     hideSolution();
     filterMessages(showing);
-    var status = story.onFrame(showing, audience(showing), messages.shown());
+    var status =
+        story.onFrame(showing, audience(showing), messages.shown(), diagram.latest(showing));
     verdict.onFrame(status, showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
     var wasMerging = isMerging;

@@ -11,6 +11,8 @@ import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.Palette;
+import hearsay.ui.model.narration.claim.LabelledEvent;
+import hearsay.ui.model.narration.clock.ClockText;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
@@ -23,6 +25,7 @@ import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Viewport;
 import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -125,6 +128,12 @@ public final class OffscreenDiagramView {
   /// event is never dimmed.
   public void show(long at) {
     pane.show(frame(at), colors, 1);
+  }
+
+  /// Returns the last event before journal position `at`, if the labels are clocks.
+  public Optional<LabelledEvent> latestEvent(long at) {
+    return ClockText.latest(
+        index, look.filter(), look.labels().kind(), false, journal.snapshotAt(at));
   }
 
   public DiagramFrame frame(long at) {

@@ -5,7 +5,6 @@ import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.spacetime.DiagramIndex;
-import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
@@ -14,6 +13,7 @@ import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.lesson.TypedBoxes;
+import hearsay.ui.model.narration.clock.ShownDiagram;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
@@ -24,10 +24,8 @@ import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.layout.Labelling;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
@@ -65,13 +63,13 @@ public final class SpaceTimeView extends StackPane {
   private final Timeline timeline;
   private final PulseListeners pulses;
   private final Appearance appearance;
-  private final DiagramReader reader = new DiagramReader();
+  private final ShownDiagram shown;
   private final DiagramViewModel viewModel = new DiagramViewModel();
   private final DiagramPane diagram = new DiagramPane();
   private final AnswerBoxes boxes = new AnswerBoxes();
   private final OpenQuestion question;
   private final ObservableValue<EventLabels> labels;
-  private final BooleanProperty isBlank = new SimpleBooleanProperty();
+  private final BooleanProperty isBlank;
   private final ExplanationBar explanation = new ExplanationBar();
   private final DiagramControls controls;
   private final DiagramTooltip tip = new DiagramTooltip();
@@ -85,14 +83,14 @@ public final class SpaceTimeView extends StackPane {
       Timeline timeline,
       PulseListeners pulses,
       Appearance appearance,
-      ObjectProperty<EventLabels> chosenLabels,
+      ShownDiagram shown,
       OpenQuestion question,
       ObservableValue<@Nullable TypedBoxes> lessonBoxes) {
     this.question = question;
-    var fixedLabels = question.labelsProperty();
-    labels =
-        Bindings.createObjectBinding(
-            () -> fixedLabels.get().orElse(chosenLabels.get()), fixedLabels, chosenLabels);
+    this.shown = shown;
+    labels = shown.labels();
+    isBlank = shown.blankProperty();
+    var chosenLabels = shown.chosenProperty();
     this.selectionState = selectionState;
     this.timeline = timeline;
     this.pulses = pulses;
@@ -122,9 +120,6 @@ public final class SpaceTimeView extends StackPane {
     appearance
         .allMessagesProperty()
         .subscribe(isAll -> viewModel.show(isAll ? FrameFilter.ALL : FrameFilter.UPDATES));
-    // A lesson that chooses the labels also decides whether they are blank.
-    Stream.of(labels, question.openProperty(), lessonBoxes)
-        .forEach(it -> it.subscribe(_ -> resetBlank(lessonBoxes.getValue())));
     labels.subscribe(kind -> viewModel.setLabels(Labelling.of(kind, isBlank.get())));
     isBlank.subscribe(blank -> viewModel.setLabels(Labelling.of(labels.getValue(), blank)));
     timeline.runProperty().subscribe((_, run) -> fillBoxes(run, chosenLabels));
@@ -148,12 +143,6 @@ public final class SpaceTimeView extends StackPane {
         .forEach(type -> diagram.addEventFilter(type, any -> tip.hide()));
     diagram.layoutBoundsProperty().subscribe(tip::hide);
     pulses.add(this::onFrame);
-  }
-
-  /// A lesson's marked boxes take the place of the labels that they were about.
-  private void resetBlank(@Nullable TypedBoxes typed) {
-    var kind = labels.getValue();
-    isBlank.set(kind == EventLabels.BOXES || (typed != null && kind == typed.exercise().labels()));
   }
 
   /// Turns empty boxes off when a fresh run begins. A lesson decides that for itself.
@@ -191,17 +180,7 @@ public final class SpaceTimeView extends StackPane {
       return;
     }
     shownAtNanos = showing.wallNanos();
-    // Never read entries beyond the live snapshot, or the step of a problem that is being watched.
-    var end =
-        showing.isLive() || timeline.run().isProblem()
-            ? showing.snapshot().position()
-            : Long.MAX_VALUE;
-    if (timeline.run().isProblem()) {
-      reader.forgetFrom(end);
-    }
-    var journal = timeline.journal();
-    var index = reader.read(journal, end, showing.wallNanos() / 1_000_000);
-    index.classifyInFlight(showing.snapshot());
+    var index = shown.read(showing);
     var moment =
         new DiagramMoment(
             showing.snapshot().position(),

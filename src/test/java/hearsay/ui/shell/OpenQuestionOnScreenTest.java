@@ -1,5 +1,6 @@
 package hearsay.ui.shell;
 
+import static hearsay.base.text.Wording.CLOCKS;
 import static hearsay.base.text.Wording.QUESTION;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,7 +67,7 @@ class OpenQuestionOnScreenTest {
     compareUpdates();
     assertThat(lab.onFx(measure::get)).isEqualTo(Measure.NONE);
     lab.until(() -> lab.text("#clockHeadline").equals(QUESTION.text("clocks.locked")));
-    assertThat(lab.text("#clockDetail")).isEqualTo(SPACETIME.text("clock.rule.lamport"));
+    assertThat(lab.text("#clockDetail")).isEqualTo(CLOCKS.text("clock.rule.lamport"));
 
     answer();
     compareUpdates();
@@ -108,10 +109,10 @@ class OpenQuestionOnScreenTest {
   @Test
   void labelsChosenOnAnEarlierPageDoNotShow() {
     lab.run(() -> lab.viewModel().panes().diagramLabelsProperty().set(EventLabels.VECTOR));
-    lab.until(() -> lab.text("#clockDetail").equals(SPACETIME.text("clock.rule.vector")));
+    lab.until(() -> lab.text("#clockDetail").equals(CLOCKS.text("clock.rule.vector")));
 
     ask();
-    lab.until(() -> lab.text("#clockDetail").equals(SPACETIME.text("clock.rule.lamport")));
+    lab.until(() -> lab.text("#clockDetail").equals(CLOCKS.text("clock.rule.lamport")));
     assertThat(lab.node("#diagramLabels").isDisabled()).isTrue();
 
     answer();
@@ -192,8 +193,8 @@ class OpenQuestionOnScreenTest {
   }
 
   private boolean saysConcurrent() {
-    var milk = SPACETIME.text("clock.local", "n1", "+milk");
-    var eggs = SPACETIME.text("clock.local", "n2", "+eggs");
+    var milk = CLOCKS.text("clock.local", "n1", "+milk");
+    var eggs = CLOCKS.text("clock.local", "n2", "+eggs");
     return lab.text("#clockHeadline").equals(SPACETIME.text("clock.concurrent", milk, eggs));
   }
 

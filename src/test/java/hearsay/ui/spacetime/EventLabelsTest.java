@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime;
 
+import static hearsay.base.text.Wording.CLOCKS;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -184,10 +185,9 @@ class EventLabelsTest {
     var ordered = new Measure.Between(EventDistance.of(journal, events.get(1).position(), last));
 
     assertThat(detail(index, EventLabels.VECTOR, last, Measure.NONE))
-        .isEqualTo(
-            SPACETIME.text("clock.vector.receive", "(0, 0, 1), (2, 2, 0)", "(2, 2, 1)", "n3"));
+        .isEqualTo(CLOCKS.text("clock.vector.receive", "(0, 0, 1), (2, 2, 0)", "(2, 2, 1)", "n3"));
     assertThat(detail(index, EventLabels.LAMPORT, last, Measure.NONE))
-        .isEqualTo(SPACETIME.text("clock.lamport.receive", "1, 4", "5"));
+        .isEqualTo(CLOCKS.text("clock.lamport.receive", "n3"));
     assertThat(detail(index, EventLabels.LAMPORT, last, apart))
         .isEqualTo(SPACETIME.text("clock.concurrent.why", "(3, 0, 0)", "(2, 2, 2)", "3", "5"));
     assertThat(detail(index, EventLabels.VECTOR, last, ordered))

@@ -1,6 +1,6 @@
 package hearsay.ui.spacetime;
 
-import static hearsay.base.text.Wording.SPACETIME;
+import static hearsay.base.text.Wording.CLOCKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
@@ -80,7 +80,7 @@ class LabelsOnScreenTest {
     lab.click(lab.onFx(() -> lab.node("#diagram").localToScreen(receive.x(), receive.y())));
 
     lab.until(() -> lab.text("#clockHeadline").endsWith("(1, 1, 0, 0)"));
-    assertThat(lab.text("#clockHeadline")).startsWith(SPACETIME.text("clock.receives", "n2", "m1"));
+    assertThat(lab.text("#clockHeadline")).startsWith(CLOCKS.text("clock.receives", "n2", "m1"));
     var view = (SpaceTimeView) lab.node("#spaceTimeView");
     assertThat(lab.onFx(view::visibleRange).options().labels().kind())
         .isEqualTo(EventLabels.VECTOR);

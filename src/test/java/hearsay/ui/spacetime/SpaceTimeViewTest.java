@@ -68,7 +68,7 @@ class SpaceTimeViewTest {
             model.timeline(),
             model.pulses(),
             model.appearance(),
-            model.panes().diagramLabelsProperty(),
+            model.diagram(),
             model.question(),
             model.lessons().boxes().openProperty());
     timer =

@@ -84,7 +84,7 @@ final class OffscreenDiagram {
     picture.show(position);
     if (caption != null) {
       caption.show(position, 0);
-      verdict.set(StatusFollower.at(journal, position).text());
+      verdict.set(StatusFollower.at(journal, position, picture.latestEvent(position)).text());
     }
     return OffscreenGraph.settled(scene);
   }

@@ -6,6 +6,7 @@ import hearsay.ui.model.narration.cart.CartClaim;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.counter.CounterClaim;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 /// @param heal the undirected links to heal in order to reconnect the cluster
 /// @param restart the node that has just gone down
 /// @param names replace the IDs in every text, so a claim speaks of n1 and n2
+/// @param event the diagram's event, if the status describes that in place of the data
 public record Status(
     Claim headline,
     Optional<Claim> line,
@@ -31,7 +33,8 @@ public record Status(
     Map<String, Badge> badges,
     List<Link> heal,
     Optional<String> restart,
-    ProcessNames names) {
+    ProcessNames names,
+    Optional<LabelledEvent> event) {
   public static final String TOTALS_SEPARATOR = " · ";
 
   static final Status NONE =
@@ -43,7 +46,8 @@ public record Status(
           Map.of(),
           List.of(),
           Optional.empty(),
-          ProcessNames.NONE);
+          ProcessNames.NONE,
+          Optional.empty());
 
   /// Returns the headline and the line in the current language, with the headline's kind.
   public VerdictText text() {
@@ -70,6 +74,12 @@ public record Status(
   /// for a cart, a defect or a manual step are included, since no event states them.
   String announcement() {
     var text = text();
+    if (event.isPresent()) {
+      var isHeadline = headline instanceof LabelledEvent.Words;
+      return !event.get().isRoutine()
+          ? text.text() + ". " + text.detail()
+          : isHeadline ? "" : text.text();
+    }
     var isStep = line.filter(ManualClaim.class::isInstance).isPresent();
     var reason =
         line.filter(

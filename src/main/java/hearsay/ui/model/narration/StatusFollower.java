@@ -8,6 +8,7 @@ import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.analysis.Spread;
 import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Audience;
+import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.spread.CostText;
@@ -47,11 +48,17 @@ public final class StatusFollower {
   /// Returns the status just before a journal position, as it is shown outside a lesson once the
   /// last deliveries have been read.
   public static Status at(Journal journal, long position) {
+    return at(journal, position, Optional.empty());
+  }
+
+  /// Returns that status for a diagram whose labels may have an event to describe.
+  public static Status at(Journal journal, long position, Optional<LabelledEvent> event) {
     var now = journal.snapshotAt(position);
     var millis = journal.find(position - 1).map(entry -> entry.wallMillis()).orElse(0L);
     var moment =
         new ShownMoment(now, now, List.of(), true, false, Long.MAX_VALUE / 2, millis * 1_000_000);
-    return new StatusFollower(() -> journal).onFrame(moment);
+    return new StatusFollower(() -> journal)
+        .onFrame(moment, Audience.VIEWER, ShownMessages.ALL, event);
   }
 
   /// The line under the headline.
@@ -79,12 +86,16 @@ public final class StatusFollower {
   }
 
   public Status onFrame(ShownMoment showing, Audience audience) {
-    return onFrame(showing, audience, ShownMessages.ALL);
+    return onFrame(showing, audience, ShownMessages.ALL, Optional.empty());
   }
 
   /// Returns the status to show, which is the previous instance if nothing has changed. It explains
   /// no message that the graph hides.
-  public Status onFrame(ShownMoment showing, Audience audience, ShownMessages messages) {
+  public Status onFrame(
+      ShownMoment showing,
+      Audience audience,
+      ShownMessages messages,
+      Optional<LabelledEvent> event) {
     var now = showing.snapshot();
     var isChanged = follow(showing);
     var inTurn = arrivals.onFrame(showing).filter(it -> isSeen(it, messages));
@@ -96,6 +107,7 @@ public final class StatusFollower {
     if (isChanged
         || last == null
         || !last.audience().equals(audience)
+        || !last.event().equals(event)
         || !last.arrival().equals(arrival)
         || (last.wallMillis() / 1_000 != showing.second() && !status.badges().isEmpty())) {
       last =
@@ -108,7 +120,8 @@ public final class StatusFollower {
               step,
               millis,
               askedAt,
-              audience);
+              audience,
+              event);
       status = StatusRules.apply(last);
       listener.accept(last, status);
       setIfChanged(
@@ -119,7 +132,9 @@ public final class StatusFollower {
               .orElse(UpdateSummary.NONE));
       setIfChanged(
           cost,
-          audience.isStatusHidden() || now.isManual() ? CostText.NONE : CostText.of(spreads, now));
+          audience.isStatusHidden() || now.isManual() || event.isPresent()
+              ? CostText.NONE
+              : CostText.of(spreads, now));
     }
     return status;
   }

@@ -17,6 +17,7 @@ import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.ClusterClaim.NoQuorum;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.Topic;
@@ -52,6 +53,7 @@ final class StatusRules {
   private final Optional<ManualStep> step;
   private final Optional<ManualNarrator> manual;
   private final Optional<LinkClaim> links;
+  private final Optional<LabelledEvent> event;
   private final boolean hasArrival;
 
   private StatusRules(StatusInput situation, Map<String, Badge> badges) {
@@ -63,6 +65,7 @@ final class StatusRules {
     kind = data.kind();
     down = situation.down();
     step = situation.step();
+    event = situation.event().filter(it -> !it.addsToData());
     manual = step.map(it -> new ManualNarrator(it, situation, data));
     hasArrival = situation.arrival().isPresent();
     links = recent.links().latest(now).map(it -> LinkClaim.of(it, now));
@@ -84,7 +87,8 @@ final class StatusRules {
         badges,
         List.of(),
         Optional.empty(),
-        situation.now().names());
+        situation.now().names(),
+        Optional.empty());
   }
 
   private static DataNarrator narrator(StatusInput situation) {
@@ -121,6 +125,9 @@ final class StatusRules {
   private Status status() {
     var verdict = data.claim(Topic.VERDICT).orElseThrow();
     var headline = first(Topic::isHeadline, verdict).getValue();
+    if (event.isPresent()) {
+      return describe(event.get(), headline);
+    }
     var chosen = first(topic -> !topic.isHeadline(), headline);
     var line = chosen.getValue();
     var totals = new ArrayList<>(data.totals(line));
@@ -134,15 +141,55 @@ final class StatusRules {
     if (chosen.getKey() != Topic.LINK_CHANGE) {
       links.map(LinkClaim::brief).ifPresent(totals::add);
     }
+    return status(headline, line, chosen.getKey(), totals);
+  }
+
+  private Status status(Claim headline, Claim line, Topic lineTopic, List<Claim> totals) {
     return new Status(
         headline,
         Optional.of(line),
-        chosen.getKey(),
+        lineTopic,
         totals,
         badges,
         data.verdict() instanceof Verdict.Partitioned cut ? cut.heal() : List.of(),
         down.map(ClusterClaim.Down::node),
-        now.names());
+        now.names(),
+        event);
+  }
+
+  /// Whether the headline reports a fault or an error, which clocks must not displace. A message
+  /// that overtakes another is neither.
+  private static boolean isTrouble(Claim headline) {
+    return headline.kind() == Kind.PARTITIONED
+        || headline.kind() == Kind.UNAVAILABLE
+        || (headline.kind().isWrong() && !(headline instanceof ManualClaim.EffectBeforeCause));
+  }
+
+  /// Describes the diagram's event, or the fault that followed it. Trouble keeps the headline, and
+  /// leaves the line to them.
+  private Status describe(LabelledEvent latest, Claim usual) {
+    var fault = faultAfter(latest.position());
+    var isTrouble = isTrouble(usual) && !latest.hidesData();
+    var result =
+        step.filter(it -> it.position() > latest.position() && !latest.hidesData())
+            .flatMap(ManualStep::request)
+            .map(this::explain);
+    var news = fault.or(() -> result);
+    var headline = isTrouble ? usual : news.isPresent() ? latest.unchanged() : latest.headline();
+    var line = news.orElse(isTrouble ? latest.headline() : latest.working());
+    var totals = links.filter(it -> !it.equals(line)).<Claim>map(LinkClaim::brief);
+    return status(headline, line, Topic.STEP_EFFECT, totals.stream().toList());
+  }
+
+  private Optional<Claim> faultAfter(long position) {
+    if (step.filter(it -> it.position() > position).isPresent()) {
+      return manual
+          .<Claim>map(ManualNarrator::made)
+          .filter(it -> it instanceof ManualClaim.Dropped || it instanceof ManualClaim.Copied);
+    }
+    return recent.networkChangedAt() > position
+        ? down.map(Claim.class::cast).or(() -> data.claim(Topic.NODE_CHANGE)).or(() -> links)
+        : Optional.empty();
   }
 
   /// A step takes the line from the verdict's details, which name a counter's lost updates.
@@ -198,7 +245,7 @@ final class StatusRules {
 
       case VERDICT -> Optional.of(headline);
       case BOOKMARK_EDITOR, PROMPT, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
-      case STEP_EFFECT -> manual.map(it -> it.line(headline));
+      case STEP_EFFECT -> manual.map(it -> it.withVersion(it.line(headline)));
       case MERGE_AFTER_HEAL ->
           isHealed && !recent.isRequestNewer() && linkChange(headline).isEmpty()
               ? data.claim(Topic.MERGE)

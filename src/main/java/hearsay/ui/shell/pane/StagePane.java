@@ -56,7 +56,7 @@ public final class StagePane extends Region {
             model.timeline(),
             model.pulses(),
             model.appearance(),
-            model.panes().diagramLabelsProperty(),
+            model.diagram(),
             model.question(),
             model.lessons().boxes().openProperty());
     // The diagram keeps its place during a question, so that the cards do not move.

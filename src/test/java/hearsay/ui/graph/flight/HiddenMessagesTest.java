@@ -20,6 +20,7 @@ import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -61,8 +62,9 @@ class HiddenMessagesTest {
     var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
     var bar = new StatusFollower(() -> story.spread(1));
 
-    assertThat(bar.onFrame(moment, Audience.VIEWER, ShownMessages.ALL).showsMerge()).isTrue();
-    assertThat(bar.onFrame(moment, Audience.VIEWER, filter.shown()).showsMerge()).isFalse();
+    assertThat(bar.onFrame(moment, Audience.VIEWER).showsMerge()).isTrue();
+    assertThat(bar.onFrame(moment, Audience.VIEWER, filter.shown(), Optional.empty()).showsMerge())
+        .isFalse();
   }
 
   @Test

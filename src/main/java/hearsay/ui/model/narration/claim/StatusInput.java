@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param step the latest step of manual delivery, whose delivery is then the `arrival`
 /// @param wallMillis the time shown, since the epoch
 /// @param askedAt the journal position at which the latest lesson question opened, or 0
+/// @param event the diagram's latest event, if it shows clocks, versions or empty boxes
 public record StatusInput(
     ClusterSnapshot now,
     RecentEvents recent,
@@ -24,7 +25,8 @@ public record StatusInput(
     Optional<ManualStep> step,
     long wallMillis,
     long askedAt,
-    Audience audience) {
+    Audience audience,
+    Optional<LabelledEvent> event) {
   /// Whether the paths that the latest updates took still exist, or an update is only in flight.
   public boolean isSpreadCurrent() {
     return recent.isUpdateNewer()

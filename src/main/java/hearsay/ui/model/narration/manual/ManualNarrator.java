@@ -14,6 +14,7 @@ import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.DataNarrator;
+import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.Topic;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class ManualNarrator {
   private final Optional<Arrival> arrival;
   private final ManualClaim.Step made;
   private final Optional<Claim> anomaly;
+  private final Optional<Claim> version;
 
   public ManualNarrator(ManualStep step, StatusInput situation, DataNarrator data) {
     this.step = step;
@@ -38,6 +40,11 @@ public final class ManualNarrator {
     now = situation.now();
     isFree = situation.audience().isFree();
     arrival = situation.arrival();
+    version =
+        situation
+            .event()
+            .filter(it -> it.addsToData() && it.position() >= step.position())
+            .map(LabelledEvent::working);
     made = describe(step.move());
     anomaly = data.claim(Topic.STEP_ANOMALY);
   }
@@ -124,6 +131,17 @@ public final class ManualNarrator {
       parts.add(new ManualClaim.Invitation());
     }
     return new ManualClaim.Account(List.copyOf(parts));
+  }
+
+  /// If the diagram labels the step with a version vector, the line gives that vector in place of
+  /// the value.
+  public Claim withVersion(Claim line) {
+    if (version.isEmpty() || !(line instanceof ManualClaim.Account(var parts))) {
+      return line;
+    }
+    var rest = parts.stream().filter(it -> !(it instanceof ManualClaim.Shows) && !it.equals(made));
+    var start = Stream.concat(parts.stream().filter(made::equals), version.stream());
+    return new ManualClaim.Account(Stream.concat(start, rest).toList());
   }
 
   private boolean hasSentAllThatWait() {
