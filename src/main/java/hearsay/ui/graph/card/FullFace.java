@@ -158,8 +158,8 @@ final class FullFace implements CardFace {
         Math.rint(rowEm * metrics.em()),
         metrics.em());
     Visibility.set(entries, !model.isDown() && model.content().state().isPresent());
-    // A node without a version comes from an imported trace and cannot be restarted.
-    restart.setVisible(model.isDown() && !model.version().isEmpty());
+    // A node without a state comes from an imported trace and cannot be restarted.
+    restart.setVisible(model.isDown() && model.isStateKnown());
     restart.setDisable(model.isReadOnly());
     minus.setDisable(model.isReadOnly());
     plus.setDisable(model.isReadOnly());

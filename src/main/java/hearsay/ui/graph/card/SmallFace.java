@@ -94,7 +94,7 @@ final class SmallFace implements CardFace {
     Visibility.set(
         buttons, model.lifecycle() != Lifecycle.TRACED && !model.isExternal() && !model.isDown());
     Visibility.set(restart, model.isDown());
-    restart.setDisable(model.isReadOnly() || model.version().isEmpty());
+    restart.setDisable(model.isReadOnly() || !model.isStateKnown());
     buttons.setDisable(model.isReadOnly());
   }
 }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
 /// @param value the number, or the items of a cart
-/// @param version for example "v5"; empty for a cart, or if the state is unknown
+/// @param version for example "v5"; empty for a cart or operations, or if the state is unknown
+/// @param isStateKnown false for a node of a trace, and for an external one that has sent no state
 /// @param port the TCP port on which the node listens; 0 if it is down or external
 /// @param slices the updates that this node has and another running node lacks
 /// @param behindText for example "lacks 2 updates"; empty unless the node is behind
@@ -38,6 +39,7 @@ public record CardModel(
     CardTitles titles,
     String value,
     String version,
+    boolean isStateKnown,
     int port,
     CardContent content,
     List<Slice> slices,
@@ -99,6 +101,7 @@ public record CardModel(
         titles,
         value,
         version,
+        isStateKnown,
         port,
         hasConclusions ? content : content.withoutConclusions(),
         hasConclusions ? slices : List.of(),
@@ -215,6 +218,13 @@ public record CardModel(
     return cart == null ? value : cart.initials();
   }
 
+  private String spokenValue() {
+    if (isStateKnown && content.cart() == null) {
+      return TEXTS.get("spoken.value", value);
+    }
+    return lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : "";
+  }
+
   public String accessibleText() {
     if (isCollapsed()) {
       return TEXTS.get("spoken.crowd", value, line);
@@ -222,7 +232,7 @@ public record CardModel(
     var text =
         Stream.of(
                 version.isEmpty()
-                    ? lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : ""
+                    ? spokenValue()
                     : TEXTS.get("spoken", value, version.substring(1)),
                 content.cart() == null ? "" : CART.get("spoken", value),
                 behindText,

@@ -93,6 +93,7 @@ public record CollapsedNodes(Set<String> members) {
         new CardTitles(List.of()),
         String.valueOf(members.size()),
         "",
+        false,
         0,
         CardContent.NONE,
         List.of(),

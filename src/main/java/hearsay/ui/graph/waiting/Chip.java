@@ -2,7 +2,9 @@ package hearsay.ui.graph.waiting;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import hearsay.engine.protocol.Message;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
@@ -44,6 +46,27 @@ record Chip(
     return Id.of(message);
   }
 
+  /// Returns the amount of the message's operation, such as "+12"; empty unless it has exactly one.
+  static String amountOf(Message message) {
+    var operations = message.operations();
+    return operations.size() == 1 ? NodeNames.signed(operations.getFirst().tally()) : "";
+  }
+
+  static String title(String name, String amount) {
+    return amount.isEmpty() ? name : name + " " + amount;
+  }
+
+  /// The name and, if there is no room for the content, an operation's amount.
+  String title() {
+    var isCompact = shown.cells().isEmpty() && !content.cells().isEmpty();
+    return title(id().name(), isCompact ? amountOf(message.message()) : "");
+  }
+
+  /// The number of messages behind this one. It has a word, because "+1" would be an amount.
+  String count() {
+    return TEXTS.get("more", behind.size());
+  }
+
   Chip showing(MessageContent part, double fontSize) {
     return new Chip(message, names, content, part, link, fontSize, center, behind);
   }
@@ -55,7 +78,7 @@ record Chip(
   }
 
   Box box() {
-    var size = ChipPainter.size(id().name(), shown, em);
+    var size = ChipPainter.size(title(), shown, em);
     return Box.around(center, size.width(), size.height());
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// The places of waiting messages. A message takes a free place behind the older ones on its link
 /// when it begins to wait, and keeps it. Replaying the [WaitHistory] therefore always gives the
-/// same places, whatever happens later and whatever the messages carry.
+/// same places, whatever happens later and whatever states the messages carry.
 final class ChipLayout {
   /// The distance between the places that are tried, in em.
   private static final double STEP_EMS = 0.25;
@@ -56,7 +56,8 @@ final class ChipLayout {
     for (var change : history) {
       var id = change.id();
       if (change.isStart()) {
-        room.segment(id.link()).ifPresent(link -> layout.places.put(id, layout.place(id, link)));
+        room.segment(id.link())
+            .ifPresent(link -> layout.places.put(id, layout.place(change, link)));
       } else {
         layout.places.remove(id);
       }
@@ -66,8 +67,12 @@ final class ChipLayout {
     return centers;
   }
 
-  private Place place(Chip.Id id, Segment link) {
-    var compact = ChipPainter.compactSize(id.name(), em);
+  private Place place(WaitHistory.Change start, Segment link) {
+    var id = start.id();
+    var amount = room.isContentHidden() ? "" : start.amount();
+    var compact = ChipPainter.compactSize(Chip.title(id.name(), amount), em);
+    // Unlike a state, no operation stands for another, so a few never share a place.
+    var mayShare = amount.isEmpty() || places.size() >= ChipPlan.MAX_WITH_CONTENT;
     var taken = places.values().stream().map(Place::footprint).toList();
     var clear = clearOfCards(link, compact);
     var newest = newestOnSameLink(id);
@@ -77,8 +82,9 @@ final class ChipLayout {
         .map(center -> at(center, compact, link))
         .filter(place -> isFree(place.footprint(), taken) && isFree(place.footprint(), obstacles))
         .findFirst()
-        .or(() -> newest)
+        .or(() -> newest.filter(_ -> mayShare))
         .or(() -> beside(link, compact, taken))
+        .or(() -> newest)
         .orElseGet(() -> at(link.at(0.5), compact, link));
   }
 

@@ -63,20 +63,16 @@ final class ChipPainter {
   /// The bounds of the count of the messages behind a chip. It keeps off the link.
   static Box countBounds(Chip chip) {
     var em = COUNT_SIZE * chip.em();
-    var size = compactSize(count(chip), em);
+    var size = compactSize(chip.count(), em);
     var box = chip.box();
     var link = chip.link();
     var isSteep =
         Math.abs(link.end().y() - link.start().y()) > Math.abs(link.end().x() - link.start().x());
     var center =
         isSteep
-            ? new Point(box.right() + 0.35 * size.width(), box.center().y())
+            ? new Point(box.right() + size.width() / 2 - 0.3 * em, box.center().y())
             : new Point(box.center().x(), box.y() - 0.35 * size.height());
     return Box.around(center, size.width(), size.height());
-  }
-
-  private static String count(Chip chip) {
-    return "+" + chip.behind().size();
   }
 
   static void paintCount(Surface surface, Palette palette, Chip chip) {
@@ -84,7 +80,7 @@ final class ChipPainter {
     var box = countBounds(chip).snapped();
     BadgePainter.box(surface, box, CORNER * em, 0, palette.surface());
     BadgePainter.box(surface, box, CORNER * em, 2, colour(palette, chip));
-    title(surface, count(chip), box, em, palette.ink());
+    title(surface, chip.count(), box, em, palette.ink());
   }
 
   /// A badge with several cells reduces its font, which the back row could not read.
@@ -116,7 +112,7 @@ final class ChipPainter {
           from.x(), from.y(), tip.x() - from.x(), tip.y() - from.y(), 0.5 * em, colour);
     }
     BadgePainter.box(surface, box, corner, 0, colour);
-    title(surface, chip.id().name(), box, em, palette.onNode());
+    title(surface, chip.title(), box, em, palette.onNode());
     if (!chip.shown().cells().isEmpty()) {
       var top = box.y() + TITLE_HEIGHT * em;
       var inset = PADDING * em;

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Decides how much the waiting messages show at the places that [ChipLayout] gives them. A few
-/// messages show their content where it covers nothing. Otherwise they show only their names.
+/// messages show their content where it covers nothing. Otherwise they show only their names, and
+/// operations their amounts.
 final class ChipPlan {
   /// If more messages wait, all are compact.
   static final int MAX_WITH_CONTENT = 8;

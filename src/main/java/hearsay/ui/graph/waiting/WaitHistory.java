@@ -1,11 +1,13 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.engine.protocol.Message;
 import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +16,11 @@ import java.util.Map;
 final class WaitHistory {
   private static final int ENTRIES_PER_READ = 4_096;
 
-  record Change(Chip.Id id, boolean isStart) {}
+  /// @param amount the [Chip#amountOf] a message that begins to wait
+  record Change(Chip.Id id, boolean isStart, String amount) {}
 
   private final Map<FrameKey, Chip.Id> waiting = new LinkedHashMap<>();
+  private final Map<FrameKey, Message> operations = new HashMap<>();
   private final List<Change> changes = new ArrayList<>();
 
   private WaitHistory() {}
@@ -25,6 +29,7 @@ final class WaitHistory {
   static List<Change> of(Journal journal, ClusterSnapshot now) {
     var history = new WaitHistory();
     var base = journal.base();
+    base.flights().values().forEach(it -> history.sent(it.frame(), it.message()));
     base.waiting().forEach(message -> history.start(message.frame(), Chip.Id.of(message)));
     for (var from = base.position(); from < now.position(); from += ENTRIES_PER_READ) {
       var count = (int) Math.min(ENTRIES_PER_READ, now.position() - from);
@@ -37,6 +42,7 @@ final class WaitHistory {
 
   private void apply(JournalEvent event) {
     switch (event) {
+      case JournalEvent.FrameSent it -> sent(it.frame(), it.message());
       case JournalEvent.FrameHeld(var frame, var link, _, _, String name) when name != null ->
           start(frame, new Chip.Id(name, link, frame.copy()));
       case JournalEvent.FrameHeld released -> end(released.frame());
@@ -52,6 +58,12 @@ final class WaitHistory {
     }
   }
 
+  private void sent(FrameKey frame, Message message) {
+    if (!message.operations().isEmpty()) {
+      operations.put(frame.original(), message);
+    }
+  }
+
   private void start(FrameKey frame, Chip.Id id) {
     if (waiting.putIfAbsent(frame, id) == null) {
       // The messages of one send are journalled in any order, so they are sorted.
@@ -59,7 +71,8 @@ final class WaitHistory {
       while (at > 0 && isLaterInSameSend(changes.get(at - 1), id)) {
         at--;
       }
-      changes.add(at, new Change(id, true));
+      var message = operations.get(frame.original());
+      changes.add(at, new Change(id, true, message == null ? "" : Chip.amountOf(message)));
     }
   }
 
@@ -77,7 +90,7 @@ final class WaitHistory {
     if (waiting.isEmpty()) {
       changes.clear();
     } else if (id != null) {
-      changes.add(new Change(id, false));
+      changes.add(new Change(id, false, ""));
     }
   }
 }

@@ -8,6 +8,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.story.Story;
+import hearsay.story.StoryRecorder;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.Stages;
 import hearsay.ui.graph.flight.FlightTable;
@@ -141,6 +143,7 @@ class ChipPlanTest {
     assertThat(chips).hasSizeBetween(2, 11);
     assertThat(chips.getLast().behind()).hasSize(12 - chips.size());
     assertThat(chips.getLast().behind().getLast().id().name()).isEqualTo("m12");
+    assertThat(chips.getLast().count()).doesNotContain("+").containsPattern("\\p{L}");
   }
 
   @Test
@@ -153,6 +156,34 @@ class ChipPlanTest {
       assertOldestNearestToReceiver(chips);
       assertThat(chips).as("height %d", height).hasSize(8);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"890, 510", "1030, 580", "1366, 510"})
+  void eachOperationOnAShortLinkShowsItsAmount(int width, int height) throws Exception {
+    var journal = afterOperations("n1+12>m1 n1-6>m2 n1+500>m3 m1>n2 m2>n2 m3>n2 m1>n3 m2>n3 m3>n3");
+    var moment = moments(journal).get(6);
+    var room = room(moment, new Box(0, 0, width, height));
+
+    var chips = chips(journal, moment, room);
+
+    assertThat(chips)
+        .map(
+            it ->
+                it.title()
+                    + it.shown().cells().stream()
+                        .map(cell -> " " + cell.figure())
+                        .collect(Collectors.joining()))
+        .containsExactly("m1 +12", "m2 −6", "m3 +500");
+    assertNothingCovered(chips, room);
+    assertThat(chips(journal, moment, new ChipPlan.Room(room.cards(), room.area(), true)))
+        .allMatch(it -> it.title().equals(it.id().name()));
+  }
+
+  private static Journal afterOperations(String story) throws Exception {
+    return StoryRecorder.record(
+            Story.parse(story), ClusterSettings.of(3).withRule(Rule.OPERATIONS_FIFO))
+        .journal();
   }
 
   private static void assertOldestNearestToReceiver(List<Chip> oldestFirst) {
