@@ -17,7 +17,7 @@ public enum Wording {
   ANALYSIS("hearsay.journal.analysis.texts"),
   VERDICT("hearsay.journal.verdict.texts"),
   QUESTION("hearsay.ui.model.question"),
-  CLOCKS("hearsay.ui.model.narration.clocks"),
+  CLOCKS("hearsay.ui.model.narration.clock.texts"),
   SETTINGS("hearsay.ui.model.settings"),
   SPEECH("hearsay.ui.model.speech"),
   LAB("hearsay.ui.model.texts"),

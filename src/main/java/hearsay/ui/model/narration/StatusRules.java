@@ -21,6 +21,7 @@ import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.narration.clock.ClockText;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.counter.CounterNarrator;
 import hearsay.ui.model.narration.custom.CustomNarrator;
@@ -50,6 +51,7 @@ final class StatusRules {
   private final DataNarrator data;
   private final Kind kind;
   private final Optional<ClusterClaim.Down> down;
+  private final Optional<String> restarted;
   private final Optional<ManualStep> step;
   private final Optional<ManualNarrator> manual;
   private final Optional<LinkClaim> links;
@@ -64,6 +66,7 @@ final class StatusRules {
     data = narrator(situation);
     kind = data.kind();
     down = situation.down();
+    restarted = situation.restart().map(it -> it.node());
     step = situation.step();
     event = situation.event().filter(it -> !it.addsToData());
     manual = step.map(it -> new ManualNarrator(it, situation, data));
@@ -188,7 +191,7 @@ final class StatusRules {
           .filter(it -> it instanceof ManualClaim.Dropped || it instanceof ManualClaim.Copied);
     }
     return recent.networkChangedAt() > position
-        ? down.map(Claim.class::cast).or(() -> data.claim(Topic.NODE_CHANGE)).or(() -> links)
+        ? down.map(Claim.class::cast).or(() -> restarted.map(ClockText::restarted)).or(() -> links)
         : Optional.empty();
   }
 

@@ -12,6 +12,8 @@ import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
+import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.LabelledEvent.Role;
 import hearsay.ui.model.narration.claim.LabelledEvent.Words;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 /// Says how an event got its time. The message bar does so for the latest event, and the text below
 /// the diagram for the selected one.
 public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVector) {
-  private static final Texts TEXTS = Texts.of(ClockText.class, "clocks");
+  private static final Texts TEXTS = Texts.of(ClockText.class);
 
   /// Describes the last event before `now`; empty unless the labels are clocks, versions or empty
   /// boxes.
@@ -57,6 +59,7 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
         .clocks(filter)
         .flatMap(clocks -> clocks.lastBefore(now.position()))
         .map(Stamped::event)
+        .filter(event -> event.mark() == null || event.mark().kind() != NodeMark.Kind.LOCAL)
         .map(
             event -> {
               var label = new LabelText(index, filter, EventLabels.VERSION).of(event).getFirst();
@@ -81,6 +84,11 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
         isBlank ? "" : rule(),
         role,
         isRoutine);
+  }
+
+  /// Reports a restart without the value that the node restarts at, which is not its time.
+  public static Claim restarted(String node) {
+    return new ClusterClaim.Restarted(node, TEXTS.phrase("clock.restarted", node));
   }
 
   public String rule() {
