@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
+import hearsay.base.text.Wording;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.description.Description;
@@ -40,6 +41,16 @@ class BufferContentTest {
   void weakerOrdersCountTheOperationInTheVector(Rule rule, String note) throws Exception {
     assertThat(n3(play(rule, TWO_AUTHORS)).content().sentences())
         .endsWith(ROWS.get("delivered") + " D=(0, 1, 0)", ROWS.get(note));
+  }
+
+  @Test
+  void anOperationCardHasNoVersionButStillSpeaksItsValue() throws Exception {
+    var card = n3(play(Rule.OPERATIONS_FIFO, "n1+12>m1 m1>n3"));
+
+    assertThat(card.version()).isEmpty();
+    assertThat(card.isStateKnown()).isTrue();
+    assertThat(card.accessibleText()).contains(Wording.GRAPH.text("spoken.value", "12"));
+    assertThat(n3(play(Rule.PN, "n1+12>m1 m1>n3")).version()).isEqualTo("v12");
   }
 
   @Test
