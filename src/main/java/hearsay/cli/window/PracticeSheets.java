@@ -9,7 +9,7 @@ import hearsay.ui.export.sheet.PracticeSheet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.Objects;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -46,27 +46,23 @@ final class PracticeSheets {
     Display.useHeadless();
     var err = spec.commandLine().getErr();
     var progress = new ProgressLine(err);
-    var questions = new PracticeSheet(false);
-    var answers = new PracticeSheet(true);
-    var warnings = new LinkedHashSet<String>();
+    var sheet = new PracticeSheet();
+    var warnings = new ArrayList<String>();
     for (int index = 0; index < count; index++) {
-      var handout = source.get(index);
-      var warning = questions.add(handout);
-      answers.add(handout);
-      // A teacher can shorten only a story of their own.
-      if (!warning.isEmpty() && handout.problem() == null) {
+      var warning = sheet.add(source.get(index));
+      if (!warning.isEmpty()) {
         warnings.add(warning);
       }
       progress.show((index + 1.0) / count);
     }
     progress.clear();
     warnings.forEach(warning -> err.println(spec.qualifiedName() + ": " + warning));
-    write(problems, questions, namesFiles);
-    write(solutions, answers, namesFiles);
+    write(problems, sheet.questions(), namesFiles);
+    write(solutions, sheet.solutions(), namesFiles);
   }
 
-  private void write(Path file, PracticeSheet sheet, boolean namesFile) throws IOException {
-    AtomicFile.write(file, out -> out.write(sheet.html().getBytes(StandardCharsets.UTF_8)));
+  private void write(Path file, String html, boolean namesFile) throws IOException {
+    AtomicFile.write(file, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
     if (namesFile) {
       spec.commandLine().getOut().println(file.toAbsolutePath());
     }

@@ -11,6 +11,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// A message in the space–time diagram. The arrow's end point is set when the journal records the
@@ -134,15 +135,23 @@ public final class Arrow {
     return outcome == Outcome.REDUNDANT && !operations.isEmpty();
   }
 
-  /// Returns the text beside the arrow: its name and its operations, if it has any.
-  public String label() {
-    if (operations.isEmpty()) {
-      return name;
+  /// Returns the text beside the arrow: its name, and its part in a request or its operations.
+  ///
+  /// @param hasAmount whether to give the amount of an operation that has a name
+  String label(boolean hasAmount) {
+    var content = "";
+    if (isQuorum()) {
+      content =
+          TEXTS.get("arrow." + (isQuorumReply() ? "reply" : kind.name().toLowerCase(Locale.ROOT)));
+    } else if (!operations.isEmpty()) {
+      var amount = NodeNames.signed(operations.getFirst().tally());
+      if (kind == MessageKind.RESEND) {
+        content = TEXTS.get("arrow.resend", operations.size(), amount);
+      } else if (hasAmount || name.isEmpty()) {
+        content = amount;
+      }
     }
-    var amount = NodeNames.signed(operations.getFirst().tally());
-    var content =
-        kind == MessageKind.RESEND ? TEXTS.get("arrow.resend", operations.size(), amount) : amount;
-    return name.isEmpty() ? content : name + ": " + content;
+    return name.isEmpty() || content.isEmpty() ? name + content : name + ": " + content;
   }
 
   /// Returns the node whose entry or operations the message carries, or null unless there is one.

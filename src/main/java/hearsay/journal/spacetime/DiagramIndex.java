@@ -81,6 +81,7 @@ public final class DiagramIndex {
 
   private boolean hasQuorums;
   private boolean hasOperations;
+  private boolean usesClocks;
   private long updateSteps;
   private long allSteps;
   private long classifiedAt = -1;
@@ -95,7 +96,7 @@ public final class DiagramIndex {
     states = new EventStates(snapshotAt);
     this.snapshotAt = snapshotAt;
     waits.inherit(base);
-    hasOperations = base.broadcasts().isPresent();
+    readRule(base);
     isManual = base.isManual();
     baseNanos = base.atNanos();
     hopNanos = base.hopNanos();
@@ -115,6 +116,11 @@ public final class DiagramIndex {
       earlierArrows.add(arrow);
       open.add(arrow);
     }
+  }
+
+  private void readRule(ClusterSnapshot cluster) {
+    hasOperations = cluster.broadcasts().isPresent();
+    usesClocks = cluster.rule().usesClocks() && !cluster.rule().isCustom();
   }
 
   public long begin() {
@@ -142,6 +148,11 @@ public final class DiagramIndex {
   /// Whether the nodes broadcast operations instead of states.
   boolean hasOperations() {
     return hasOperations;
+  }
+
+  /// Whether the rule is known to decide by timestamps. A rule file may read them, but need not.
+  boolean usesClocks() {
+    return usesClocks;
   }
 
   /// Returns the vectors to show unless the user chooses: operations have their own.
@@ -264,7 +275,7 @@ public final class DiagramIndex {
     switch (entry.event()) {
       case JournalEvent.ClusterStarted event -> {
         hopNanos = event.hopNanos();
-        hasOperations = snapshotAt.apply(entry.position() + 1).broadcasts().isPresent();
+        readRule(snapshotAt.apply(entry.position() + 1));
       }
       case JournalEvent.EventNamed(long position, var name) -> {
         names.put(position, name);

@@ -1,10 +1,14 @@
 package hearsay.journal.spacetime;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Item;
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.analysis.Timestamp;
 import hearsay.journal.description.Description;
+import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.UpdateCounts;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,9 +35,22 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
     };
   }
 
-  /// Returns the text beside an arrow: [Arrow#label] and then [#carried]. It may be empty.
+  /// Returns the text beside an arrow: [#name] and then [#carried]. It may be empty.
   public String of(Arrow arrow) {
-    return (arrow.label() + " " + carried(arrow)).strip();
+    return (name(arrow) + " " + carried(arrow)).strip();
+  }
+
+  /// Returns what a question says of a message. Its amount is left out where the labels only count.
+  public String name(Arrow arrow) {
+    return arrow.label(!kind.isClock() && kind != EventLabels.VERSION);
+  }
+
+  /// Returns a marker's text. An update also has its timestamp if that may decide the labels.
+  public String of(NodeMark mark) {
+    var decides = index.usesClocks() && (kind == EventLabels.STATE || kind == EventLabels.DETAIL);
+    return decides && mark.kind() == NodeMark.Kind.OPERATION && mark.operation() != null
+        ? TEXTS.get("mark.stamped", mark.text(), CartNames.time(mark.clockMillis()))
+        : mark.text();
   }
 
   /// Returns the vector that a message carries if the labels are versions, or an empty string.
@@ -57,6 +74,21 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
   /// buffered operation. A box that always has room for it does not tell which.
   public int spareCharacters() {
     return index.hasOperations() ? 17 + 3 * index.lifetimes().size() : 14;
+  }
+
+  /// Returns the label of a cart with every item that these events add; none if labels are not
+  /// carts. A box that has room for it does not tell whether an item gets lost.
+  public List<String> fullCart(List<DiagramEvent> events) {
+    var items = EnumSet.noneOf(Item.class);
+    for (var event : events) {
+      var mark = event.mark();
+      if (mark != null && mark.operation() instanceof Operation.Add(var item)) {
+        items.add(item);
+      }
+    }
+    return kind != EventLabels.STATE || items.isEmpty()
+        ? List.of()
+        : List.of(CartNames.items(items));
   }
 
   private String text(UpdateCounts version) {

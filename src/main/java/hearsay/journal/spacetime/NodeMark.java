@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param tally the increments and decrements involved, if any
 /// @param operation the add or remove of a cart, or null
-/// @param clockOffsetMillis the offset to which the clock was set
+/// @param clockMillis the offset to which the clock was set, or the timestamp of an applied
+///   `operation`
 /// @param note the annotation from an imported trace or the name of a sent message, or null
 /// @param request the read or quorum write that the marker belongs to, or null
 /// @param step the operation that the node buffers or delivers here, or null
@@ -33,7 +34,7 @@ public record NodeMark(
     Kind kind,
     Tally tally,
     @Nullable Operation operation,
-    long clockOffsetMillis,
+    long clockMillis,
     @Nullable TraceNote note,
     @Nullable ClientRequest request,
     @Nullable Step step) {
@@ -88,7 +89,7 @@ public record NodeMark(
 
   NodeMark with(Tally other) {
     return new NodeMark(
-        position, atNanos, node, kind, other, operation, clockOffsetMillis, note, request, step);
+        position, atNanos, node, kind, other, operation, clockMillis, note, request, step);
   }
 
   public Step requireStep() {
@@ -102,17 +103,7 @@ public record NodeMark(
 
   static Optional<NodeMark> of(JournalEntry entry) {
     return switch (entry.event()) {
-      case JournalEvent.OperationsApplied event -> {
-        var update = event.update();
-        var tally = new Tally(event.increments(), event.decrements());
-        yield ofUpdates(
-            entry,
-            event.node(),
-            Kind.OPERATION,
-            tally,
-            update == null ? null : update.operation(),
-            event.note());
-      }
+      case JournalEvent.OperationsApplied event -> Optional.of(ofApplied(entry, event));
       case JournalEvent.OperationsRefused event ->
           ofUpdates(
               entry,
@@ -161,6 +152,21 @@ public record NodeMark(
           JournalEvent.DiscoveryEvent _ ->
           Optional.empty();
     };
+  }
+
+  private static NodeMark ofApplied(JournalEntry entry, JournalEvent.OperationsApplied event) {
+    var update = event.update();
+    return new NodeMark(
+        entry.position(),
+        entry.atNanos(),
+        event.node(),
+        Kind.OPERATION,
+        new Tally(event.increments(), event.decrements()),
+        update == null ? null : update.operation(),
+        update == null ? 0 : update.timeMillis(),
+        event.note(),
+        null,
+        null);
   }
 
   private static NodeMark ofRequest(JournalEntry entry, ClientRequest request) {
@@ -246,7 +252,7 @@ public record NodeMark(
       case IN_DOUBT -> TEXTS.get("mark.in_doubt", updates());
       case READ_STARTED -> TEXTS.get("mark.read");
       case CONFIRMED, UNCONFIRMED -> RequestText.label(Objects.requireNonNull(request));
-      case CLOCK_CHANGED -> TEXTS.get("mark.clock", CartText.clockName(clockOffsetMillis));
+      case CLOCK_CHANGED -> TEXTS.get("mark.clock", CartText.clockName(clockMillis));
       case CRASHED -> TEXTS.get("mark.crashed");
       case FAILED -> TEXTS.get("mark.failed");
       case STARTED -> TEXTS.get("mark.started");

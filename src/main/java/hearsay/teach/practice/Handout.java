@@ -98,10 +98,10 @@ public record Handout(
     return story.entries().stream().anyMatch(it -> it.command().equals(step));
   }
 
-  /// Returns all that is needed to draw the problem again, or the name of the teacher's story.
+  /// Returns the topic and the difficulty, or the name of the teacher's story.
   public String title() {
     return problem == null
         ? name
-        : TEXTS.get("title", problem.topic().title(), problem.difficulty().title(), name);
+        : TEXTS.get("title", problem.topic().title(), problem.difficulty().title());
   }
 }

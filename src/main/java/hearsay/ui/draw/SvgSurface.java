@@ -191,7 +191,7 @@ public final class SvgSurface implements Surface {
     out.append("</g>\n");
   }
 
-  void translated(double x, double y, Runnable shapes) {
+  public void translated(double x, double y, Runnable shapes) {
     out.append("<g");
     attribute("transform", "translate(%s %s)".formatted(number(x), number(y)));
     out.append(">\n");

@@ -5,7 +5,6 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.Labelling;
-import java.util.List;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Dimension2D;
 import javafx.scene.Node;
@@ -86,20 +85,7 @@ public final class ExerciseDiagram extends ScrollPane {
 
   /// Lays out a problem. A side of 0 becomes as long as the problem needs.
   static DiagramFrame frame(Handout handout, double width, double height) {
-    var journal = handout.session().journal();
-    var look =
-        OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(
-            Labelling.of(handout.exercise().labels(), true));
-    return new OffscreenDiagramView(
-            journal,
-            handout.session().rows(),
-            List.of(),
-            journal.begin(),
-            journal.end(),
-            look,
-            false,
-            width,
-            height)
-        .frame(journal.end());
+    return OffscreenDiagramView.whole(
+        handout.session(), Labelling.of(handout.exercise().labels(), true), width, height);
   }
 }

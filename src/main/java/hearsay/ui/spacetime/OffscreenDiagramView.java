@@ -5,6 +5,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
@@ -41,7 +42,7 @@ public final class OffscreenDiagramView {
 
   private static final double SMALLEST_LABELLED_EM = 5;
   private static final double SMALLEST_EM = 12;
-  private static final double LARGEST_EM = 24;
+  public static final double LARGEST_EM = 24;
 
   /// The limits of the size that a figure chooses, in pixels. A long run gets the usual width.
   private static final double LEAST_WIDTH = 760;
@@ -124,6 +125,23 @@ public final class OffscreenDiagramView {
     LocalizedBindings.bind(pane.accessibleTextProperty(), () -> TEXTS.get("picture"));
   }
 
+  /// Lays out a whole run without its bookmarks. A side of 0 becomes as long as the run needs.
+  public static DiagramFrame whole(Session session, Labelling labels, double width, double height) {
+    var journal = session.journal();
+    var look = DisplayOptions.DEFAULT.withLabels(labels);
+    return new OffscreenDiagramView(
+            journal,
+            session.rows(),
+            List.of(),
+            journal.begin(),
+            journal.end(),
+            look,
+            false,
+            width,
+            height)
+        .frame(journal.end());
+  }
+
   /// Draws the diagram and dims the events from journal position `at` onwards. The diagram's first
   /// event is never dimmed.
   public void show(long at) {
@@ -161,12 +179,14 @@ public final class OffscreenDiagramView {
   }
 
   /// Returns the part of the diagram that is left without the empty room above and below it.
-  public Rectangle2D content() {
-    var frame = frame(index.end());
+  public static Rectangle2D content(DiagramFrame frame) {
+    var plot = frame.plot();
     var top = frame.labels().stream().mapToDouble(DiagramLabel::top).min().orElse(0);
-    var bottom = frame.labels().stream().mapToDouble(DiagramLabel::bottom).max().orElse(height);
-    var y = Math.max(0, Math.floor(top - em));
-    return new Rectangle2D(0, y, width, Math.min(height, Math.ceil(bottom + em)) - y);
+    var bottom =
+        frame.labels().stream().mapToDouble(DiagramLabel::bottom).max().orElse(plot.height());
+    var y = Math.max(0, Math.floor(top - plot.em()));
+    return new Rectangle2D(
+        0, y, plot.width(), Math.min(plot.height(), Math.ceil(bottom + plot.em())) - y);
   }
 
   /// Returns what a teacher must know before printing a labelled figure; empty if all is well.
@@ -175,12 +195,18 @@ public final class OffscreenDiagramView {
     if (labels.kind() == EventLabels.NONE && !labels.isBlank()) {
       return "";
     }
+    var flaw = flaw(frame(index.end()));
+    var centimetres = Math.round(width / em * READABLE_EM_CM);
+    return flaw.isEmpty() && centimetres > PAGE_CM ? TEXTS.get("picture.wide", centimetres) : flaw;
+  }
+
+  /// Returns what is wrong with a figure at any scale; empty if nothing is.
+  public static String flaw(DiagramFrame frame) {
     var missing = TEXTS.get("labels.missing");
-    if (frame(index.end()).labels().stream().anyMatch(it -> it.text().contains(missing))) {
+    if (frame.labels().stream().anyMatch(it -> it.text().contains(missing))) {
       return TEXTS.get("picture.small");
     }
-    var centimetres = Math.round(width / em * READABLE_EM_CM);
-    return centimetres > PAGE_CM ? TEXTS.get("picture.wide", centimetres) : "";
+    return frame.hasCrossedBox() ? TEXTS.get("picture.crossed") : "";
   }
 
   public Region region() {

@@ -102,10 +102,10 @@ class PracticeCommandTest {
     var solutions = Files.readString(folder.resolve("exam-solutions.html"));
     var answer = Problem.of(Topic.VECTOR, Difficulty.MEDIUM, seed).answers().getLast().text();
     assertThat(problems)
-        .contains("&lt;b&gt;&amp;%s-2", Texts.of(Topic.class).get("rules.events"))
-        .doesNotContain("<b>", answer, "src=", "href=", "<?xml");
+        .contains(Texts.of(Topic.class).get("rules.events"))
+        .doesNotContain("<b>", "%s", answer, "src=", "href=", "<?xml");
     assertThat(problems.split("<svg", -1)).hasSize(3);
-    assertThat(solutions).contains(answer);
+    assertThat(solutions).contains(answer, "&lt;b&gt;&amp;%s-2");
   }
 
   @ParameterizedTest

@@ -76,6 +76,34 @@ class BlankFigureTest {
   }
 
   @Test
+  void anArrowHasItsAmountOnlyWhereThatDecidesTheAnswer() throws Exception {
+    var session = Figures.record(Rule.OPERATIONS_FIFO, "n1+7>m1 m1>n2");
+
+    assertThat(Figures.texts(Figures.frame(session, EventLabels.STATE, true))).contains("m1: +7");
+    assertThat(Figures.texts(Figures.frame(session, EventLabels.VERSION, true))).contains("m1");
+  }
+
+  @Test
+  void aWriteHasItsTimestampOnlyWhereThatDecidesTheAnswer() throws Exception {
+    var story = "n1+milk@20 n2+eggs@10 n2>n1";
+    var session = Figures.record(Rule.LWW, story);
+
+    assertThat(svg(Figures.frame(session, EventLabels.STATE, true)))
+        .contains("0:00.020", "0:00.010");
+    assertThat(svg(Figures.frame(session, EventLabels.VECTOR, true))).doesNotContain("0:00");
+    assertThat(svg(Figures.frame(Figures.record(Rule.OR_SET, story), EventLabels.STATE, true)))
+        .doesNotContain("0:00");
+  }
+
+  @Test
+  void aBoxDoesNotTellThatAnItemIsLost() throws Exception {
+    var story = "n1+milk n2+eggs n1>n2";
+
+    assertThat(boxes(Figures.record(Rule.LWW, story), EventLabels.STATE).getFirst().width())
+        .isEqualTo(boxes(Figures.record(Rule.OR_SET, story), EventLabels.STATE).getFirst().width());
+  }
+
+  @Test
   void aBoxSuitsItsLabel() throws Exception {
     var session = Figures.record(Rule.PN, OVERTAKEN);
 

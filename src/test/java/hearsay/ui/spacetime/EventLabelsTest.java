@@ -22,6 +22,7 @@ import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
+import hearsay.ui.spacetime.layout.Labelling;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -67,7 +68,9 @@ class EventLabelsTest {
     try (var cluster = Cluster.start(settings)) {
       cluster.manual().send("n1");
       var journal = cluster.journal().recordedUntil(cluster.journal().end());
-      var frame = Figures.frame(new Session(journal, List.of(), Map.of(), 0), EventLabels.LAMPORT);
+      var session = new Session(journal, List.of(), Map.of(), 0);
+      var frame =
+          OffscreenDiagramView.whole(session, Labelling.of(EventLabels.LAMPORT, false), 900, 500);
 
       assertThat(frame.events()).hasSize(1);
       var send = frame.events().getFirst();

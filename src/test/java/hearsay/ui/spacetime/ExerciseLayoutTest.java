@@ -30,9 +30,11 @@ class ExerciseLayoutTest {
       for (var size : SIZES) {
         var width = Math.max(size[0], least.getWidth());
         var height = Math.max(size[1], least.getHeight());
-        var boxes = ExerciseDiagram.frame(handout, width, height).boxes();
+        var frame = ExerciseDiagram.frame(handout, width, height);
+        var boxes = frame.boxes();
 
         var where = problem.id() + " at " + size[0];
+        assertThat(frame.hasCrossedBox()).as("a box is crossed in %s", where).isFalse();
         assertThat(boxes.keySet())
             .as(where)
             .containsExactlyInAnyOrderElementsOf(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
+import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
@@ -26,6 +27,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,8 +83,10 @@ class LabelPlacementTest {
       check(window(index, kind, 1_366, 1_000), texts, false, kind + " on screen, " + story);
       if (kind != EventLabels.NONE) {
         var question = Figures.frame(session, kind, true);
-        var names = new LabelText(index, FrameFilter.UPDATES, EventLabels.NONE);
-        check(question, names, true, "blank " + kind + " of " + story);
+        assertThat(question.hasCrossedBox())
+            .as("a box is crossed in %s of %s", kind, story)
+            .isFalse();
+        check(question, texts, true, "blank " + kind + " of " + story);
       }
     }
   }
@@ -136,7 +140,7 @@ class LabelPlacementTest {
               .filter(it -> it.role() != Role.MESSAGE && distance(it, shape) < 1.5 * it.size())
               .filter(it -> nearest(frame, it).equals(shape))
               .toList();
-      var lines = texts.of(shape.event());
+      var lines = isBlank ? List.<String>of() : texts.of(shape.event());
       assertThat(own.stream().filter(DiagramLabel::isOfEvent).map(DiagramLabel::text))
           .as(story)
           .isEqualTo(lines.isEmpty() && !isBlank ? List.of() : List.of(String.join("\n", lines)));
@@ -147,17 +151,18 @@ class LabelPlacementTest {
         assertThat(String.join(" ", caption)).as(story).contains(mark.text());
       }
     }
-    checkMessageNames(frame, texts, story);
+    checkMessageNames(frame, isBlank ? texts::name : texts::of, story);
   }
 
-  private static void checkMessageNames(DiagramFrame frame, LabelText texts, String story) {
+  private static void checkMessageNames(
+      DiagramFrame frame, Function<Arrow, String> texts, String story) {
     var names = frame.labels().stream().filter(it -> it.role() == Role.MESSAGE).toList();
     assertThat(names)
         .as(story)
         .map(DiagramLabel::text)
         .containsExactlyInAnyOrderElementsOf(
             frame.arrows().stream()
-                .map(it -> texts.of(it.arrow()))
+                .map(it -> texts.apply(it.arrow()))
                 .filter(it -> !it.isEmpty())
                 .toList());
     for (var name : names) {
@@ -169,7 +174,7 @@ class LabelPlacementTest {
                       ? it.course().distanceTo(leader.get().start())
                       : distance(name, it.course()));
       var arrow = frame.arrows().stream().min(nearness).orElseThrow().arrow();
-      assertThat(texts.of(arrow)).as(story).isEqualTo(name.text());
+      assertThat(texts.apply(arrow)).as(story).isEqualTo(name.text());
     }
   }
 

@@ -34,7 +34,7 @@ public final class FxThread {
   /// Starts JavaFX unless it is already running.
   ///
   /// @throws Failure if there is no display
-  static void start() {
+  public static void start() {
     var started = new CompletableFuture<Boolean>();
     try {
       Platform.startup(() -> started.complete(true));

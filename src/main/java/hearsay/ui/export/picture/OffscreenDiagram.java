@@ -67,7 +67,7 @@ final class OffscreenDiagram {
       all.setAccessibleText(region.getAccessibleText());
     }
     if (caption == null && options.height() == 0) {
-      var content = picture.content();
+      var content = OffscreenDiagramView.content(picture.frame(options.to()));
       region.setTranslateY(-content.getMinY());
       height = content.getHeight();
     }

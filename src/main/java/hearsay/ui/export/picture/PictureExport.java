@@ -9,7 +9,6 @@ import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.PngWriter;
 import hearsay.ui.draw.SvgScene;
 import hearsay.ui.spacetime.OffscreenDiagramView;
-import hearsay.ui.spacetime.layout.Labelling;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -141,33 +140,6 @@ public final class PictureExport {
     progress.accept(1);
     notes.removeIf(String::isEmpty);
     return String.join(" · ", notes);
-  }
-
-  /// A diagram as an SVG document.
-  ///
-  /// @param width in pixels
-  /// @param warning why it will not print well; empty if it will
-  public record Figure(String svg, double width, String warning) {}
-
-  /// Draws a whole run as a diagram of its own size, without a caption or bookmarks. Must not run
-  /// on the JavaFX thread.
-  public static Figure figure(Session session, Labelling labels) throws IOException {
-    var journal = session.journal();
-    var plain = new Session(journal, List.of(), session.layout(), session.savedMillis());
-    var look = OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(labels);
-    var options =
-        new Options(0, 0, 1, false, journal.end(), 0, journal.begin(), journal.end(), look, null);
-    var notes = new ArrayList<String>();
-    try {
-      FxThread.start();
-      return FxThread.get(
-          () -> {
-            var scene = scene(plain, View.DIAGRAM, options, notes);
-            return new Figure(SvgScene.document(scene), scene.getWidth(), notes.getFirst());
-          });
-    } catch (FxThread.Failure e) {
-      throw new IOException(e.getMessage(), e);
-    }
   }
 
   private static Image image(Scene scene, double scale) {

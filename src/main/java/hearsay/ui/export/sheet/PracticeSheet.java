@@ -2,77 +2,162 @@ package hearsay.ui.export.sheet;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
+import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;
+import hearsay.teach.practice.Pair;
 import hearsay.ui.draw.SvgSurface;
-import hearsay.ui.export.picture.PictureExport;
-import hearsay.ui.spacetime.layout.Labelling;
+import hearsay.ui.export.picture.FxThread;
 import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
 
-/// A self-contained web page with problems or their solutions, for printing on A4 or Letter.
+/// Two self-contained web pages, with problems and with their solutions, for A4 or Letter. Only the
+/// solutions have the seeds, from which anyone could get the answers.
 public final class PracticeSheet {
   private static final Texts TEXTS = Texts.of(PracticeSheet.class);
 
-  /// The zoom lets two small figures share a page. It also scales the greatest height, which then
-  /// leaves room for the text on a Letter page.
+  /// A wide problem is rotated on its upright page, because Safari ignores `size: landscape`. A
+  /// solution's story is there to be copied; without it, both sheets have the same pages.
   private static final String STYLE =
       """
-      @page { margin: 15mm; }
-      @page wide { size: landscape; }
-      @media screen { body { max-width: 250mm; } }
-      body { font: 11pt/1.35 Inter, Helvetica, Arial, sans-serif; margin: auto; }
-      h1 { font-size: 16pt; margin: 0 0 2mm; }
-      h2 { font-size: 12pt; margin: 0; overflow-wrap: anywhere; }
-      p { margin: 1.5mm 0; }
-      section { break-inside: avoid; padding-top: 6mm; }
-      svg { display: block; zoom: 0.7; max-width: 100%; height: auto; max-height: 270mm; }
-      .wide { page: wide; }
-      .wide svg { max-height: 180mm; }
-      .rules, code { font-size: 9.5pt; color: #333; }
-      """;
+      @page { margin: 12mm; }
+      :root { --width: %smm; --height: %smm; --header: %smm; }
+      body { font: 9.5pt/1.25 Helvetica, Arial, sans-serif; margin: auto; }
+      header { display: flex; align-items: baseline; gap: 2mm; height: var(--header); }
+      header span { width: 80mm; border-bottom: 0.2mm solid; }
+      h1 { font-size: 16pt; margin: 0 auto 0 0; }
+      h2 { font-size: 11pt; margin: 0; padding-top: 3mm; overflow-wrap: anywhere; }
+      p { margin: 1mm 0 0; }
+      section { break-inside: avoid; display: flow-root; }
+      figure { margin: 0; max-width: 100%%; }
+      svg { display: block; width: 100%%; height: auto; }
+      table { border-spacing: 0; }
+      td, th { padding: 1mm 5mm 0 0; text-align: left; line-height: 4mm; }
+      .task { font-size: 11pt; }
+      @media screen {
+        body { max-width: var(--height); padding: 5mm; }
+        section { margin-bottom: 8mm; }
+      }
+      @media print {
+        body { width: var(--width); }
+        p:has(code) { display: none; }
+        .sideways { height: var(--height); contain: size layout; }
+        .sideways > div {
+          width: var(--height); transform-origin: 0 0;
+          transform: translateY(var(--height)) rotate(-90deg);
+        }
+      }
+      """
+          .formatted(SheetFigure.PAGE_WIDTH, SheetFigure.PAGE_HEIGHT, SheetFigure.HEADER);
 
-  /// The width in pixels beyond which a figure's text would be under 6 pt on an upright page.
-  private static final double WIDE = 1_700;
+  /// A generous average width of a character, in ems.
+  private static final double CHARACTER_EM = 0.54;
 
-  private final boolean isSolution;
-  private final StringBuilder sections = new StringBuilder();
+  private static final double PAIR_MM = 5;
+
+  private final StringBuilder questions = new StringBuilder();
+  private final StringBuilder solutions = new StringBuilder();
   private int count;
 
-  public PracticeSheet(boolean isSolution) {
-    this.isSolution = isSolution;
-  }
-
-  /// Draws a problem. Must not run on the JavaFX thread.
+  /// Draws a problem and its solution. Must not run on the JavaFX thread.
   ///
   /// @return what a teacher must know before printing it; empty if all is well
   public String add(Handout handout) throws IOException {
+    count++;
+    try {
+      FxThread.start();
+      return FxThread.get(
+          () -> {
+            var figure = figure(handout);
+            questions.append(section(handout, figure, false));
+            solutions.append(section(handout, figure, true));
+            var warning = figure.warning();
+            return warning.isEmpty() ? "" : TEXTS.get("warning", count, warning);
+          });
+    } catch (FxThread.Failure e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /// Lays out a figure in the room that its text leaves under `STYLE`.
+  static SheetFigure figure(Handout handout) {
     var exercise = handout.exercise();
-    var figure =
-        PictureExport.figure(handout.session(), Labelling.of(exercise.labels(), !isSolution));
+    int pairs = exercise.pairs().size();
+    return SheetFigure.of(
+        handout,
+        width ->
+            2
+                + height(heading(handout, true), 12, width)
+                + height(exercise.task(), 11, width)
+                + height(exercise.rules(), 9.5, width)
+                + (pairs == 0 ? 0 : height(exercise.pairTask(), 11, width) + pairs * PAIR_MM));
+  }
+
+  /// Estimates the height of a paragraph with its margin. Lengths are in millimetres.
+  private static double height(String text, double points, double width) {
+    var em = points * SheetFigure.POINT;
+    return 1 + Math.ceil(text.length() * CHARACTER_EM * em / width) * 1.25 * em;
+  }
+
+  private static String heading(Handout handout, boolean isSolution) {
+    return isSolution && handout.problem() != null
+        ? TEXTS.get("seeded", handout.title(), handout.name())
+        : handout.title();
+  }
+
+  private String section(Handout handout, SheetFigure figure, boolean isSolution) {
+    var exercise = handout.exercise();
+    var html =
+        new StringBuilder(figure.isSideways() ? "<section class=\"sideways\">" : "<section>");
+    html.append("<div>\n");
+    if (count == 1) { // outside the section, it would get a page of its own before a wide one
+      html.append(element("<header><h1>%s</h1>", title(isSolution)));
+      html.append(isSolution ? "" : element("%s<span></span>", TEXTS.get("name")));
+      html.append("</header>\n");
+    }
+    html.append(element("<h2>%s</h2>", TEXTS.get("problem", count, heading(handout, isSolution))));
+    html.append(element("<p class=\"task\">%s</p>", exercise.task()));
+    html.append(element("<p class=\"rules\">%s</p>", exercise.rules()));
+    html.append(String.format(Locale.ROOT, "<figure style=\"width: %.1fmm\">", figure.width()));
+    html.append(figure.svg(isSolution ? exercise.boxes() : List.of())).append("</figure>\n");
+    html.append(exercise.pairs().isEmpty() ? "" : pairs(exercise, isSolution));
     var problem = handout.problem();
-    sections.append(figure.width() > WIDE ? "<section class=\"wide\">\n" : "<section>\n");
-    if (count == 0) { // outside the section, it would get a page of its own before a wide one
-      append("<h1>%s</h1>", title());
-    }
-    append("<h2>%s</h2>", TEXTS.get("problem", ++count, handout.title()));
-    append("<p>%s</p>", exercise.task());
-    append("<p class=\"rules\">%s</p>", exercise.rules());
-    sections.append(figure.svg().substring(figure.svg().indexOf("<svg")));
     if (isSolution && problem != null) {
-      append("<p><code>%s</code></p>", problem.text());
+      html.append(element("<p><code>%s</code></p>", problem.text()));
     }
-    sections.append("</section>\n");
-    return figure.warning();
+    return html.append("</div></section>\n").toString();
   }
 
-  private void append(String element, String text) {
-    sections.append(element.replace("%s", SvgSurface.escaped(text))).append('\n');
+  private static String pairs(Exercise exercise, boolean isSolution) {
+    var html = new StringBuilder(element("<p class=\"task\">%s</p><table>", exercise.pairTask()));
+    for (var pair : exercise.pairs()) {
+      html.append(element("<tr><th>%s</th>", exercise.boxes().get(pair.first()).name()));
+      for (var order : Pair.Order.values()) {
+        var isTicked = isSolution && order == pair.answer();
+        html.append(element(isTicked ? "<td><b>☒ %s</b></td>" : "<td>☐ %s</td>", order.title()));
+      }
+      html.append(element("<th>%s</th></tr>", exercise.boxes().get(pair.second()).name()));
+    }
+    return html.append("</table>\n").toString();
   }
 
-  private String title() {
+  private static String element(String template, String text) {
+    return template.replace("%s", SvgSurface.escaped(text)) + "\n";
+  }
+
+  private static String title(boolean isSolution) {
     return TEXTS.get(isSolution ? "solutions" : "problems");
   }
 
-  public String html() {
+  public String questions() {
+    return html(title(false), questions);
+  }
+
+  public String solutions() {
+    return html(title(true), solutions);
+  }
+
+  private static String html(String title, CharSequence sections) {
     return """
     <!DOCTYPE html>
     <html lang="%s">
@@ -87,6 +172,6 @@ public final class PracticeSheet {
     %s</body>
     </html>
     """
-        .formatted(Language.current().getLanguage(), SvgSurface.escaped(title()), STYLE, sections);
+        .formatted(Language.current().getLanguage(), SvgSurface.escaped(title), STYLE, sections);
   }
 }

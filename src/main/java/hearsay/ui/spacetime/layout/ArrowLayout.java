@@ -29,6 +29,11 @@ final class ArrowLayout {
   /// The maximum height of an arrow to a hidden node.
   private static final double LOOSE_EM = 1.6;
 
+  /// The height of a stub as a fraction of the distance between lines, and its greatest width.
+  private static final double STUB_HEIGHT = 0.4;
+
+  private static final double STUB_EM = 5;
+
   private final DiagramIndex index;
   private final LayoutRequest request;
   private final Viewport viewport;
@@ -202,14 +207,21 @@ final class ArrowLayout {
     var x2 = arrow.isInFlight() ? Math.max(x1, plot.x(viewport, now)) : endX(arrow);
     var y1 = hasFrom ? lanes.y(from) : looseEndY(to);
     var y2 = hasTo ? lanes.y(to) : looseEndY(from);
-    var isInAir = arrow.isManual() && !arrow.outcome().isDelivered() && hasFrom && hasTo;
+    var isInAir =
+        (arrow.isManual() || request.labels().isBlank())
+            && !arrow.outcome().isDelivered()
+            && hasFrom
+            && hasTo;
     var start = new Point(x1, y1);
-    var end =
-        new Point(
-            x2,
-            isInAir
-                ? y2 - Math.signum(y2 - y1) * lanes.pitch() / 2
-                : y1 + (y2 - y1) * drawnFraction(arrow));
+    var end = new Point(x2, y1 + (y2 - y1) * drawnFraction(arrow));
+    var outcome = arrow.outcome();
+    if (isInAir && request.labels().isStub(arrow)) {
+      end = stubEnd(start, to - from);
+      // The stub is not dimmed along with a loss that is yet to come.
+      outcome = arrow.endPosition() < request.position() ? outcome : Arrow.Outcome.IN_FLIGHT;
+    } else if (isInAir) {
+      end = new Point(x2, y2 - Math.signum(y2 - y1) * lanes.pitch() / 2);
+    }
     var whole =
         router != null && hasFrom && hasTo && (isInAir || arrow.outcome().isDelivered())
             ? router.route(start, end, isInAir)
@@ -231,11 +243,19 @@ final class ArrowLayout {
         new ArrowShape(
             arrow,
             course,
-            request.labels().isBlank() ? neutral(arrow.outcome()) : arrow.outcome(),
+            request.labels().isBlank() ? neutral(outcome) : outcome,
             hasStart && hasFrom,
             hasEnd && isEndSeen,
             highlight.of(arrow),
             isSelected(arrow)));
+  }
+
+  /// Returns the tip of a stub, which is the steeper the more rows its receiver is away.
+  private Point stubEnd(Point start, int rows) {
+    var width = Math.clamp(nowX() - start.x(), 0, STUB_EM * plot.em());
+    return new Point(
+        start.x() + width * Math.pow(0.7, Math.abs(rows) - 1),
+        start.y() + Integer.signum(rows) * STUB_HEIGHT * lanes.pitch());
   }
 
   /// Returns an outcome whose style does not tell what the receiver made of the message.

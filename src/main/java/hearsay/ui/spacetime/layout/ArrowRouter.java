@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 /// would suggest a cause. Each arrow takes the plainest course that is free, or else the least bad.
 ///
 /// It works on a sheet with the proportions of the [LabelPlan], which is then stretched over the
-/// plot. So a course does not depend on the diagram's size, or on the steps that follow it.
+/// plot. So a course does not depend on the diagram's size, or on the steps that follow it. A
+/// question has a sheet with its own proportions instead, because no arrow may cross a box.
 final class ArrowRouter {
   /// The least distance between arrows that run side by side, and between an arrow and the edge of
   /// an event, in ems.
@@ -24,6 +25,9 @@ final class ArrowRouter {
 
   /// The cost of a pixel that runs through a label, which only decides between free courses.
   private static final double BLEMISH_COST = 0.001;
+
+  /// The same in a question, whose captions decide its answers.
+  private static final double CAPTION_COST = 2;
 
   /// The cost of a pixel in which two arrows cannot be told apart.
   private static final double ON_TOP_COST = 20;
@@ -48,6 +52,14 @@ final class ArrowRouter {
   /// The courses to try for an arrow that only crosses a label.
   private static final int TRIES_AROUND_LABELS = 50;
 
+  /// The cost of a pixel that runs through an answer box, and the distance to keep in pixels.
+  private static final double BOX_COST = 10_000;
+
+  private static final double BOX_MARGIN = 3;
+
+  /// The distances at which a [Detour] passes boxes and events, in ems.
+  private static final double[] DETOURS = {1.1, 0.7, 1.5, 0.3};
+
   /// The font size of the sheet, in its own pixels.
   static final double EM = 16;
 
@@ -71,6 +83,7 @@ final class ArrowRouter {
   private final double step;
   private final double clearance;
   private final Map<Point, List<DiagramLabel>> events;
+  private final List<DiagramLabel> boxes;
   private final List<Profile> routed = new ArrayList<>();
   private final List<Point> tips = new ArrayList<>();
   private int tries;
@@ -85,6 +98,11 @@ final class ArrowRouter {
     this.pitch = pitch;
     this.step = step;
     this.events = events;
+    boxes =
+        events.values().stream()
+            .flatMap(List::stream)
+            .filter(it -> it.role() == DiagramLabel.Role.BOX)
+            .toList();
     clearance = StrokeStyles.markRadius(plot.em(), pitch) + GAP_EM * plot.em();
   }
 
@@ -101,7 +119,8 @@ final class ArrowRouter {
     var near = new ArrayList<Point>();
     var labels = new ArrayList<DiagramLabel>();
     for (var it : events.keySet()) {
-      labels.addAll(it.x() <= to.x() ? events.getOrDefault(it, List.of()) : List.of());
+      labels.addAll(
+          it.x() <= to.x() || !boxes.isEmpty() ? events.getOrDefault(it, List.of()) : List.of());
       var isBetween = it.x() > from.x() - clearance && it.x() < to.x() + clearance;
       if (isBetween && it.distanceTo(from) > 1 && it.distanceTo(to) > 1) {
         near.add(it);
@@ -114,14 +133,20 @@ final class ArrowRouter {
       ends.add(end);
       candidates.add(() -> Polyline.of(from, end));
     }
-    ends.stream()
-        .filter(end -> !endsInAir || tipCost(end) == 0)
-        .limit(2)
-        .forEach(end -> addCurves(candidates, from, end));
+    var free = ends.stream().filter(end -> !endsInAir || tipCost(end) == 0).limit(2).toList();
+    if (!boxes.isEmpty()) {
+      for (var end : free) {
+        addBows(candidates, from, end);
+        addDetours(candidates, from, end, near, labels);
+        addDetours(candidates, from, end, near, boxes);
+      }
+    }
+    int assured = boxes.isEmpty() ? 0 : candidates.size();
+    free.forEach(end -> addCurves(candidates, from, end));
     var best = Polyline.of(from, to);
     var lowest = Double.MAX_VALUE;
     int most = candidates.size();
-    for (int i = 0; i < most && lowest > 0 && tries < MAX_TRIES; i++) {
+    for (int i = 0; i < most && lowest > 0 && (tries < MAX_TRIES || i < assured); i++) {
       tries++;
       var line = candidates.get(i).get();
       var cost = cost(line, near, lowest) + (endsInAir ? tipCost(line.end()) : 0);
@@ -146,20 +171,42 @@ final class ArrowRouter {
     }
     var crossed = labels.stream().mapToDouble(it -> line.lengthWithin(it, 1)).sum();
     var close = near.stream().filter(it -> line.distanceTo(it) < 1.5 * clearance).count();
-    return BLEMISH_COST * (crossed + close * plot.em());
+    return (boxes.isEmpty() ? BLEMISH_COST : CAPTION_COST) * (crossed + close * plot.em());
   }
 
   private double tipCost(Point tip) {
     return tips.stream().filter(it -> it.distanceTo(tip) < 0.6 * plot.em()).count() * plot.em();
   }
 
-  private void addCurves(List<Supplier<Polyline>> candidates, Point from, Point to) {
+  private void addDetours(
+      List<Supplier<Polyline>> candidates,
+      Point from,
+      Point to,
+      List<Point> near,
+      List<DiagramLabel> labels) {
+    for (var ems : DETOURS) {
+      var margin = ems * plot.em();
+      var detour = new Detour(from, to);
+      labels.forEach(label -> detour.avoid(label, margin));
+      near.forEach(event -> detour.avoid(event, clearance + margin / 2));
+      candidates.add(() -> detour.shortest().rounded(12 * margin));
+      candidates.add(() -> detour.shortest().rounded(3 * margin));
+    }
+  }
+
+  private static void addBows(List<Supplier<Polyline>> candidates, Point from, Point to) {
     var dx = to.x() - from.x();
     var dy = to.y() - from.y();
     for (var bow : BOWS) {
       var middle = new Point(from.x() + (0.5 - bow) * dx, from.y() + (0.5 + bow) * dy);
       candidates.add(() -> Polyline.of(from, middle, to).rounded());
     }
+  }
+
+  private void addCurves(List<Supplier<Polyline>> candidates, Point from, Point to) {
+    addBows(candidates, from, to);
+    var dx = to.x() - from.x();
+    var dy = to.y() - from.y();
     if (pitch < CHANNEL_PITCH_EM * plot.em()) {
       return;
     }
@@ -191,6 +238,10 @@ final class ArrowRouter {
   /// Returns 0 for a free course. It stops adding once the cost has reached `limit`.
   private double cost(Polyline line, List<Point> near, double limit) {
     double cost = 0;
+    for (int i = 0; i < boxes.size() && cost < limit; i++) {
+      var close = line.lengthWithin(boxes.get(i), BOX_MARGIN);
+      cost += close == 0 ? 0 : TOUCH_COST * close + BOX_COST * line.lengthWithin(boxes.get(i), 1);
+    }
     for (int i = 0; i < near.size() && cost < limit; i++) {
       cost += TOUCH_COST * Math.max(0, clearance - line.distanceTo(near.get(i)));
     }

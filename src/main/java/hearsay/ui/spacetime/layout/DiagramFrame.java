@@ -123,6 +123,13 @@ public record DiagramFrame(
     labels = List.copyOf(labels);
   }
 
+  public boolean hasCrossedBox() {
+    return arrows.stream()
+        .anyMatch(
+            arrow ->
+                boxes.values().stream().anyMatch(box -> arrow.course().lengthWithin(box, 0) > 0));
+  }
+
   public boolean hasMessagesInFlight() {
     return arrows.stream()
         .filter(shape -> !shape.arrow().isManual())

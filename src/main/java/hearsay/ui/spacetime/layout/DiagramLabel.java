@@ -1,6 +1,8 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.ui.draw.Surface;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A text or an empty box in the diagram. `y` is the baseline of its first line, and `size` is its
 /// font size. All lengths are in pixels.
@@ -73,6 +75,16 @@ public record DiagramLabel(
       widest = Math.max(widest, ems);
     }
     return widest * size;
+  }
+
+  /// Breaks a list after its commas, so that its lines are at most `ems` wide if possible.
+  public static List<String> wrapped(String text, double ems) {
+    var lines = new ArrayList<String>();
+    for (var part : text.split("(?<=,) ", -1)) {
+      var fits = !lines.isEmpty() && width(lines.getLast() + " " + part, 1) <= ems;
+      lines.add(fits ? lines.removeLast() + " " + part : part);
+    }
+    return lines;
   }
 
   /// Returns the upper edge of the room that the label takes, which a box fills.

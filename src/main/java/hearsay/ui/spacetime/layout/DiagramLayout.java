@@ -190,16 +190,22 @@ public final class DiagramLayout {
     var em = ArrowRouter.EM;
     // An image has one size, so its sheet can have the same proportions.
     var ems = labelling.isForPrint() ? plan.pitch(plot.width() / plot.em()) : plan.pitch(0) + 1;
-    var pitch = Math.rint(ems * em);
+    // A course is sure to miss the boxes only if the sheet is not distorted.
+    var exact = labelSize() / em;
+    var pitch = labelling.isBlank() ? lanes.pitch() / exact : Math.rint(ems * em);
     var origin = new Point(x(spacing.places().firstKey()), lanes.y(lanes.pinned()));
-    var scale = plot.span() / spacing.ems(viewport) / em;
+    var stretched = plot.span() / spacing.ems(viewport) / em;
+    var scale = labelling.isBlank() ? exact : stretched;
+    var width = plot.width() / labelSize();
     var sheet = new ArrowRouter.Sheet(origin, scale, lanes.pitch() / pitch);
     for (var site : plan.sites()) {
       var row = lanes.row(site.key().node());
       var at = sheet.fromPlot(new Point(x(site.key().order()), lanes.y(row)));
-      events.put(at, site.slots().stream().map(it -> plan.slots().label(it, at, em, 0)).toList());
+      events.put(
+          at, site.slots().stream().map(it -> plan.slots().label(it, at, em, width)).toList());
     }
-    var area = new Plot(0, 0, em, 0, 0, spacing.places().lastEntry().getValue() * em, 0, spacing);
+    var right = spacing.places().lastEntry().getValue() * em * (stretched / scale);
+    var area = new Plot(0, 0, em, 0, 0, right, 0, spacing);
     return new ArrowRouter(sheet, area, pitch, 2 * spacing.step() * em, events);
   }
 
@@ -258,17 +264,42 @@ public final class DiagramLayout {
   }
 
   private void name(List<ArrowShape> arrows, EventLabelLayout layout) {
-    var kind = labelling.isBlank() ? EventLabels.NONE : labelling.kind();
-    var texts = new LabelText(index, request.filter(), kind);
-    arrows.forEach(shape -> layout.avoid(shape.course(), texts.of(shape.arrow())));
+    arrows.forEach(shape -> layout.avoid(shape.course(), name(shape, arrows)));
     // Short arrows have the fewest places for their names.
     for (var shape :
         arrows.stream().sorted(Comparator.comparingDouble(it -> it.course().length())).toList()) {
-      var name = texts.of(shape.arrow());
-      if (!name.isEmpty() && shape.emphasis() != Emphasis.FADED) {
-        layout.name(shape, name);
+      var name = name(shape, arrows);
+      if (!name.isEmpty()
+          && shape.emphasis() != Emphasis.FADED
+          && fan(shape, arrows).getFirst().equals(shape)) {
+        layout.name(shape, name, labelling.isStub(shape.arrow()));
       }
     }
+  }
+
+  private String name(ArrowShape shape, List<ArrowShape> arrows) {
+    var texts = new LabelText(index, request.filter(), labelling.kind());
+    var name = labelling.isBlank() ? texts.name(shape.arrow()) : texts.of(shape.arrow());
+    if (!labelling.isStub(shape.arrow())) {
+      return name;
+    }
+    var receivers =
+        fan(shape, arrows).stream().map(it -> index.title(it.arrow().link().to())).distinct();
+    return name + "\n" + TEXTS.get("arrow.to", String.join(", ", receivers.toList()));
+  }
+
+  /// Returns the arrows that share a name with this one, nearest receiver first: itself, and the
+  /// other stubs of its message with the same direction and outcome.
+  private List<ArrowShape> fan(ArrowShape shape, List<ArrowShape> arrows) {
+    if (!labelling.isStub(shape.arrow())) {
+      return List.of(shape);
+    }
+    return arrows.stream()
+        .filter(it -> labelling.isStub(it.arrow()) && it.outcome() == shape.outcome())
+        .filter(it -> it.arrow().name().equals(shape.arrow().name()))
+        .filter(it -> (it.y2() > it.y1()) == (shape.y2() > shape.y1()))
+        .sorted(Comparator.comparingDouble(it -> -it.x2()))
+        .toList();
   }
 
   /// Returns what a reader needs to know to recount the labels.

@@ -6,10 +6,12 @@ import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
 import hearsay.ui.spacetime.layout.LabelSlots.Slot;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Places the labels of events in their slots, and the names of messages beside their arrows. A
@@ -114,20 +116,17 @@ final class EventLabelLayout {
 
   /// Writes a message's name at the free place that is nearest to its arrow and crosses the fewest
   /// others. A leader joins it to the arrow if it could be taken for that of another.
-  void name(ArrowShape arrow, String name) {
-    var text = new DiagramLabel(0, 0, Anchor.MIDDLE, name, Role.MESSAGE, 0.85 * size, false);
-    Place best = null;
-    for (int away = 0; away <= FARTHEST && (best == null || best.cost() > away * size); away++) {
-      for (int i = 0; i < ALONG.length; i++) {
-        var part = arrow.course().upTo(ALONG[i] * arrow.course().length());
-        for (int side = -1; side <= 1; side += 2) {
-          var label = alongside(part, side, BESIDE + away * text.size(), text);
-          if (placed.isFree(label) && isClear(label)) {
-            var place = place(label, part.end(), away > 0, i + away * size);
-            best = best == null || place.cost() < best.cost() ? place : best;
-          }
-        }
-      }
+  ///
+  /// @param isStub whether the name belongs at the tip, if there is room
+  void name(ArrowShape arrow, String name, boolean isStub) {
+    var text =
+        new DiagramLabel(
+            0, 0, Anchor.MIDDLE, name, Role.MESSAGE, slots.messageSize() * size, false);
+    var best = beside(arrow.course(), text, isStub ? atTip(arrow, text) : null);
+    if (best == null) {
+      // What is left of a steep arrow at the edge of the view may have room only above or below.
+      var middle = arrow.course().upTo(arrow.course().length() / 2).end();
+      best = beside(Polyline.of(middle, new Point(middle.x() + 0.1, middle.y())), text, null);
     }
     if (best == null) {
       dropped++;
@@ -137,6 +136,37 @@ final class EventLabelLayout {
     if (best.leader() != null) {
       leaders.add(best.leader());
     }
+  }
+
+  /// Returns the best place along a course, or `known` if there is no better one.
+  private @Nullable Place beside(Polyline course, DiagramLabel text, @Nullable Place known) {
+    var best = known;
+    for (int away = 0; away <= FARTHEST && (best == null || best.cost() > away * size); away++) {
+      for (int i = 0; i < ALONG.length; i++) {
+        var part = course.upTo(ALONG[i] * course.length());
+        for (int side = -1; side <= 1; side += 2) {
+          var label = alongside(part, side, BESIDE + away * text.size(), text);
+          if (placed.isFree(label) && isClear(label)) {
+            var place = place(label, part.end(), away > 0, i + away * size);
+            best = best == null || place.cost() < best.cost() ? place : best;
+          }
+        }
+      }
+    }
+    return best;
+  }
+
+  private @Nullable Place atTip(ArrowShape arrow, DiagramLabel text) {
+    var tip = arrow.course().end();
+    var beyond = tip.y() + Math.signum(arrow.y2() - arrow.y1()) * (text.height() / 2 + BESIDE);
+    return Stream.of(
+            text.at(tip.x(), beyond, Anchor.MIDDLE),
+            text.at(tip.x() + 2 * BESIDE, tip.y(), Anchor.START),
+            text.at(tip.x(), beyond, Anchor.END))
+        .filter(label -> placed.isFree(label) && isClear(label))
+        .map(label -> place(label, tip, false, -size))
+        .min(Comparator.comparingDouble(Place::cost))
+        .orElse(null);
   }
 
   private Place place(DiagramLabel label, Point onArrow, boolean isAway, double penalty) {
@@ -151,7 +181,10 @@ final class EventLabelLayout {
     }
     var centre = label.centre();
     int row = lanes.rowAt(centre.y());
-    cost += row >= 0 && Math.abs(lanes.y(row) - centre.y()) < 0.7 * size ? 4 * size : 0;
+    cost +=
+        row >= 0 && Math.abs(lanes.y(row) - centre.y()) < label.height() / 2 + 0.165 * size
+            ? 4 * size
+            : 0;
     // Close to another label, the two could be read as one.
     var padded = label.sized(label.width() + size, label.height() + size);
     cost += placed.isFree(padded.at(centre.x(), centre.y(), Anchor.MIDDLE)) ? 0 : size;
@@ -159,8 +192,9 @@ final class EventLabelLayout {
     cost += !isAmbiguous ? 0 : isAway ? size : 100 * size;
     // A leader to a crossing would point at both arrows.
     cost += isAmbiguous && isAtCrossing ? 200 * size : 0;
-    return new Place(
-        label, isAmbiguous ? Polyline.of(onArrow, label.nearest(onArrow)) : null, cost);
+    var leader = Polyline.of(onArrow, label.nearest(onArrow));
+    cost += boxes.values().stream().anyMatch(it -> leader.lengthWithin(it, 0) > 0) ? 200 * size : 0;
+    return new Place(label, isAmbiguous ? leader : null, cost);
   }
 
   /// Moves a label to one side of the end of a line, with a gap between them.

@@ -25,7 +25,8 @@ public final class LabelPlan {
 
   private static final int MAX_NODES = 12;
 
-  /// The least distance between consecutive events, in a manual and in an automatic run.
+  /// The least distance between consecutive events, in a manual run, and in an automatic run or on
+  /// a sheet.
   private static final double MANUAL_STEP = 1.8;
 
   private static final double AUTOMATIC_STEP = 1.1;
@@ -36,25 +37,32 @@ public final class LabelPlan {
   /// How far a message ends beyond the labels of the lines that it crosses.
   private static final double PASSING = 3;
 
-  /// The room between the labels of two lines that a printed figure keeps for messages.
+  /// The room between the labels of two lines that a question or printed figure keeps for messages.
   private static final double CORRIDOR = 1;
 
+  /// The room after an event for its stubs and their name.
+  private static final double STUB = 6;
+
   /// An event or another marker, with its labels.
-  record Site(DiagramEvent.Key key, List<Slot> slots) {
-    double reach(int direction) {
-      return slots.stream().mapToDouble(it -> it.reach(direction)).reduce(0.4, Math::max);
+  record Site(DiagramEvent.Key key, List<Slot> slots) {}
+
+  /// The room above (-1) or below (1) a node's line.
+  private record Strip(String node, int side) {
+    static List<Strip> of(String node) {
+      return List.of(new Strip(node, -1), new Strip(node, 1));
     }
   }
 
   /// A message or band, which must be long enough for its text.
   ///
-  /// @param crossed the nodes whose labels a message must be able to pass
-  private record Stretch(double from, double to, double ems, List<String> crossed) {}
+  /// @param crossed the strips whose labels a message must be able to pass
+  private record Stretch(double from, double to, double ems, List<Strip> crossed) {}
 
   private final DiagramIndex index;
   private final FrameFilter filter;
   private final Labelling labelling;
   private final List<String> rows;
+  private final LabelText texts;
   private final LabelSlots slots;
   private final List<Site> sites = new ArrayList<>();
   private final Spacing spacing;
@@ -74,7 +82,8 @@ public final class LabelPlan {
     var isWanted = isLabelled() || labelling.isForPrint();
     var events =
         isWanted ? DiagramEvent.between(index, filter, from, to + 0.5) : List.<DiagramEvent>of();
-    slots = new LabelSlots(new LabelText(index, filter, labelling.kind()), labelling, rows, events);
+    texts = new LabelText(index, filter, labelling.kind());
+    slots = new LabelSlots(texts, labelling, rows, events);
     var fits = rows.size() <= MAX_NODES && Math.min(viewport.span(), end - start) <= MAX_STEPS;
     spacing =
         isWanted && fits && viewport.axis() == Axis.ORDER ? space(events, from, to) : Spacing.EVEN;
@@ -126,10 +135,18 @@ public final class LabelPlan {
     var stretches = new ArrayList<Stretch>();
     for (var event : events) {
       for (var arrow : event.sent()) {
-        if (!arrow.label().isEmpty()) {
+        if (labelling.isStub(arrow)) {
+          var from = event.key().order();
+          stretches.add(new Stretch(from, Math.min(from + 1, end), STUB, List.of()));
+        } else if (labelling.isBlank() || !texts.name(arrow).isEmpty()) {
           var to = arrow.isInFlight() ? end : ArrowLayout.endOrder(index, filter, arrow);
-          var ems = DiagramLabel.width(arrow.label(), 0.5) + 2;
-          stretches.add(new Stretch(event.key().order(), to, ems, between(arrow.link())));
+          var ems = DiagramLabel.width(texts.name(arrow), 0.5) + 2;
+          stretches.add(
+              new Stretch(
+                  event.key().order(),
+                  to,
+                  ems,
+                  between(arrow.link()).stream().flatMap(it -> Strip.of(it).stream()).toList()));
         }
       }
     }
@@ -148,20 +165,25 @@ public final class LabelPlan {
   }
 
   private Spacing space(List<Stretch> stretches, Set<Double> hidden, double from, double end) {
-    var made = new Spacing(new TreeMap<>(), index.isManual() ? MANUAL_STEP : AUTOMATIC_STEP);
+    var step = index.isManual() && !labelling.isOnSheet() ? MANUAL_STEP : AUTOMATIC_STEP;
+    var made = new Spacing(new TreeMap<>(), step);
     var columns = new TreeMap<Double, List<Site>>();
     for (var order = from; order < end; order++) {
       columns.put(order, new ArrayList<>());
     }
     columns.put(end, new ArrayList<>());
     sites.forEach(it -> columns.computeIfAbsent(it.key().order(), _ -> new ArrayList<>()).add(it));
-    var taken = new HashMap<String, Double>();
+    var taken = new HashMap<Strip, Double>();
     made.places().put(from, 0.0);
+
     for (var column : columns.tailMap(from, false).entrySet()) {
       double order = column.getKey();
       var x = hidden.contains(order) ? made.places().lastEntry().getValue() : made.at(order);
+
       for (var site : column.getValue()) {
-        x = Math.max(x, taken.getOrDefault(site.key().node(), 0.0) + GAP + site.reach(-1));
+        for (var strip : Strip.of(site.key().node())) {
+          x = Math.max(x, taken.getOrDefault(strip, 0.0) + GAP + reach(site, strip, -1));
+        }
       }
       double before = made.places().lastKey();
       var ending = stretches.stream().filter(it -> it.to() > before && it.to() <= order).toList();
@@ -170,15 +192,26 @@ public final class LabelPlan {
         x = Math.max(x, made.at(stretch.from()) + stretch.ems());
         x = Math.max(x, passed.max().orElse(0) + PASSING);
       }
-      for (var node : ending.stream().flatMap(it -> it.crossed().stream()).toList()) {
-        taken.put(node, x - PASSING / 2);
+      for (var strip : ending.stream().flatMap(it -> it.crossed().stream()).toList()) {
+        taken.put(strip, x - PASSING / 2);
       }
       for (var site : column.getValue()) {
-        taken.put(site.key().node(), x + site.reach(1));
+        for (var strip : Strip.of(site.key().node())) {
+          taken.put(strip, x + reach(site, strip, 1));
+        }
       }
       made.places().put(order, order < end ? x : taken.values().stream().reduce(x, Math::max));
     }
     return made;
+  }
+
+  /// Returns how much of a strip a site takes to its left (-1) or right (1). A label keeps its room
+  /// on both sides of the line, except on a sheet, where width is scarce.
+  private double reach(Site site, Strip strip, int direction) {
+    return site.slots().stream()
+        .filter(it -> it.side() == strip.side() || !labelling.isOnSheet())
+        .mapToDouble(it -> it.reach(direction))
+        .reduce(labelling.isOnSheet() ? 1 : 0.4, Math::max);
   }
 
   LabelSlots slots() {
@@ -200,7 +233,7 @@ public final class LabelPlan {
 
   /// Returns the distance between lines that a diagram of this width needs.
   double pitch(double width) {
-    return slots.pitch(width) + (labelling.isForPrint() ? CORRIDOR : 0);
+    return slots.pitch(width) + (labelling.isForPrint() || labelling.isBlank() ? CORRIDOR : 0);
   }
 
   /// Returns the height that a diagram of this width needs.

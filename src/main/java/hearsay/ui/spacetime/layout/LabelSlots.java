@@ -6,6 +6,7 @@ import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
+import hearsay.ui.spacetime.layout.Labelling.Medium;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ final class LabelSlots {
   private static final double PAST_WAITS = 1.05;
 
   private static final double CAPTION_SIZE = 0.9;
+  private static final double MESSAGE_SIZE = 0.85;
 
   /// The height of a line of handwriting, and its width relative to print.
   private static final double HAND_HEIGHT = 2.2;
@@ -35,6 +37,14 @@ final class LabelSlots {
 
   /// The height up to which a solution keeps the room of its question's boxes.
   private static final double TALLEST_UNUSED = 3.5;
+
+  /// The height of a box on a sheet, which is over 7 mm at 8 pt.
+  private static final double SHEET_HEIGHT = 2.6;
+
+  private static final double CROWDED_HEIGHT = 3.4;
+
+  /// The width at which the items of a cart wrap on a sheet.
+  private static final double SHEET_ITEMS = 7;
 
   /// The room for a text or box beside an event.
   ///
@@ -70,15 +80,24 @@ final class LabelSlots {
     this.labelling = labelling;
     this.rows = rows;
     distance = labelling.isBlank() || texts.index().waits().isEmpty() ? NEAR : PAST_WAITS;
-    var all = events.stream().map(texts::of).toList();
+    var isCrowded = labelling.medium() == Medium.CROWDED_SHEET;
+    var itemsWidth = isCrowded ? 0 : SHEET_ITEMS;
+    var wraps = labelling.isOnSheet() && labelling.kind() == EventLabels.STATE;
+    var all =
+        Stream.concat(events.stream().map(texts::of), Stream.of(texts.fullCart(events)))
+            .map(it -> wraps ? DiagramLabel.wrapped(String.join("", it), itemsWidth) : it)
+            .toList();
     var widest = all.stream().flatMap(List::stream).mapToDouble(it -> DiagramLabel.width(it, 1));
     // A box for details always has room for a second row, such as a sibling or the buffer.
     var isDetailBox =
         labelling.kind() == EventLabels.DETAIL && (labelling.isBlank() || labelling.isForPrint());
     var spare = DiagramLabel.width("x".repeat(texts.spareCharacters()), 1);
-    var width = Math.max(isDetailBox ? spare : 1.4, widest.max().orElse(0));
-    boxWidth = labelling.isForPrint() ? HAND_WIDTH * width + 0.8 : width + TYPING_WIDTH;
+    var width =
+        Math.max(isDetailBox ? spare : labelling.isOnSheet() ? 2.4 : 1.4, widest.max().orElse(0));
+
     lines = Math.max(isDetailBox ? 2 : 1, all.stream().mapToInt(List::size).max().orElse(1));
+    var byHand = isCrowded ? width + 0.2 : HAND_WIDTH * width;
+    boxWidth = labelling.isForPrint() ? byHand + 0.8 : width + TYPING_WIDTH;
   }
 
   /// Returns the height of the tallest slot in a figure that is `width` wide.
@@ -86,7 +105,10 @@ final class LabelSlots {
     if (!labelling.isForPrint() || labelling.kind() == EventLabels.NONE) {
       return lines * DiagramLabel.LINE_EM + (labelling.isBlank() ? TYPING_HEIGHT : 0);
     }
-    var printed = PRINTED_HEIGHT * width;
+    if (labelling.medium() == Medium.CROWDED_SHEET) {
+      return Math.max(CROWDED_HEIGHT, lines * DiagramLabel.LINE_EM + TYPING_HEIGHT);
+    }
+    var printed = labelling.isOnSheet() ? SHEET_HEIGHT : PRINTED_HEIGHT * width;
     return Math.max(
         HAND_HEIGHT + (lines - 1) * HAND_WIDTH * DiagramLabel.LINE_EM,
         labelling.isBlank() ? printed : Math.min(printed, TALLEST_UNUSED));
@@ -94,7 +116,16 @@ final class LabelSlots {
 
   /// Returns the distance between lines at which no slots of two lines can touch.
   double pitch(double width) {
-    return 2 * ((labelling.isForPrint() ? PAST_WAITS : distance) + height(width)) + 0.4;
+    return 2 * ((labelling.medium() == Medium.IMAGE ? PAST_WAITS : distance) + height(width)) + 0.4;
+  }
+
+  private double captionSize() {
+    return labelling.kind() == EventLabels.NONE || labelling.isOnSheet() ? 1 : CAPTION_SIZE;
+  }
+
+  /// Returns the font size of a message's name. On a sheet, no text is smaller than the answers.
+  double messageSize() {
+    return labelling.isOnSheet() ? 1 : MESSAGE_SIZE;
   }
 
   boolean mayScroll() {
@@ -134,20 +165,21 @@ final class LabelSlots {
 
   private Slot caption(String text, Role role, boolean isName) {
     var isAlone = labelling.kind() == EventLabels.NONE;
-    var width = DiagramLabel.width(text, isAlone ? 1 : CAPTION_SIZE) + 0.4;
+    var width = DiagramLabel.width(text, captionSize()) + 0.4;
     return new Slot(text, role, isName || (isAlone && role == Role.ACCENT), width, -1, 0);
   }
 
   /// Returns the event's name and what happened there, such as an update or a trace's text.
   private String caption(DiagramEvent event) {
     var mark = event.mark();
-    var text = mark == null || labelling.hides(mark) ? "" : mark.text();
+    var text = mark == null || labelling.hides(mark) ? "" : texts.of(mark);
     if (text.isEmpty() && !event.received().isEmpty() && !labelling.isBlank()) {
       text = event.received().getFirst().arrivalText();
     } else if (event.sent().stream().map(it -> it.name()).anyMatch(text::equals)) {
       text = "";
     }
-    return String.join(": ", Stream.of(event.name(), text).filter(it -> !it.isEmpty()).toList());
+    var colon = labelling.medium() == Medium.CROWDED_SHEET ? ":\n" : ": ";
+    return String.join(colon, Stream.of(event.name(), text).filter(it -> !it.isEmpty()).toList());
   }
 
   /// Messages arrive from the left and leave to the right, so a slot leans the other way.
@@ -165,12 +197,12 @@ final class LabelSlots {
   /// @param em the font size in pixels
   /// @param figureWidth the width of the figure in ems
   DiagramLabel label(Slot slot, Point event, double em, double figureWidth) {
-    var size = slot.isCaption() && labelling.kind() != EventLabels.NONE ? CAPTION_SIZE * em : em;
+    var size = slot.isCaption() ? captionSize() * em : em;
     var text = new DiagramLabel(0, 0, Anchor.MIDDLE, slot.text(), slot.role(), size, slot.isBold());
     var label =
         slot.role() == Role.BOX ? text.sized(slot.width() * em, height(figureWidth) * em) : text;
     return label.at(
-        event.x() + (slot.isCaption() ? slot.lean() * 0.2 * em : 0),
+        event.x() + (slot.role() == Role.EVENT ? 0 : slot.lean() * 0.2 * em),
         event.y() + slot.side() * (distance * em + label.height() / 2),
         slot.lean() == 0 ? Anchor.MIDDLE : slot.lean() > 0 ? Anchor.START : Anchor.END);
   }

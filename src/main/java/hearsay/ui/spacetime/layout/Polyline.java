@@ -2,6 +2,7 @@ package hearsay.ui.spacetime.layout;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The course of an arrow: at least two points, from left to right.
@@ -69,6 +70,22 @@ public record Polyline(List<Point> points) {
     return new Polyline(line);
   }
 
+  /// Rounds the corners only within `reach` pixels of each.
+  Polyline rounded(double reach) {
+    var line = new ArrayList<>(List.of(start()));
+    for (int i = 1; i < points.size() - 1; i++) {
+      var corner = points.get(i);
+      UnaryOperator<Point> near =
+          it -> corner.towards(it, Math.min(0.49, reach / corner.distanceTo(it)));
+      line.addAll(
+          of(near.apply(points.get(i - 1)), corner, near.apply(points.get(i + 1)))
+              .rounded()
+              .points);
+    }
+    line.add(end());
+    return new Polyline(line);
+  }
+
   /// Returns the part inside the plot, or null if there is none.
   @Nullable Polyline clippedTo(Plot plot) {
     var least = new Point(plot.left(), plot.top());
@@ -99,7 +116,7 @@ public record Polyline(List<Point> points) {
 
   /// Returns the ends of the part of a segment inside a rectangle, or nothing (Liang and Barsky, "A
   /// new concept and method for line clipping", 1984).
-  private static List<Point> clipped(Point from, Point to, Point least, Point most) {
+  static List<Point> clipped(Point from, Point to, Point least, Point most) {
     var dx = to.x() - from.x();
     var dy = to.y() - from.y();
     double enters = 0;

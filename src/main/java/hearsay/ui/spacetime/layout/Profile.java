@@ -37,7 +37,7 @@ final class Profile {
       var length = Math.max(lengths[column - first], other.lengths[column - other.first]);
       if (Math.abs(ys[column - first] - other.ys[column - other.first]) * COLUMN_WIDTH
           < gap * length) {
-        total += length;
+        total += Math.min(lengths[column - first], other.lengths[column - other.first]);
       }
     }
     return total;
