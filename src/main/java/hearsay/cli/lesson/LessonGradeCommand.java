@@ -42,7 +42,7 @@ final class LessonGradeCommand implements Callable<Integer>, CommandFiles.User {
     try (homework;
         var table = MarksWriter.open(spec, Grade.COLUMNS, true, excel)) {
       homework.mark(directory).forEach(grade -> table.add(grade.cells()));
-      return homework.hasFailedVariant() ? ExitCode.SOFTWARE : ExitCode.OK;
+      return homework.hasFailed() ? ExitCode.SOFTWARE : ExitCode.OK;
     } finally {
       homework.warnings().stream()
           .map(Printable::line)

@@ -3,6 +3,7 @@ package hearsay.cli.rule;
 import static java.util.stream.Collectors.toSet;
 
 import hearsay.base.file.SubmissionFolder.Item;
+import hearsay.base.file.Submitters;
 import hearsay.verify.rule.project.Project;
 import hearsay.verify.rule.project.SourceFile;
 import hearsay.verify.rule.project.Sources;
@@ -45,6 +46,11 @@ final class HelperFiles {
       return parts() >= SourceFile.ENOUGH_PARTS || (file().borrowsParts() && !isTestOrSetup());
     }
 
+    boolean liesBeside(Submitted other) {
+      return item.folder().equals(other.item.folder())
+          && file().name().submitter().equals(other.file().name().submitter());
+    }
+
     boolean uses(Submitted other) {
       return uses.contains(other.file().path());
     }
@@ -65,10 +71,18 @@ final class HelperFiles {
 
   private HelperFiles() {}
 
-  /// Returns the files that get no row, each with a rule that uses it, if there is one.
+  /// Why a file is not checked.
   ///
+  /// @param user a rule that uses it
+  /// @param isLinked whether a rule uses it or it uses a rule beside it, so that it is part of that
+  ///   work
+  record Helper(Optional<Item> user, boolean isLinked) {}
+
+  /// Returns those of the source files that are not checked.
+  ///
+  /// @param all the source files and all other files
   /// @param realNames the names of the files that were unpacked under other names
-  static Map<Item, Optional<Item>> among(List<Item> items, Map<Path, String> realNames) {
+  static Map<Item, Helper> among(List<Item> items, List<Item> all, Map<Path, String> realNames) {
     var files = read(items, new Sources(realNames));
     var attempts = files.stream().filter(Submitted::looksLikeRule).toList();
     // Files that are built on each other are not among these, so they all keep their rows.
@@ -76,11 +90,13 @@ final class HelperFiles {
         attempts.stream()
             .filter(rule -> attempts.stream().noneMatch(other -> other.isBuiltOn(rule)))
             .toList();
-    var sharedFolder = sharedFolder(items);
-    int shared = sharedFolder.length();
-    boolean isOneProject = outermost.size() == 1 && ("/" + sharedFolder).contains("/src/");
-    var students = attempts.stream().map(it -> student(it, shared)).collect(toSet());
-    var helpers = new HashMap<Item, Optional<Item>>();
+    var attempted = attempts.stream().map(Submitted::item).collect(toSet());
+    var besideAttempt =
+        Submitters.of(all, attempted::contains).stream()
+            .filter(Submitters.Submitter::hasWork)
+            .flatMap(it -> it.files().stream())
+            .collect(toSet());
+    var helpers = new HashMap<Item, Helper>();
     for (var file : files) {
       boolean isAttempt = file.looksLikeRule();
       var user =
@@ -90,12 +106,14 @@ final class HelperFiles {
       boolean accompanies =
           isAttempt
               ? file.isTestOrSetup() && usesRule
-              : file.isTestOrSetup()
-                  || usesRule
-                  || isOneProject
-                  || students.contains(student(file, shared));
+              : file.isTestOrSetup() || usesRule || besideAttempt.contains(file.item());
       if (user.isPresent() || accompanies) {
-        helpers.put(file.item(), user.map(Submitted::item));
+        helpers.put(
+            file.item(),
+            new Helper(
+                user.map(Submitted::item),
+                user.isPresent()
+                    || attempts.stream().anyMatch(it -> file.uses(it) && file.liesBeside(it))));
       }
     }
     return helpers;
@@ -112,29 +130,5 @@ final class HelperFiles {
           .ifPresent(files::add);
     }
     return files;
-  }
-
-  /// Returns the folder that holds all files, with its final slash, or an empty string.
-  private static String sharedFolder(List<Item> items) {
-    return items.stream()
-        .map(Item::folder)
-        .reduce(
-            (shared, folder) -> {
-              var both = shared;
-              while (!folder.startsWith(both)) {
-                both = both.substring(0, both.lastIndexOf('/', both.length() - 2) + 1);
-              }
-              return both;
-            })
-        .orElse("");
-  }
-
-  /// Each file or folder directly inside the shared folder is one student's, unless a learning
-  /// platform has named the submitter.
-  private static String student(Submitted file, int sharedLength) {
-    var submitter = file.file().name().submitter();
-    return submitter.isEmpty()
-        ? file.item().name().substring(sharedLength).split("/", 2)[0]
-        : file.item().folder() + submitter;
   }
 }

@@ -25,15 +25,21 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
     try (var folder = new RuleFolder(spec, program);
         var table = MarksWriter.open(spec, OutcomeData.COLUMNS, !isJson, excel)) {
       OutputOptions.checkDestination(spec, excel); // now, because marking takes minutes
-      return print(
+      List<MarkedWork> work =
           words.isEmpty()
               ? List.of(NamedRule.ofCommand(spec, program))
-              : words.stream().flatMap(word -> folder.rules(word).stream()).toList(),
-          table);
+              : words.stream()
+                  .flatMap(word -> folder.work(word, words.size() > 1).stream())
+                  .toList();
+      int exitCode = print(work, table);
+      if (work.stream().noneMatch(NamedRule.class::isInstance)) {
+        throw RuleTexts.usage(spec, "table.empty", String.join(", ", words));
+      }
+      return exitCode;
     }
   }
 
-  private int print(List<NamedRule> rules, MarksWriter table) throws InterruptedException {
+  private int print(List<MarkedWork> rules, MarksWriter table) throws InterruptedException {
     var progress = new ProgressLine(spec.commandLine().getErr());
     int exitCode = ExitCode.OK;
     for (int i = 0; i < rules.size(); i++) {
@@ -47,7 +53,7 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
         RuleTexts.warn(spec, fault.getLocalizedMessage());
         return ExitCode.USAGE;
       }
-      table.add(OutcomeData.cells(rule.name(), outcome));
+      table.add(OutcomeData.cells(rule.name(), checked));
       if (isJson) {
         var json = OutcomeData.json(rule.name(), checked).put("file", rule.name());
         ConsoleWriter.printJson(spec.commandLine().getOut(), json);

@@ -9,6 +9,8 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.RuleCheck;
+import hearsay.verify.rule.program.ChosenClass;
+import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /// A rule that the command line names.
-sealed interface NamedRule {
-  /// Returns the name in reports, which is a file's path as it was given.
-  String name();
-
+sealed interface NamedRule extends MarkedWork {
   /// Returns the arguments that name this rule in another command.
   List<String> words();
 
@@ -106,16 +105,23 @@ sealed interface NamedRule {
                 .orElse(message)));
   }
 
-  /// An outcome and, for a rule file that loads, the language and version that ran it.
-  record Checked(CheckOutcome outcome, Optional<String> interpreter) {}
+  /// An outcome and, for a rule file that loads, the language and version that ran it, and the
+  /// class that was checked.
+  record Checked(
+      CheckOutcome outcome, Optional<String> interpreter, Optional<ChosenClass> chosen) {}
 
+  @Override
   default Checked check(RuleCheck check, DoubleConsumer progress) throws InterruptedException {
-    var interpreter = new ArrayList<String>();
+    var loaded = new ArrayList<RuleProgram>();
     var outcome =
         switch (this) {
           case BuiltIn(var rule) -> check.check(rule, progress);
-          case Custom custom -> check.check(custom.source(), progress, interpreter::add);
+          case Custom custom -> check.check(custom.source(), progress, loaded::add);
         };
-    return new Checked(outcome, interpreter.stream().findFirst());
+    var program = loaded.stream().findFirst();
+    return new Checked(
+        outcome,
+        program.flatMap(RuleProgram::interpreter),
+        program.flatMap(RuleProgram::chosenClass));
   }
 }

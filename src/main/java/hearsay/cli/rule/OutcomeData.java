@@ -28,7 +28,8 @@ final class OutcomeData {
 
   private OutcomeData() {}
 
-  static List<String> cells(String name, CheckOutcome outcome) {
+  static List<String> cells(String name, NamedRule.Checked checked) {
+    var outcome = checked.outcome();
     var verdict =
         switch (outcome) {
           case Passed it -> Stream.of(type(it.meaning()), "passed", "");
@@ -43,7 +44,8 @@ final class OutcomeData {
     var message =
         CommandTexts.withAsciiQuotes(
             outcome.summary(name)
-                + (outcome instanceof CheckByHand it ? " " + it.hint().text() : ""));
+                + (outcome instanceof CheckByHand it ? " " + it.hint().text() : "")
+                + checked.chosen().map(it -> " (" + it.text() + ")").orElse(""));
     var witness = outcome instanceof Broken it ? it.witness().story().toString() : "";
     return Stream.of(Stream.of(name), verdict, Stream.of(story, message, witness))
         .flatMap(cells -> cells)
@@ -74,6 +76,10 @@ final class OutcomeData {
               .putNull("call");
     }
     checked.interpreter().ifPresent(it -> root.put("interpreter", it));
+    checked
+        .chosen()
+        .ifPresent(
+            it -> it.others().forEach(root.put("class", it.name()).putArray("otherClasses")::add));
     return root;
   }
 

@@ -24,6 +24,7 @@ record OutcomeReport(CommandSpec spec, OutputOptions output, NamedRule rule) {
     var story = outcome.story();
     if (!output.isJson()) {
       out.println(Printable.line(outcome.summary(rule.name())));
+      checked.chosen().ifPresent(it -> out.println(it.text()));
       outcome.details().forEach(out::println);
       // Nodes do not make the extra merges of a law, so there would be nothing to see.
       if (!(outcome instanceof CheckOutcome.CheckByHand

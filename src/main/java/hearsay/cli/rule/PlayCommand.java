@@ -14,13 +14,15 @@ import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.story.StoryRecorder;
 import hearsay.verify.rule.DeliveryReport;
-import hearsay.verify.rule.FailedCall;
 import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.RuleFailure;
 import hearsay.verify.rule.Subject;
 import hearsay.verify.rule.check.CheckOutcome;
+import hearsay.verify.rule.check.CopyAudit;
+import hearsay.verify.rule.check.RulePlay;
 import hearsay.verify.rule.program.RuleProgram;
+import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -92,7 +94,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
       var failure = play(rule, story);
       if (failure.isPresent()) {
         return new OutcomeReport(spec, output, rule)
-            .present(new NamedRule.Checked(failure.get(), Optional.empty()));
+            .present(new NamedRule.Checked(failure.get(), Optional.empty(), Optional.empty()));
       }
       output.show(rule, story);
       return ExitCode.OK;
@@ -165,16 +167,15 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
         }
         case NamedRule.Custom it -> {
           try (var running = RuleProgram.start(it.source())) {
-            Ending ending;
+            running
+                .chosenClass()
+                .filter(chosen -> !chosen.others().isEmpty())
+                .ifPresent(chosen -> RuleTexts.warn(spec, chosen.text()));
             try {
-              ending =
-                  model.isPresent() ? Ending.of(ModelState.play(running, model.get()), null) : null;
-            } catch (RuleFault fault) {
-              return faulted(running, FailedCall.ofEmpty(fault));
+              playFile(it.source(), running, story);
             } catch (RuleFailure failure) {
-              return faulted(running, failure.call());
+              return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), failure.call()));
             }
-            print(ending, story, ClusterSettings.of(1).withRule(running.live()));
           }
         }
       }
@@ -192,8 +193,21 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     return Ending.of(ModelState.play(Subject.of(rule), story), report);
   }
 
-  private static Optional<CheckOutcome> faulted(RuleProgram running, FailedCall call) {
-    return Optional.of(new CheckOutcome.Faulted(1, running.meaning(), call));
+  private void playFile(RuleSource source, RuleProgram running, Story story)
+      throws IOException, StoryException {
+    var base = ClusterSettings.of(1).withRule(running.live());
+    var model = ModelStory.of(story);
+    if (model.isPresent()) {
+      var end = RulePlay.play(source, running, model.get(), it -> RuleTexts.warn(spec, it.text()));
+      print(Ending.of(end, null), story, base);
+      return;
+    }
+    try {
+      print(null, story, base);
+    } finally { // the copies may also be why the story stopped
+      CopyAudit.of(source, running)
+          .ifPresent(it -> RuleTexts.warn(spec, it.text() + " " + RuleTexts.get("play.copies")));
+    }
   }
 
   /// Prints the model's ending, if there is one. Real nodes supply any other, and the clocks.

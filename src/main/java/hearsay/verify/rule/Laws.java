@@ -201,7 +201,14 @@ final class Laws<S> {
         Stream.concat(it.inputs().stream().distinct(), Stream.of(it.left(), it.right()))
             .map(term -> new Violation.Row(term.label(), subject.text(state(term))))
             .toList();
-    return new Counterexample(it.story(), new Violation(it.law(), rows));
+    var left = state(it.left());
+    var right = state(it.right());
+    // A built-in rule's text is a sentence, which has no fields to point at.
+    var contents =
+        subject.isValueInText()
+            ? List.<String>of()
+            : List.of(subject.content(left), subject.content(right));
+    return new Counterexample(it.story(), new Violation(it.law(), rows, contents));
   }
 
   private List<Term<S>> distinct(Stream<Term<S>> terms) {

@@ -8,7 +8,7 @@ public final class RuleFailure extends StoryException {
 
   private final transient FailedCall call;
 
-  RuleFailure(FailedCall call) {
+  public RuleFailure(FailedCall call) {
     super(String.valueOf(call.fault().getLocalizedMessage()));
     this.call = call;
   }

@@ -19,6 +19,11 @@ public interface Subject<S> extends MergeRule<S, Value> {
   /// Renders a state for people.
   String text(S state);
 
+  /// Spells a state out, including any part that its [#text] leaves out.
+  default String content(S state) {
+    return text(state);
+  }
+
   /// Whether [#text] includes what the node shows.
   default boolean isValueInText() {
     return true;

@@ -55,6 +55,6 @@ record Witnesses<S>(Subject<S> subject, boolean checksMeaning) {
       }
     }
     rows.addAll(List.of(more));
-    return Optional.of(new Violation(property, rows));
+    return Optional.of(new Violation(property, rows, List.of()));
   }
 }

@@ -62,7 +62,7 @@ class RuleFolderTest {
     "*a/cart.py=rule *a/old.py=rule *b/test_cart.py=rule",
     "*a/cart.py=front a/impl.py=functions *b/impl.py=functions",
     "*a/src/main/java/edu/uni/lab/Cart.java=java a/Main.java=other *b/Cart.JAVA=other"
-        + " c/CartTest.java=other"
+        + " *c/CartTest.java=other"
   })
   void everyAttemptGetsARowAndEveryOtherFileIsListed(String layout) throws IOException {
     var files = List.of(layout.split(" ", -1));
@@ -204,7 +204,7 @@ class RuleFolderTest {
   private List<String> rules(Path root) {
     var command = new CommandLine(CommandSpec.create()).setErr(new PrintWriter(err, true));
     try (var folder = new RuleFolder(command.getCommandSpec(), new ProgramOptions())) {
-      return folder.rules(root.toString()).stream().map(NamedRule::name).toList();
+      return folder.work(root.toString(), false).stream().map(MarkedWork::name).toList();
     }
   }
 

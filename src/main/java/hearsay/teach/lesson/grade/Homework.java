@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// The grader for a folder or zip archive of answers files and recordings. Each file is checked
 /// against its student's variant of the lesson, and unclear cases are marked "check by hand".
@@ -43,6 +44,7 @@ public final class Homework implements AutoCloseable {
   private final VariantRuns runs = new VariantRuns();
   private final List<String> warnings = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
+  private boolean hasFoundNothing;
 
   public Homework(Variants variants) {
     this.variants = variants;
@@ -50,14 +52,22 @@ public final class Homework implements AutoCloseable {
 
   /// Returns one grade for each student, sorted by name.
   ///
-  /// @throws IOException if the source is unreadable or contains no homework, or if the lesson
-  ///   fails to run for every submitted file
+  /// @throws IOException if the source is unreadable or contains no student's files, or if the
+  ///   lesson fails to run for every submitted file
   public List<Grade> mark(Path source) throws IOException {
     var readable = LongStream.range(0, SAMPLED_SEEDS).boxed().flatMap(seed -> find(seed).stream());
     var first = readable.findFirst();
     var lesson = first.isPresent() ? first.get() : variants.of(0);
     try (var folder = new SubmissionFolder(Submission.wanted())) {
-      var files = read(folder.list(source), lesson);
+      var items = folder.list(source);
+      var unrelated = new MissingAnswers();
+      var files = read(items, lesson, unrelated);
+      var ungraded = unrelated.rows(items, files);
+      if (files.isEmpty() && !ungraded.isEmpty()) {
+        hasFoundNothing = true;
+        warnings.add(TEXTS.get("nothing", source));
+        return ungraded;
+      }
       if (files.isEmpty()) {
         throw new IOException(TEXTS.get("nothing", source));
       }
@@ -67,7 +77,9 @@ public final class Homework implements AutoCloseable {
       if (failures.size() == files.size()) {
         throw new IOException(failures.getFirst());
       }
-      return grades;
+      return Stream.concat(grades.stream(), ungraded.stream())
+          .sorted(Comparator.comparing(Grade::student))
+          .toList();
     }
   }
 
@@ -77,17 +89,20 @@ public final class Homework implements AutoCloseable {
     return List.copyOf(warnings);
   }
 
-  /// Whether a submission could not be graded because its lesson variant failed to run.
-  public boolean hasFailedVariant() {
-    return !failures.isEmpty();
+  /// Whether no file held answers, or a submission's lesson variant failed to run.
+  public boolean hasFailed() {
+    return hasFoundNothing || !failures.isEmpty();
   }
 
-  private List<Submission> read(List<SubmissionFolder.Item> items, Lesson lesson) {
+  /// Returns the files that may hold answers, and adds the others to `unrelated` with the reason.
+  private List<Submission> read(
+      List<SubmissionFolder.Item> items, Lesson lesson, MissingAnswers unrelated) {
     var files = new ArrayList<Submission>();
     for (var item : items) {
       var file = Submission.read(item, lesson);
       if (file.content() instanceof Content.Unrelated(var reason)) {
         warnings.add(TEXTS.get("skipped", item.name(), reason));
+        unrelated.add(item, file.student(), reason);
       } else {
         files.add(file);
       }

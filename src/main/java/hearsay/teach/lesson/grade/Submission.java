@@ -105,11 +105,14 @@ record Submission(
       throws IOException {
     var saved = SavedAnswers.parse(file.text());
     if (!saved.lesson().equalsIgnoreCase(lesson.id())) {
-      return anonymous(
-          item,
-          saved.lesson().matches(LESSON_ID)
-              ? new Content.Unrelated(TEXTS.get("saved.other", saved.lesson()))
-              : new Content.Unreadable(TEXTS.get("saved.damaged", "Lesson")));
+      return saved.lesson().matches(LESSON_ID)
+          ? named(
+              item,
+              file,
+              saved.student(),
+              SeedReadings.NONE,
+              new Content.Unrelated(TEXTS.get("saved.other", saved.lesson())))
+          : anonymous(item, new Content.Unreadable(TEXTS.get("saved.damaged", "Lesson")));
     }
     var seed = new SeedReadings(List.of(saved.seed()), List.of(saved.seed()));
     return named(item, file, saved.student(), seed, new Content.Saved(saved));

@@ -4,7 +4,9 @@ import hearsay.base.concurrent.SerialExecutor;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.RuleCheck;
+import hearsay.verify.rule.program.ChosenClass;
 import hearsay.verify.rule.program.RuleSource;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -68,10 +70,13 @@ final class RuleWatch implements AutoCloseable {
     final FileVersion version;
     private final FutureTask<CheckOutcome> task;
     private volatile int percent;
+    private volatile Optional<ChosenClass> chosen = Optional.empty();
 
     Check(RuleSource source, FileVersion version) {
       this.version = version;
-      task = new FutureTask<>(() -> RuleCheck.run(source, this::report));
+      task =
+          new FutureTask<>(
+              () -> RuleCheck.run(source, this::report, program -> chosen = program.chosenClass()));
     }
 
     private void report(double fraction) {
@@ -96,7 +101,7 @@ final class RuleWatch implements AutoCloseable {
       }
       return switch (task.state()) {
         case RUNNING, CANCELLED -> new RuleVerdict.Checking(percent);
-        case SUCCESS -> new RuleVerdict.Checked(task.resultNow());
+        case SUCCESS -> new RuleVerdict.Checked(task.resultNow(), chosen);
         case FAILED -> new RuleVerdict.Unchecked(BackgroundWork.reason(task.exceptionNow()));
       };
     }

@@ -114,6 +114,7 @@ public sealed interface CheckOutcome {
     public List<String> details() {
       var lines = new ArrayList<>(witness.lines());
       law.ifPresent(it -> lines.addAll(it.lines()));
+      law.flatMap(it -> it.violation().where()).ifPresent(it -> lines.add(it.text()));
       hint.ifPresent(it -> lines.add(it.text()));
       return lines;
     }

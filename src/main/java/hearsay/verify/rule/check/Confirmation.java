@@ -60,7 +60,7 @@ record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, SearchR
           .orElseGet(() -> unconfirmed(found));
     } catch (RuleFault fault) {
       if (fault.kind() == RuleFault.Kind.UNREPEATABLE) {
-        return byHand(found, Doubt.EMPTY, Hint.of("cause.start"));
+        return byHand(found, Doubt.EMPTY, Hints.forEmpty(fault));
       }
       return found instanceof FailedCall call && call.story().steps().isEmpty()
           ? new CheckOutcome.Faulted(search.stories(), meaning, call)
@@ -70,19 +70,21 @@ record Confirmation(RuleCheck check, RuleSource source, Meaning meaning, SearchR
 
   /// The copies are to blame if a new process that makes them shows the finding again.
   private CheckOutcome unconfirmed(Finding found) {
-    return !isCommand() && recursOnCopies(found)
-        ? byHand(found, Doubt.COPIES, Hint.of("cause.copies"))
-        : byHand(found, Doubt.ONCE, Hint.of("cause.once"));
+    return (isCommand() ? Optional.<Hint>empty() : blameCopies(found))
+        .map(hint -> byHand(found, Doubt.COPIES, hint))
+        .orElseGet(() -> byHand(found, Doubt.ONCE, Hint.of("cause.once")));
   }
 
-  private boolean recursOnCopies(Finding found) {
+  private Optional<Hint> blameCopies(Finding found) {
+    var hint = Hint.of("cause.copies");
     try {
       return inNewProcess(
-              Optional.empty(),
-              (_, subject) -> StorySearch.replay(subject, check.properties(), found))
-          .isPresent();
+          Optional.empty(),
+          (program, subject) ->
+              StorySearch.replay(subject, check.properties(), found)
+                  .map(_ -> hint.at(CopyAudit.of(source, program).flatMap(Hint::where))));
     } catch (RuleFault _) {
-      return found.story().steps().isEmpty();
+      return Optional.of(hint).filter(_ -> found.story().steps().isEmpty());
     }
   }
 

@@ -53,16 +53,27 @@ final class Hints<S> {
     }
   }
 
+  /// Returns the hint for the fault that two calls of `empty` gave different states.
+  static Hint forEmpty(RuleFault fault) {
+    var problem = fault.detail().arguments().getLast();
+    return Hint.of("cause.start")
+        .at(
+            Optional.of(problem)
+                .filter(it -> it.hasKey("rule.where"))
+                .map(it -> it.arguments().getLast()));
+  }
+
   /// Returns the hint for a broken law that has done no harm.
   static Hint forLaw(Counterexample law) {
-    var difference = law.violation().difference();
-    return switch (difference.kind()) {
-      case INVISIBLE -> Hint.of("cause.invisible");
-      case ORDER -> Hint.of("cause.order");
-      case DUPLICATES -> Hint.of("cause.duplicates");
-      case EMPTY_ENTRY -> Hint.of("cause.empty");
-      case CONTENT -> Hint.of("cause.content", difference.one(), difference.other());
-    };
+    var hint =
+        switch (law.violation().difference().kind()) {
+          case INVISIBLE -> Hint.of("cause.invisible");
+          case ORDER -> Hint.of("cause.order");
+          case DUPLICATES -> Hint.of("cause.duplicates");
+          case EMPTY_ENTRY -> Hint.of("cause.empty");
+          case CONTENT -> Hint.of("cause.content");
+        };
+    return hint.at(law.violation().where());
   }
 
   private Optional<Hint> forProperty(Property property) {

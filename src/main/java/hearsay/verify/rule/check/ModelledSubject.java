@@ -95,6 +95,11 @@ final class ModelledSubject<S, M> implements Subject<ModelledSubject.Pair<S, M>>
   }
 
   @Override
+  public String content(Pair<S, M> state) {
+    return rule.content(state.own());
+  }
+
+  @Override
   public boolean isValueInText() {
     return rule.isValueInText();
   }

@@ -74,9 +74,10 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
   }
 
   /// Checks every property of a user's rule within [#TIME_LIMIT].
-  public static CheckOutcome run(RuleSource source, DoubleConsumer progress)
+  public static CheckOutcome run(
+      RuleSource source, DoubleConsumer progress, Consumer<RuleProgram> loaded)
       throws InterruptedException {
-    return new RuleCheck(Property.ALL, TIME_LIMIT).check(source, progress);
+    return new RuleCheck(Property.ALL, TIME_LIMIT).check(source, progress, loaded);
   }
 
   public CheckOutcome check(Rule builtIn, DoubleConsumer progress) {
@@ -103,9 +104,9 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
     return check(source, progress, _ -> {});
   }
 
-  /// Checks a rule, and passes on the [RuleProgram#interpreter] of a file that loads.
+  /// Checks a rule, and passes on its program once it has loaded.
   public CheckOutcome check(
-      RuleSource source, DoubleConsumer progress, Consumer<String> interpreter)
+      RuleSource source, DoubleConsumer progress, Consumer<RuleProgram> loaded)
       throws InterruptedException {
     RuleProgram program;
     try {
@@ -116,7 +117,7 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
       }
       return new CheckOutcome.NotLoaded(fault);
     }
-    program.interpreter().ifPresent(interpreter);
+    loaded.accept(program);
     var threads = Thread.ofPlatform().name("hearsay-rule-check").daemon().factory();
     try (var worker = Executors.newThreadPerTaskExecutor(threads);
         program) {

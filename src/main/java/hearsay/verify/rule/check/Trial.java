@@ -1,5 +1,6 @@
 package hearsay.verify.rule.check;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.story.Story;
@@ -42,7 +43,10 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
       return broken(it, Optional.empty(), Optional.of(Hint.of("cause.once")));
     }
     if (disappears(shown, Handling.SHARED) && program.sharedClass().isPresent()) {
-      return confirmation.byHand(shown, Doubt.EQUALITY, equality(program.sharedClass().get()));
+      var where =
+          shown instanceof Counterexample it ? it.violation().where() : Optional.<Detail>empty();
+      return confirmation.byHand(
+          shown, Doubt.EQUALITY, equality(program.sharedClass().get()).at(where));
     }
     return switch (shown) {
       case FailedCall it ->

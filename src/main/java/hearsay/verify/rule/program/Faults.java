@@ -4,6 +4,7 @@ import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
+import hearsay.verify.rule.Difference;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,8 @@ record Faults(String name, boolean isLoading) {
               Printable.shortened(helper), line(reply, "helperLine"), reply.text("helperFunction"));
       problem = new Problem(problem.kind(), Detail.of("rule.at", place, problem.detail()));
     }
-    return at(line(reply, "line"), reply.text("function"), problem);
+    var file = ChosenClass.in(reply).map(it -> it.qualify(name)).orElse(name);
+    return new Faults(file, isLoading).at(line(reply, "line"), reply.text("function"), problem);
   }
 
   private static int line(Reply reply, String field) {
@@ -109,21 +111,30 @@ record Faults(String name, boolean isLoading) {
   }
 
   /// Explains the two results of one call. Two texts that look alike are no evidence.
+  ///
+  /// @param results the two texts, between which Python's runner puts the two contents
   private static Problem difference(List<String> results, boolean isApply) {
     var first = Printable.shortened(results.getFirst());
     var last = Printable.shortened(results.getLast());
     var marker = MARKER.matcher(results.getFirst());
-    Detail detail;
     if (marker.find()
         && marker.replaceAll("").equals(MARKER.matcher(results.getLast()).replaceAll(""))) {
       var code = results.getFirst().contains("<object object>") ? "object()" : "new Object()";
-      detail = Detail.of(isApply ? "rule.marker.apply" : "rule.marker", code);
-    } else if (first.equals(last)) {
+      return new Problem(
+          Kind.UNREPEATABLE, Detail.of(isApply ? "rule.marker.apply" : "rule.marker", code));
+    }
+    Detail detail;
+    if (first.equals(last)) {
       detail = Detail.of(isApply ? "rule.unseen.apply" : "rule.unseen", first);
     } else {
       detail = Detail.of(isApply ? "rule.unrepeatable.apply" : "rule.unrepeatable", first, last);
     }
-    return new Problem(Kind.UNREPEATABLE, detail);
+    var printed = Difference.between(results.getFirst(), results.getLast());
+    var where =
+        (results.size() == 4 ? printed.orBetween(results.get(1), results.get(2)) : printed)
+            .where(Detail.of("rule.differs.first"), first, Detail.of("rule.differs.second"), last);
+    return new Problem(
+        Kind.UNREPEATABLE, where.isEmpty() ? detail : Detail.of("rule.where", detail, where.get()));
   }
 
   private static Problem problem(String code, List<String> arguments) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param id the program's name for exactly this state
 /// @param key the ID of the first state that is equal to this one
 /// @param text this state as people read it, on one printable line
-public record ProgramState(String id, String key, String text, Value value) {
+/// @param content all that the state holds, if the runner has spelt it out, and otherwise `text`
+public record ProgramState(String id, String key, String text, String content, Value value) {
   public boolean isEqualTo(ProgramState other) {
     return key.equals(other.key);
   }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   private final RuleSource source;
   private final ChildProcess child;
   private final @Nullable String interpreter;
+  private final Optional<ChosenClass> chosenClass;
   private final Duration silenceLimit;
   private final Meaning meaning;
   private final Faults faults;
@@ -57,7 +59,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
 
   private final Deque<Call<ProgramState>> unanswered = new ArrayDeque<>();
-  private final Map<Call<ProgramState>, ProgramState> results = new HashMap<>();
+  private final Map<Call<ProgramState>, ProgramState> results = new LinkedHashMap<>();
   private final Map<Call<ProgramState>, RuleFault> failures = new HashMap<>();
   private long sent;
   private volatile @Nullable ProgramState empty;
@@ -67,7 +69,12 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   private volatile @Nullable Call<ProgramState> fatalCall;
 
   private RuleProgram(
-      RuleSource source, Launcher.Started started, Duration silenceLimit, Meaning meaning) {
+      RuleSource source,
+      Launcher.Started started,
+      Duration silenceLimit,
+      Meaning meaning,
+      Reply hello) {
+    chosenClass = source.command() == null ? ChosenClass.in(hello) : Optional.empty();
     this.source = source;
     child = started.child();
     interpreter = started.interpreter();
@@ -108,7 +115,9 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
       child = started.child();
       child.send(hello);
       var line = nextLine(child, silenceLimit, faults);
-      program = new RuleProgram(source, started, silenceLimit, meaning(line, faults));
+      program =
+          new RuleProgram(
+              source, started, silenceLimit, meaning(line, faults), parse(line, faults));
       return program;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -133,6 +142,21 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   /// Returns what runs a rule file, such as `Python 3.12.1`, or nothing for a command.
   public Optional<String> interpreter() {
     return Optional.ofNullable(interpreter);
+  }
+
+  /// Returns the class whose methods are the rule's functions, if there is one.
+  public Optional<ChosenClass> chosenClass() {
+    return chosenClass;
+  }
+
+  /// Returns the cached calls with their results, oldest first.
+  public Map<Call<ProgramState>, ProgramState> results() {
+    acquire();
+    try {
+      return new LinkedHashMap<>(results);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Returns the rule for the nodes of one cluster.
@@ -186,6 +210,11 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   @Override
   public String text(ProgramState state) {
     return state.text();
+  }
+
+  @Override
+  public String content(ProgramState state) {
+    return state.content();
   }
 
   @Override

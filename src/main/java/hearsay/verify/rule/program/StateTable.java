@@ -63,7 +63,7 @@ final class StateTable {
     var value = values.computeIfAbsent(value(reply, line), it -> it);
     var shown =
         Printable.isPlain(text) ? text : Printable.line(LINE_BREAK.matcher(text).replaceAll(" "));
-    var state = new ProgramState(id, id, shown, value);
+    var key = id;
     if (reply.fields().containsKey("equals")) {
       var equalId = reply.text("equals");
       var equal = equalId == null ? null : states.get(equalId);
@@ -72,9 +72,12 @@ final class StateTable {
       }
       // A program that names its states may give the text only once for equal ones.
       boolean hasText = reply.text("text") != null || equal.text().equals(equal.id());
-      state = new ProgramState(id, equal.key(), hasText ? shown : equal.text(), value);
+      key = equal.key();
+      shown = hasText ? shown : equal.text();
     }
-    characters += Math.max(id.length(), state.text().length());
+    var content = Objects.requireNonNullElse(reply.text("content"), shown);
+    var state = new ProgramState(id, key, shown, content, value);
+    characters += Math.max(id.length(), Math.max(shown.length(), content.length()));
     states.put(id, state);
     return state;
   }

@@ -1,6 +1,6 @@
 package hearsay.verify.rule.project;
 
-import java.util.List;
+import hearsay.base.file.Upload;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,15 +14,6 @@ import java.util.regex.Pattern;
 /// @param stem the rest, without the copy's number and the extension (`Counter`)
 /// @param copy what tells files of the same name apart (`-1`), or an empty string
 public record FileName(String text, String upload, String submitter, String stem, String copy) {
-  /// The first group is the submitter. Only Canvas adds something that differs from file to file.
-  private static final List<Pattern> UPLOADS =
-      List.of(
-          Pattern.compile("(.*_assignsubmission_file_)"), // Moodle
-          Pattern.compile("(.*_\\d{4}(?:-\\d\\d){5}_)"), // Blackboard
-          Pattern.compile("((?:.*?_)??(?:\\d+_)+)\\d{3,}_"), // Canvas
-          Pattern.compile("((?:.*?_)??\\d+_)\\d+_"));
-
-  private static final Pattern LATE = Pattern.compile("(?i)(?<![^_])late_");
   private static final Pattern COPY =
       Pattern.compile("(?i)(?:[- ]\\d{1,2}|[ _+]?\\(\\d{1,3}\\)|__\\d{1,2}_|(?: -)? copy){1,4}$");
   private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]+");
@@ -37,20 +28,12 @@ public record FileName(String text, String upload, String submitter, String stem
 
   public static FileName of(String text) {
     var rest = text.lastIndexOf('.') < 0 ? text : text.substring(0, text.lastIndexOf('.'));
-    var upload = "";
-    var submitter = "";
-    for (var pattern : UPLOADS) {
-      var match = pattern.matcher(rest);
-      if (match.lookingAt()) {
-        upload = match.group();
-        submitter = LATE.matcher(match.group(1)).replaceFirst("");
-        break;
-      }
-    }
-    rest = rest.substring(upload.length());
+    var upload = Upload.of(rest);
+    rest = rest.substring(upload.prefix().length());
     var copy = COPY.matcher(rest);
     int end = copy.find() ? copy.start() : rest.length();
-    return new FileName(text, upload, submitter, rest.substring(0, end), rest.substring(end));
+    return new FileName(
+        text, upload.prefix(), upload.submitter(), rest.substring(0, end), rest.substring(end));
   }
 
   /// Whether the stem ends with the words of a class name, as `anna_pn_counter` does with those of

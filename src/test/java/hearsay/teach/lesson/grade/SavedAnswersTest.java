@@ -130,6 +130,13 @@ class SavedAnswersTest {
   }
 
   @Test
+  void answersToAnotherLessonAloneGetARow() throws IOException {
+    Files.writeString(directory.resolve("b.txt"), sample().replace("quiz", "other"));
+
+    assertThat(rows(directory)).isEqualTo("Jörg Müller=CHECK_BY_HAND");
+  }
+
+  @Test
   void namesakesWithOneSeedGetARowEach() throws IOException {
     Files.writeString(directory.resolve("a.txt"), sample());
     Files.writeString(

@@ -101,14 +101,15 @@ class SubmissionsTest {
             @ Bo (a (1).txt)=WRONG;Bo (a.txt)=MET
           _12_5678_answers.txt>Seed: anna|2: 5 @ _12_5678_answers=WRONG
           anna.txt>2: 5;bob.txt>2: 6 @ anna=CHECK_BY_HAND;bob=WRONG
-          Bob_1/bob.txt>2: 5;Bob_2/bob.pdf>x @ Bob_1/bob=MET
+          Bob_1/bob.txt>2: 5;Bob_2/bob.pdf>x @ Bob_1/bob=MET;Bob_2=CHECK_BY_HAND
           all/anna/answers.txt>2: 7;all/bob/answers.txt>2: 5 @ anna=MET;bob=MET
           anna/lab.txt>2: 7;bob/exercise1.txt>2: 5 @ anna/lab=MET;bob/exercise1=MET
           a/x.txt>Name: Bo|Seed: 1|2: 7;b/x.txt>Name: Bo|Seed: 1|2: 5 \
             @ Bo (a/x.txt)=MET;Bo (b/x.txt)=WRONG
           x.txt>Student: 李明|Seed: 1|2: 7;x (1).txt>Student: Cem|Seed: 2|2: 7 @ Cem=WRONG;李明=MET
           anna.txt>Seed: bob|2: 5;bob.txt>Seed: bob|2: 5 @ anna=MET;bob=MET
-          anna.txt>2: 7;form.txt>Seed:|2:;log.txt>Name: anna|2:07;r.txt>1. Open it @ anna=MET
+          anna.txt>2: 7;form.txt>Seed:|2:;log.txt>Name: anna|2:07;r.txt>1. Open it \
+            @ anna=MET;r=CHECK_BY_HAND
           a.txt>Seed: `anna`.|2: 7;b.txt>**Seed:** --seed bob  (mine)|2: 5 @ a=MET;b=MET
           """)
   @Tag("long")
@@ -157,7 +158,7 @@ class SubmissionsTest {
     var outer = zip(StandardCharsets.UTF_8, Map.of("a.zip", inner, "b.zip", text, "c.rtf", text));
 
     assertThat(rows(Files.write(directory.resolve("all.zip"), outer)))
-        .isEqualTo("a.zip/../" + student + "=MET");
+        .isEqualTo("a.zip/../" + student + "=MET;b=CHECK_BY_HAND;c=CHECK_BY_HAND");
     assertThat(homework.warnings())
         .map(line -> line.substring(0, 5))
         .containsExactly("b.zip", "c.rtf");

@@ -132,7 +132,7 @@ class RuleFilesTest {
 
     var running = model.cluster();
     save("def apply(:");
-    lab.until(() -> status().verdict() instanceof RuleVerdict.Checked(CheckOutcome.NotLoaded _));
+    lab.until(() -> status().verdict() instanceof RuleVerdict.Checked(CheckOutcome.NotLoaded _, _));
     assertThat(status().canRestart()).isFalse();
     Files.delete(file);
     lab.until(() -> status().verdict() instanceof RuleVerdict.Missing);

@@ -186,7 +186,7 @@ class RuleCheckTest {
   void brokenLawWithoutHarmMustBeCheckedByHand(String merge, String cause) throws Exception {
     var outcome = (CheckByHand) check(LIST.formatted(merge));
 
-    assertThat(outcome.hint().text()).isEqualTo(TEXTS.get(cause));
+    assertThat(outcome.hint().text()).startsWith(TEXTS.get(cause)).contains("state[");
   }
 
   @Test

@@ -63,6 +63,7 @@ final class Programs {
 
   /// Returns a fault's message without its place.
   static Detail problem(RuleFault fault) {
-    return fault.detail().arguments().getLast();
+    var problem = fault.detail().arguments().getLast();
+    return problem.hasKey("rule.where") ? problem.arguments().getFirst() : problem;
   }
 }

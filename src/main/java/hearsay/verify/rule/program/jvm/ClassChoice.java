@@ -76,6 +76,17 @@ final class ClassChoice {
     return meant.getFirst();
   }
 
+  /// Returns the names of the file's other rules, which are no part of the chosen one.
+  List<String> passedOver(Class<?> chosen) {
+    return classes.stream()
+        .filter(
+            type -> type != chosen && !type.isAssignableFrom(chosen) && !mergesFor(type, chosen))
+        .filter(type -> FUNCTIONS.stream().noneMatch(name -> methods(type, name).isEmpty()))
+        .map(Class::getSimpleName)
+        .sorted()
+        .toList();
+  }
+
   /// A helper may have a `TYPE` of its own, but has no `apply` as a rule, and is used by one.
   private boolean isRule(Class<?> type, List<Class<?>> withApply) {
     return withApply.contains(type)
@@ -101,8 +112,12 @@ final class ClassChoice {
     }
     return part.getName().startsWith(whole.getName() + "$")
         || part.isAssignableFrom(whole)
-        || (constants(whole).anyMatch(it -> isMergeOf(part, it))
-            && callsOfMain(whole).noneMatch(it -> isMergeOf(part, it)));
+        || mergesFor(part, whole);
+  }
+
+  private boolean mergesFor(Class<?> part, Class<?> whole) {
+    return constants(whole).anyMatch(it -> isMergeOf(part, it))
+        && callsOfMain(whole).noneMatch(it -> isMergeOf(part, it));
   }
 
   private static boolean isMergeOf(Class<?> type, PoolEntry constant) {

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class JavaRule implements Originals.Methods {
   private @Nullable RuleClass rule;
   private @Nullable Originals originals;
   private long calls;
+  private volatile Map<String, Object> chosen = Map.of();
   private volatile @Nullable Method running;
 
   JavaRule(RuleLoader loader) {
@@ -37,8 +39,13 @@ final class JavaRule implements Originals.Methods {
         if (request.containsKey("asksEqual")) {
           states.endSearchAfterTrial();
         }
-        rule = new RuleClass(loader);
-        yield Map.of("type", rule.type());
+        var choice = new ClassChoice(loader);
+        var owner = choice.choose();
+        chosen = Map.of("class", owner.getSimpleName(), "otherClasses", choice.passedOver(owner));
+        rule = new RuleClass(owner);
+        var reply = new HashMap<>(chosen);
+        reply.put("type", rule.type());
+        yield reply;
       }
       case "handle" -> {
         originals = originals == null ? new Originals(this) : originals;
@@ -56,11 +63,11 @@ final class JavaRule implements Originals.Methods {
     };
   }
 
-  /// Returns the fields of an error reply that name the method being called.
+  /// Returns the fields of an error reply that name the method being called, or else the class.
   Map<String, Object> place() {
     var method = running;
     return method == null
-        ? Map.of()
+        ? chosen
         : Map.of("line", loader.firstLine(method), "function", method.getName());
   }
 

@@ -13,8 +13,8 @@ final class RuleClass {
   private final boolean isCart;
   private final OpRecord op;
 
-  RuleClass(RuleLoader loader) throws ReflectiveOperationException {
-    var owner = new ClassChoice(loader).choose();
+  RuleClass(Class<?> owner) throws ReflectiveOperationException {
+
     var field = ClassChoice.typeField(owner).orElseThrow();
     field.setAccessible(true);
     var type = String.valueOf(field.get(null));

@@ -9,7 +9,7 @@ from .chance import Chance
 from .faults import RULE, Fault, OpError, brief
 from .helpers import FOLDER
 from .outline import Outline, comparable
-from .states import Originals, Snapshot, States
+from .states import Originals, Snapshot, States, unrepeatable
 
 FUNCTIONS = {"empty": (), "apply": ("state", "op"), "merge": ("a", "b"), "value": ("state",)}
 ITEMS = ("milk", "eggs", "bread")
@@ -90,7 +90,7 @@ class Rule:
                 self.running = name
                 code = "parameters" if callable(function) else "function"
                 raise Fault(code, "def %s(%s):" % (name, ", ".join(parameters)))
-        return {"type": module.TYPE}
+        return {"type": module.TYPE, **chosen_class(module)}
 
     def _result(self, name, numbers, op=None):
         if self._originals:
@@ -102,7 +102,7 @@ class Rule:
         if is_repeated:
             again = Snapshot(self._call(name, self._states.arguments(numbers), op))
             if not snapshot.is_equal_to(again):
-                raise Fault("unrepeatable", brief(snapshot.copy()), brief(again.copy()))
+                raise unrepeatable(snapshot.copy(), again.copy())
         number = self._states.find(snapshot)
         if number is not None:
             return {"state": number}
@@ -144,6 +144,35 @@ class Rule:
         if value is None:
             raise Fault("none")
         return total(value) if self._module.TYPE == "counter" else items(value)
+
+
+def chosen_class(module):
+    """Names the class that the rule's functions belong to or use, if there is exactly one."""
+    def classes(things):
+        kinds = (it if isinstance(it, type) else type(it) for it in things)
+        return {kind for kind in kinds if hasattr(kind, "merge") and hasattr(kind, "value")}
+
+    def named_by(functions):
+        for function in functions:
+            if isinstance(function, types.MethodType):
+                yield function.__self__
+            elif isinstance(function, types.FunctionType):
+                names = function.__qualname__.split(".")[0], *function.__code__.co_names
+                yield from map(function.__globals__.get, names)
+            else:
+                yield function
+
+    used = classes(named_by((module.empty,))) or classes(named_by((module.merge,)))
+    if len(used) != 1:
+        return {}
+    chosen, = used
+    parts = classes(named_by(getattr(chosen, name, None) for name in dir(chosen)))
+    others = classes(vars(module).values()) - parts - set(chosen.__mro__)
+    if hasattr(chosen, "apply"):
+        others = {it for it in others if hasattr(it, "apply")}
+    elif not others:
+        return {}  # it may be only a part of the state
+    return {"class": chosen.__name__, "otherClasses": sorted(it.__name__ for it in others)}
 
 
 def accepts(function, count):

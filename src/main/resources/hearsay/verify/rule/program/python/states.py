@@ -5,7 +5,7 @@ import functools
 import pickle
 import sys
 
-from .faults import Fault, brief, describe, text_of
+from .faults import Fault, describe, text_of
 from .outline import Outline, comparable, members
 
 MAX_TEXT = 32768
@@ -40,6 +40,12 @@ def copier(state, markers):
     uncopied = {id(marker): marker for marker in markers}
     kept = copy.deepcopy(state, dict(uncopied))
     return lambda: copy.deepcopy(kept, dict(uncopied))
+
+
+def unrepeatable(first, second):
+    """The contents show what the printed forms may leave out."""
+    texts = text_of(first), Outline(first).content, Outline(second).content, text_of(second)
+    return Fault("unrepeatable", *(text[:MAX_TEXT] for text in texts))
 
 
 def position(states, state):
@@ -125,7 +131,7 @@ class Originals:
         if not numbers:
             again = self._repeat(name, [], op)
             if Outline(again).exact != snapshot.outline.exact:
-                raise Fault("unrepeatable", brief(state), brief(again))
+                raise unrepeatable(state, again)
         number, text = str(len(self._origins)), text_of(state)
         self._origins.append(((name, numbers, op), snapshot))
         first = {}
@@ -136,7 +142,8 @@ class Originals:
         if Outline(state).exact == snapshot.outline.exact:
             self._unused[number] = state
         equal = self._by_content.setdefault((snapshot.outline.content, str(value)), number)
-        return {**result(number, value, text, equal), **self._notes}
+        content = snapshot.outline.content[:MAX_TEXT]
+        return {**result(number, value, text, equal), "content": content, **self._notes}
 
     def arguments(self, numbers):
         """A copy stands in if the calls give another result when they are repeated, as they do

@@ -1,0 +1,56 @@
+package hearsay.base.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.file.SubmissionFolder.Item;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SubmittersTest {
+  /// A star marks the files that can be marked. The students without such a file follow the bar.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          *a/counter.py a/slides.pdf b/counter.py.txt c/x.ipynb c/y.pdf d/test_counter.py | b c d
+          *a/counter.py __MACOSX .git .DS_Store README.md marks.csv venv tests/x.py       | ''
+          *a/counter.py b/.DS_Store c d.zip e.tar.gz f.zip/g.zip/x.pdf | b c d.zip e.tar.gz f.zip
+          *a/counter.py a/slides.pdf ben.pdf                           | ben.pdf
+          *anna.py anna_report.pdf ben.pdf ben.docx test_cem.py        | ben.pdf test_cem.py
+          *anna.py counter.ipynb ann.lee.pdf ann.kim.pdf | counter.ipynb ann.lee.pdf ann.kim.pdf
+          *counter.py ben.pdf                                          | ben.pdf
+          *counter.py test_laws.py README.md                           | ''
+          *src/main/Counter.java pom.xml bin/Counter.class design.pdf  | ''
+          *all/a/counter.py all/b/x.pdf README.txt __MACOSX            | all/b
+          *all/a/counter.py all/b/x.pdf late.pdf                       | all/b late.pdf
+          all/a/x.pdf all/b/x.pdf                                      | all/a all/b
+          *g1/a/c.py *g1/b/c.py g1/c/x.pdf *g2/d/c.py g2/e/x.pdf       | g1/c g2/e
+          *g1/a.py *g1/b.py g1/c.pdf *g2/d.py *g2/e.py                 | g1/c.pdf
+          *a/v1/c.py *a/v2/c.py a/plots/x.png *b/c.py *c/c.py          | ''
+          *a/code/c.py a/plots/x.png *b/c.py                           | ''
+          *a/code/c.py a/plots/x.png *b/code/c.py b/plots/x.png        | ''
+          *a/first.py *a/second.py a/slides.pdf b/x.pdf                | b
+          *a_1_901_c.py a_1_902_x.pdf b_LATE_2_903_README.md b_2_904_y.pdf | b_LATE_2_903_README.md
+          *A_1_assignsubmission_file/c.py A_1_assignsubmission_onlinetext/t.html | ''
+          *A_1_assignsubmission_file_/c.py B_2_assignsubmission_file_/x | B_2_assignsubmission_file_
+          *H_a_attempt_2026-03-01-10-30-00_c.py H_a_attempt_2026-03-01-10-30-00.txt | ''
+          *hw_1_2026_anna/c.py hw_1_2026_ben/x.pdf                     | hw_1_2026_ben
+          """)
+  void findsTheStudentsWithNothingToMark(String layout, String expected) {
+    var files = List.of(layout.split(" ", -1));
+    var items = files.stream().map(it -> new Item(it.replace("*", ""), Path.of(""), "")).toList();
+
+    var students = Submitters.of(items, item -> files.contains("*" + item.name()));
+
+    assertThat(
+            students.stream()
+                .filter(it -> !it.hasWork())
+                .map(Submitters.Submitter::path)
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(expected);
+  }
+}
