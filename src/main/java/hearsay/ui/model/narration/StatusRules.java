@@ -172,13 +172,15 @@ final class StatusRules {
   /// leaves the line to them.
   private Status describe(LabelledEvent latest, Claim usual) {
     var fault = faultAfter(latest.position());
-    var isTrouble = isTrouble(usual) && !latest.hidesData();
+    var isSplit = usual.kind() == Kind.PARTITIONED && !(usual instanceof NoQuorum);
+    var isTrouble = isSplit || (isTrouble(usual) && !latest.hidesData());
+    Claim trouble = isSplit ? new ClockText.Partitioned() : usual;
     var result =
         step.filter(it -> it.position() > latest.position() && !latest.hidesData())
             .flatMap(ManualStep::request)
             .map(this::explain);
     var news = fault.or(() -> result);
-    var headline = isTrouble ? usual : news.isPresent() ? latest.unchanged() : latest.headline();
+    var headline = isTrouble ? trouble : news.isPresent() ? latest.unchanged() : latest.headline();
     var line = news.orElse(isTrouble ? latest.headline() : latest.working());
     var totals = links.filter(it -> !it.equals(line)).<Claim>map(LinkClaim::brief);
     return status(headline, line, Topic.STEP_EFFECT, totals.stream().toList());

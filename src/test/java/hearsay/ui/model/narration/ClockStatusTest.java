@@ -95,6 +95,7 @@ class ClockStatusTest {
 
     var split = vectors("cut n1-n3; cut n2-n3; n1>n2").text();
     assertThat(split.kind()).isEqualTo(Kind.PARTITIONED);
+    assertThat(split.text()).isEqualTo(CLOCKS.text("clock.partitioned"));
     assertThat(split.detail()).endsWith("(1, 1, 0)");
   }
 

@@ -14,6 +14,7 @@ import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.LabelledEvent.Role;
 import hearsay.ui.model.narration.claim.LabelledEvent.Words;
@@ -84,6 +85,24 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
         isBlank ? "" : rule(),
         role,
         isRoutine);
+  }
+
+  /// Reports a partition without the values of its sides, which are not their times.
+  public record Partitioned() implements Claim {
+    @Override
+    public String text() {
+      return TEXTS.get("clock.partitioned");
+    }
+
+    @Override
+    public List<String> nodes() {
+      return List.of();
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.PARTITIONED;
+    }
   }
 
   /// Reports a restart without the value that the node restarts at, which is not its time.

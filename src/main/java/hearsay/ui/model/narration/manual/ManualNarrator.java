@@ -139,7 +139,13 @@ public final class ManualNarrator {
     if (version.isEmpty() || !(line instanceof ManualClaim.Account(var parts))) {
       return line;
     }
-    var rest = parts.stream().filter(it -> !(it instanceof ManualClaim.Shows) && !it.equals(made));
+    if (parts.stream().anyMatch(ManualClaim.Shows.class::isInstance)) {
+      return new ManualClaim.Account(
+          parts.stream()
+              .map(it -> it instanceof ManualClaim.Shows ? version.orElseThrow() : it)
+              .toList());
+    }
+    var rest = parts.stream().filter(it -> !it.equals(made));
     var start = Stream.concat(parts.stream().filter(made::equals), version.stream());
     return new ManualClaim.Account(Stream.concat(start, rest).toList());
   }
