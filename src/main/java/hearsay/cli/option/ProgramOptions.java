@@ -29,8 +29,7 @@ public final class ProgramOptions implements CommandFiles.User {
   public void declare(CommandFiles files) {
     Stream.ofNullable(command)
         .flatMap(RuleInputs::namedBy)
-        .map(CommandFiles::path)
-        .forEach(files::runs);
+        .forEach(word -> files.runs(CommandFiles.path(word)));
     files.reads(CommandFiles.path(python));
   }
 
