@@ -235,6 +235,9 @@ class NamesEverywhereTest {
       texts.add(text.getText());
     } else if (node instanceof Labeled label) {
       texts.add(String.valueOf(label.getText()));
+      assertThat(label.isMnemonicParsing() && String.valueOf(label.getText()).contains("Ayşe"))
+          .as("%s would hide an underscore", label)
+          .isFalse();
     }
     if (node instanceof Parent parent) {
       parent.getChildrenUnmodifiable().forEach(this::read);

@@ -31,7 +31,9 @@ public record ProcessNames(List<String> list) {
   /// The start of an ID that must stay. The word joiner is invisible, and hides it from [#ID].
   private static final String KEPT = "n\u2060";
 
-  private static final String LEFT_TO_RIGHT = "\u200e";
+  /// The invisible mark around a right-to-left [#name].
+  public static final String LEFT_TO_RIGHT = "\u200e";
+
   private static final ScopedValue<Boolean> DRAFTING = ScopedValue.newInstance();
 
   public ProcessNames {

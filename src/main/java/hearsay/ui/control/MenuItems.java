@@ -33,6 +33,7 @@ public final class MenuItems {
 
   public static Menu menu(String text, List<MenuItem> items) {
     var menu = new Menu(text);
+    menu.setMnemonicParsing(false); // a name may contain an underscore
     menu.getItems().setAll(items);
     return menu;
   }
@@ -41,7 +42,8 @@ public final class MenuItems {
   public static void rename(List<MenuItem> items, ProcessNames names) {
     for (var item : items) {
       if (item.getText() != null) {
-        item.setMnemonicParsing(false); // a name may contain an underscore
+
+        item.setMnemonicParsing(false);
         item.setText(names.in(item.getText()));
       }
       if (item instanceof Menu menu) {
@@ -51,6 +53,7 @@ public final class MenuItems {
   }
 
   private static MenuItem withAction(MenuItem item, Runnable action) {
+    item.setMnemonicParsing(false); // a name may contain an underscore
     item.setOnAction(event -> action.run());
     return item;
   }

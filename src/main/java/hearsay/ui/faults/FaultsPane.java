@@ -72,6 +72,7 @@ public final class FaultsPane extends VBox {
     var group = new ToggleGroup();
     for (var scope : Scope.values()) {
       var button = new ToggleButton();
+      button.setMnemonicParsing(false); // a name may contain an underscore
       button.setId("scope-" + scope);
       LocalizedBindings.bind(
           button.textProperty(),

@@ -60,6 +60,7 @@ final class EventFilterBar extends HBox {
                     "node.only",
                     latest.get().names().name(latest.get().displayName(selected.get()))),
         selected);
+    onlyNode.setMnemonicParsing(false); // a name may contain an underscore
     onlyNode.disableProperty().bind(selected.isEmpty().and(onlyNode.selectedProperty().not()));
     count.setId("eventCount");
     count.getStyleClass().add("quiet");

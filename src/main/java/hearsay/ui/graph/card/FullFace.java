@@ -132,8 +132,8 @@ final class FullFace implements CardFace {
     arrange(model.lifecycle());
     // Only the names of external nodes are set in the smaller font.
     var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
-    var forStatus = model.isDown() ? model.statusText().length() - 1 : 0;
-    name.setText(model.shortTitle(Math.max(CardTitles.MIN_WIDTH, room - forStatus)));
+    var beside = model.isDown() ? model.statusText() : model.isExternal() ? "" : model.version();
+    name.setText(model.shortTitle(Math.max(CardTitles.MIN_WIDTH, room - beside.length())));
     state.setText(model.statusText());
     // A long value takes priority, since the dashed border also marks the node as external.
     Visibility.set(state, !model.isExternal() || model.value().length() < 2);

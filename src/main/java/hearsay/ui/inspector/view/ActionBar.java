@@ -36,6 +36,7 @@ final class ActionBar extends TilePane {
 
   private Node button(Action action) {
     var button = new Button(action.label());
+    button.setMnemonicParsing(false); // a name may contain an underscore
     button.setMaxWidth(Double.MAX_VALUE);
     button.setDisable(!action.isEnabled());
     button.setOnAction(event -> perform(button, action.command()));

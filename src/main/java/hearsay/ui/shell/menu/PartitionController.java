@@ -131,6 +131,7 @@ public final class PartitionController {
       var button = new Button();
       button.getStyleClass().add("isolate");
       button.setId("isolate-" + offer.name());
+      button.setMnemonicParsing(false); // a name may contain an underscore
       button.setAccessibleText(TEXTS.get("isolate.node", offer.name()));
       installHandlers(button);
       offer(button, offer);

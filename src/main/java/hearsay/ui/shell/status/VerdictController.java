@@ -86,6 +86,7 @@ public final class VerdictController {
     LocalizedBindings.bind(fire.textProperty(), () -> TEXTS.get("fire"));
     LocalizedBindings.bind(why.textProperty(), () -> TEXTS.get("why"));
     Tooltips.install(why, () -> TEXTS.get("why.tip"));
+    captionAction.setMnemonicParsing(false); // a name may contain an underscore
     bindStatus();
     bindWidth();
     new HeadlineRow(viewModel.verdict(), headline, words, totals, why, detail).bind();

@@ -68,6 +68,7 @@ public final class WhyController {
                 whyLines
                     .getChildren()
                     .setAll(now.lines().stream().map(WhyController::line).toList()));
+    heal.setMnemonicParsing(false); // a name may contain an underscore
     var verdict = judgement.verdictProperty();
     LocalizedBindings.bind(
         heal.textProperty(),
