@@ -115,7 +115,7 @@ public final class CardModels {
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
-      var content = contents.of(node, slices);
+
       models.put(
           node.name(),
           new CardModel(
@@ -123,12 +123,12 @@ public final class CardModels {
               title(snapshot, node.name()),
               titles,
               Description.value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
-              isStateKnown && hasVersions && content.cart() == null
+              isStateKnown && hasVersions && snapshot.rule().type().isCounter()
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
               isStateKnown,
               port(node),
-              content,
+              contents.of(node, slices),
               slices,
               contents.behindText(node),
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,

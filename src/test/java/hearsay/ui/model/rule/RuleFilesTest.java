@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -154,7 +155,8 @@ class RuleFilesTest {
     lab.pulse();
 
     assertThat(model.cluster()).isSameAs(running);
-    assertThat(lab.caption().content()).isEqualTo(TEXTS.phrase("changed", "my_rule.py"));
+    assertThat(lab.caption().content())
+        .isEqualTo(TEXTS.phrase("changed", new ProcessNames.Verbatim("my_rule.py")));
   }
 
   @Test
