@@ -86,6 +86,10 @@ class LabelPlacementTest {
         assertThat(question.hasCrossedBox())
             .as("a box is crossed in %s of %s", kind, story)
             .isFalse();
+        var onSheet = new Labelling(kind, true, Labelling.Medium.SHEET, true);
+        assertThat(OffscreenDiagramView.flaw(OffscreenDiagramView.whole(session, onSheet, 0, 0)))
+            .as("%s on a sheet, %s", kind, story)
+            .isEmpty();
         check(question, texts, true, "blank " + kind + " of " + story);
       }
     }

@@ -284,12 +284,16 @@ public final class DiagramLayout {
       return name;
     }
     var receivers =
-        fan(shape, arrows).stream().map(it -> index.title(it.arrow().link().to())).distinct();
+        fan(shape, arrows).stream()
+            .map(it -> it.arrow().link().to())
+            .sorted(Comparator.comparingInt(lanes::row))
+            .map(index::title)
+            .distinct();
     return name + "\n" + TEXTS.get("arrow.to", String.join(", ", receivers.toList()));
   }
 
-  /// Returns the arrows that share a name with this one, nearest receiver first: itself, and the
-  /// other stubs of its message with the same direction and outcome.
+  /// Returns the arrows that share a name with this one, tallest first: itself, and the other stubs
+  /// of its message with the same direction and outcome.
   private List<ArrowShape> fan(ArrowShape shape, List<ArrowShape> arrows) {
     if (!labelling.isStub(shape.arrow())) {
       return List.of(shape);
@@ -298,7 +302,7 @@ public final class DiagramLayout {
         .filter(it -> labelling.isStub(it.arrow()) && it.outcome() == shape.outcome())
         .filter(it -> it.arrow().name().equals(shape.arrow().name()))
         .filter(it -> (it.y2() > it.y1()) == (shape.y2() > shape.y1()))
-        .sorted(Comparator.comparingDouble(it -> -it.x2()))
+        .sorted(Comparator.comparingDouble(it -> -Math.abs(it.y2() - it.y1())))
         .toList();
   }
 

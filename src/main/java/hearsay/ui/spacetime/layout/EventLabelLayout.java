@@ -6,7 +6,6 @@ import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
 import hearsay.ui.spacetime.layout.LabelSlots.Slot;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,10 +161,13 @@ final class EventLabelLayout {
     return Stream.of(
             text.at(tip.x(), beyond, Anchor.MIDDLE),
             text.at(tip.x() + 2 * BESIDE, tip.y(), Anchor.START),
+            text.at(tip.x() + size, beyond, Anchor.START),
             text.at(tip.x(), beyond, Anchor.END))
         .filter(label -> placed.isFree(label) && isClear(label))
-        .map(label -> place(label, tip, false, -size))
-        .min(Comparator.comparingDouble(Place::cost))
+        .filter(label -> !isOnLine(label))
+        .filter(label -> lines.stream().allMatch(it -> it.course().lengthWithin(label, 2) == 0))
+        .map(label -> new Place(label, null, 0))
+        .findFirst()
         .orElse(null);
   }
 
@@ -180,11 +182,7 @@ final class EventLabelLayout {
       isAmbiguous |= isOther && line.course().lengthWithin(label, BESIDE + 0.8 * size) > 0;
     }
     var centre = label.centre();
-    int row = lanes.rowAt(centre.y());
-    cost +=
-        row >= 0 && Math.abs(lanes.y(row) - centre.y()) < label.height() / 2 + 0.165 * size
-            ? 4 * size
-            : 0;
+    cost += isOnLine(label) ? 4 * size : 0;
     // Close to another label, the two could be read as one.
     var padded = label.sized(label.width() + size, label.height() + size);
     cost += placed.isFree(padded.at(centre.x(), centre.y(), Anchor.MIDDLE)) ? 0 : size;
@@ -195,6 +193,12 @@ final class EventLabelLayout {
     var leader = Polyline.of(onArrow, label.nearest(onArrow));
     cost += boxes.values().stream().anyMatch(it -> leader.lengthWithin(it, 0) > 0) ? 200 * size : 0;
     return new Place(label, isAmbiguous ? leader : null, cost);
+  }
+
+  private boolean isOnLine(DiagramLabel label) {
+    var y = label.centre().y();
+    int row = lanes.rowAt(y);
+    return row >= 0 && Math.abs(lanes.y(row) - y) < label.height() / 2 + 0.165 * size;
   }
 
   /// Moves a label to one side of the end of a line, with a gap between them.
