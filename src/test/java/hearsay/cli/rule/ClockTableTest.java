@@ -71,8 +71,8 @@ class ClockTableTest {
     assertThat(rows("operations", "n1+10>m1 n1-1>m2 m2>n2 m1>n2 m1>n2", "--clocks"))
         .containsSequence(
             "m2>n2 n2 3 (2, 1) (0, 0) 0 " + marks.get("mark.buffered", "m2"),
-            "m1>n2 n2 4 (2, 2) (1, 0) 10 " + marks.get("mark.delivered", "m1"),
-            "m1>n2 n2 5 (2, 3) (2, 0) 9 " + marks.get("mark.delivered", "m2"),
+            "m1>n2 n2 4 (2, 2) (2, 0) 9 " + marks.get("mark.delivered", "m1"),
+            "m1>n2 n2 5 (2, 3) " + marks.get("mark.delivered", "m2"),
             "m1>n2 n2 6 (2, 4) (2, 0) 9 " + marks.get("mark.discarded"));
   }
 

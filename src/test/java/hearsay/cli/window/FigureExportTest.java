@@ -55,7 +55,7 @@ class FigureExportTest {
   @CsvSource({
     "lamport, lamport, 'P|Q|R|a|b|c|d|e|f|m1|m2', 5",
     "siblings, version, 'A|B|C|+milk|+eggs|+bread|m1|m2|m3', '(1, 1, 1)'",
-    "causal, version, 'P|Q|R|+1|m1: +1|m2: +1', '(1, 1, 0)'"
+    "causal, version, 'P|Q|R|+1|m1|m2', '(1, 1, 0)'"
   })
   @Tag("long")
   void aQuestionHasOnlyTheStorysOwnWords(String name, String labels, String words, String answer)

@@ -80,19 +80,6 @@ class RunEventsTest {
   }
 
   @Test
-  void theTableGivesAnArrivalTheSameStateAsTheDiagram() {
-    var out = new StringWriter();
-    var writer = new PrintWriter(out, true);
-    var story = "n1+10>m1 n1-1>m2 m2>n2 m1>n2=last";
-    RootCommand.execute(
-        writer, writer, "rule", "play", Rule.OPERATIONS_FIFO.keyword(), story, "--clocks");
-
-    assertThat(out.toString())
-        .containsPattern("last +4 +\\(2, 2\\) +\\(2, 0\\) +9 ")
-        .containsPattern(" 5 +\\(2, 3\\) +m2");
-  }
-
-  @Test
   void aWriteHasTheSameTimestampBeforeAndAfterItGetsARival() throws Exception {
     var journal = Stories.record(Rule.LWW, "n1+milk@20 n2+eggs@10 n2>n1 n1>n2").journal();
 
