@@ -115,7 +115,6 @@ public final class CardModels {
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
-
       models.put(
           node.name(),
           new CardModel(
