@@ -46,7 +46,7 @@ final class PracticeSheets {
     Display.useHeadless();
     var err = spec.commandLine().getErr();
     var progress = new ProgressLine(err);
-    var sheet = new PracticeSheet();
+    var sheet = new PracticeSheet(count);
     var warnings = new ArrayList<String>();
     for (int index = 0; index < count; index++) {
       var warning = sheet.add(source.get(index));

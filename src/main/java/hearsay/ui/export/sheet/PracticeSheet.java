@@ -57,7 +57,13 @@ public final class PracticeSheet {
 
   private final StringBuilder questions = new StringBuilder();
   private final StringBuilder solutions = new StringBuilder();
+  private final int perPage;
   private int count;
+
+  /// Creates empty sheets for this many problems.
+  public PracticeSheet(int problems) {
+    perPage = Math.min(problems, 2);
+  }
 
   /// Draws a problem and its solution. Must not run on the JavaFX thread.
   ///
@@ -80,11 +86,12 @@ public final class PracticeSheet {
   }
 
   /// Lays out a figure in the room that its text leaves under `STYLE`.
-  static SheetFigure figure(Handout handout) {
+  private SheetFigure figure(Handout handout) {
     var exercise = handout.exercise();
     int pairs = exercise.pairs().size();
     return SheetFigure.of(
         handout,
+        perPage,
         width ->
             2
                 + height(heading(handout, true), 12, width)

@@ -42,22 +42,22 @@ record SheetFigure(DiagramFrame frame, double scale, boolean isSideways) {
   /// The most height that a figure gains from spare room, relative to what it needs.
   private static final double MAX_STRETCH = 0.6;
 
-  /// Gives a problem half a page if that is enough, or else a whole one.
+  /// Gives a problem its share of a page if that is enough, or else a whole one.
   ///
   /// @param textHeight gives the height of the problem's text for a width
-  static SheetFigure of(Handout handout, DoubleUnaryOperator textHeight) {
-    var figure = of(handout, textHeight, Labelling.Medium.SHEET);
+  static SheetFigure of(Handout handout, int perPage, DoubleUnaryOperator textHeight) {
+    var figure = of(handout, perPage, textHeight, Labelling.Medium.SHEET);
     return figure.smallestFont() >= READABLE
         ? figure
-        : of(handout, textHeight, Labelling.Medium.CROWDED_SHEET);
+        : of(handout, perPage, textHeight, Labelling.Medium.CROWDED_SHEET);
   }
 
   private static SheetFigure of(
-      Handout handout, DoubleUnaryOperator textHeight, Labelling.Medium medium) {
+      Handout handout, int perPage, DoubleUnaryOperator textHeight, Labelling.Medium medium) {
     var labels = new Labelling(handout.exercise().labels(), true, medium, true);
     var least = OffscreenDiagramView.whole(handout.session(), labels, 0, 0);
     var text = textHeight.applyAsDouble(PAGE_WIDTH);
-    var room = new Room(PAGE_WIDTH, (PAGE_HEIGHT - HEADER) / 2.0 - text);
+    var room = new Room(PAGE_WIDTH, (PAGE_HEIGHT - HEADER) / (double) perPage - text);
     for (var larger :
         List.of(
             new Room(PAGE_WIDTH, PAGE_HEIGHT - HEADER - text),
