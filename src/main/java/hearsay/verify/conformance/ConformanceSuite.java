@@ -107,8 +107,10 @@ public final class ConformanceSuite {
   private ConformanceReport run(List<Case> wanted) throws InterruptedException {
     var results = new ArrayList<CaseResult>();
     boolean isOneByOne = !target.isPn();
-    try (var together = Executors.newFixedThreadPool(PARALLELISM, Thread.ofVirtual().factory());
-        var alone = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory())) {
+    // Virtual threads are not preempted, so cases that load a library would stall all the others.
+    var threads = Thread.ofPlatform().name("hearsay-check-node").daemon().factory();
+    try (var together = Executors.newFixedThreadPool(PARALLELISM, threads);
+        var alone = Executors.newSingleThreadExecutor(threads)) {
       var underWay = new ArrayList<Future<CaseResult>>();
       for (int i = 0; i < wanted.size(); i++) {
         var each = wanted.get(i);
