@@ -1,6 +1,5 @@
 package hearsay.teach.practice;
 
-import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.DeliveryBuffer;
 import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.Operation;
@@ -25,16 +24,18 @@ final class StorySolvers {
   ///
   /// @param labels versions or states, for which `rule` has no [Topic]
   static Optional<Solver<?>> of(EventLabels labels, Rule rule, Vectors nodes) {
-    if (labels == EventLabels.VERSION) {
-      return rule.isDefault()
-          ? Optional.of(new CounterVersions(new MergeSolver(nodes)))
-          : Optional.empty();
-    } else if (Rule.CARTS.contains(rule)) {
-      return Optional.of(new CartItems(nodes, rule));
-    } else if (rule.type() == DataType.VERSIONED) {
-      return Optional.of(new VersionedValues());
-    }
-    return rule.deliveryOrder().map(order -> new DeliveredValues(new BufferSolver(nodes, order)));
+    boolean isVersion = labels == EventLabels.VERSION;
+    var order = rule.deliveryOrder().orElse(null);
+    return Optional.ofNullable(
+        switch (rule.type()) {
+          case PN ->
+              order == null
+                  ? new CounterVersions(new MergeSolver(nodes))
+                  : new DeliveredValues(new BufferSolver(nodes, order));
+          case VERSIONED -> isVersion ? null : new VersionedValues();
+          case CART -> rule.isCustom() ? null : new CartItems(nodes, rule);
+          case CUSTOM_COUNTER -> null;
+        });
   }
 
   /// The versions of a PN-counter, which spread like its entries.
