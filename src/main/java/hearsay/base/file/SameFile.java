@@ -16,7 +16,7 @@ public final class SameFile {
   /// Whether both paths lead to one file, or will do so once it is written.
   public static boolean test(Path one, Path other) {
     try {
-      return Files.exists(one) || Files.exists(other)
+      return (Files.exists(one) || Files.exists(other))
           ? Files.isSameFile(one, other)
           : one.equals(other) || AtomicFile.target(one).equals(AtomicFile.target(other));
     } catch (IOException _) {

@@ -49,9 +49,15 @@ record SubmittedName(String text, boolean isFolder) {
   /// Returns what the names of one student's files have in common, such as `anna` for
   /// `anna_counter.py` and `Anna Report.pdf`.
   String owner() {
-    if (isUpload()) {
-      return Upload.of(stem()).submitter();
-    }
+    return isUpload() ? Upload.of(stem()).submitter() : ownerByWords();
+  }
+
+  /// Whether only numbers in it suggest a learning platform.
+  boolean isNumbered() {
+    return Upload.of(stem()).prefix().matches(".*_\\d+_");
+  }
+
+  String ownerByWords() {
     return isAnonymous() ? stem() : String.join(" ", ownWords());
   }
 

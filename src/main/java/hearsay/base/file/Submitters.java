@@ -87,12 +87,26 @@ public final class Submitters {
     }
     var entries = all.stream().filter(it -> hasWork(it) || !it.name().isExtra()).toList();
     boolean areGroups = areGroups(entries);
+    // Names such as hw_1_2026_anna.py look like Canvas's, but would all have the same submitter.
+    boolean isOnePrefix =
+        entries.stream()
+                .map(Entry::name)
+                .filter(SubmittedName::isUpload)
+                .map(SubmittedName::owner)
+                .distinct()
+                .count()
+            == 1;
     var byOwner = new LinkedHashMap<String, List<Entry>>();
     for (var entry : entries) {
       if (holdsStudents(entry, entries, areGroups)) {
         addClass(entry.children());
       } else {
-        byOwner.computeIfAbsent(entry.name().owner(), _ -> new ArrayList<>()).add(entry);
+        var name = entry.name();
+        byOwner
+            .computeIfAbsent(
+                isOnePrefix && name.isNumbered() ? name.ownerByWords() : name.owner(),
+                _ -> new ArrayList<>())
+            .add(entry);
       }
     }
     for (var own : byOwner.values()) {

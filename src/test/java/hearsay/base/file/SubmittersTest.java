@@ -39,6 +39,8 @@ class SubmittersTest {
           *A_1_assignsubmission_file_/c.py B_2_assignsubmission_file_/x | B_2_assignsubmission_file_
           *H_a_attempt_2026-03-01-10-30-00_c.py H_a_attempt_2026-03-01-10-30-00.txt | ''
           *hw_1_2026_anna/c.py hw_1_2026_ben/x.pdf                     | hw_1_2026_ben
+          *hw_1_2026_anna.py hw_1_2026_ben.pdf                         | hw_1_2026_ben.pdf
+          *hw_1_4711_anna.py hw_1_4712_ben.pdf                         | hw_1_4712_ben.pdf
           """)
   void findsTheStudentsWithNothingToMark(String layout, String expected) {
     var files = List.of(layout.split(" ", -1));
