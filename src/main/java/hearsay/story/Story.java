@@ -8,7 +8,9 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A run as text: a setup and a list of steps.
@@ -136,6 +138,26 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
   /// Returns the entry at `index` and the concurrent ones that follow it.
   public List<Entry> group(int index) {
     return firstGroup(entries.subList(index, entries.size()));
+  }
+
+  /// Returns the notation of a [#group], with IDs in place of names.
+  String notation(int index) {
+    return sources.subList(index, index + group(index).size()).stream()
+        .map(Source::toString)
+        .collect(Collectors.joining("; "));
+  }
+
+  /// Returns the notation of each group since the last `start over`, with IDs in place of names.
+  public List<String> lastSteps() {
+    var steps = new ArrayList<String>();
+    for (int index = 0; index < entries.size(); index += group(index).size()) {
+      if (entries.get(index).command() instanceof Command.StartOver) {
+        steps.clear();
+      } else {
+        steps.add(notation(index));
+      }
+    }
+    return steps;
   }
 
   public static List<Entry> firstGroup(List<Entry> entries) {

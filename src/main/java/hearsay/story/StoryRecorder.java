@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Plays a whole story on a cluster of its own, as fast as its gossip settles.
 public final class StoryRecorder implements AutoCloseable {
@@ -99,10 +98,7 @@ public final class StoryRecorder implements AutoCloseable {
       try {
         play(group);
       } finally {
-        var name =
-            story.sources().subList(played, played + group.size()).stream()
-                .map(it -> story.names().in(it.toString()))
-                .collect(Collectors.joining("; "));
+        var name = story.names().in(story.notation(played));
         if (!(group.getFirst().command() instanceof Command.StartOver)) {
           bookmarks.add(Bookmark.of(cluster.journal().end(), name));
         }

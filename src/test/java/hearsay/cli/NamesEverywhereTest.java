@@ -119,11 +119,23 @@ class NamesEverywhereTest {
     assertThat(run(0, "rule", "play", file, "--json", "--clocks"))
         .contains("n3")
         .doesNotContain("Zed");
+    assertThat(run(0, "practice", file, "--json")).contains("\"steps\":[\"n1+1\",\"n1>n3\"]");
     for (var format : List.of("csv", "shiviz", "graphml")) {
       assertThat(run(0, "export", file, "--as=" + format, "--out=-"))
           .contains("n3")
           .doesNotContain("Zed");
     }
+  }
+
+  @Test
+  void theStepsOfASavedStoryAreNotDrawnAsBookmarks() throws IOException {
+    var recording = directory.resolve("saved.hearsay").toString();
+    run(0, "rule", "play", file("Köln+1 Zed=a Köln>Zed"), "--save", recording);
+
+    export(recording, "svg", "--labels=vector");
+
+    assertThat(found("Zed")).isNotEmpty();
+    assertThat(found("Köln\\+1|Zed=a")).isEmpty();
   }
 
   private void export(String file, String format, String option) throws IOException {

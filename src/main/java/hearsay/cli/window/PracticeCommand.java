@@ -10,7 +10,6 @@ import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.net.http.Json;
-import hearsay.journal.Bookmark;
 import hearsay.journal.analysis.EventLabels;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -202,7 +201,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   private void print(Handout handout) {
     var steps = handout.session().bookmarks();
     var json = Json.object().put("rule", handout.session().journal().latest().rule().keyword());
-    steps.stream().map(Bookmark::name).forEach(json.putArray("steps")::add);
+    handout.story().lastSteps().forEach(json.putArray("steps")::add);
     var boxes = json.putArray("boxes");
     for (var box : handout.exercise().boxes()) {
       long earlier = steps.stream().filter(step -> step.position() <= box.position()).count();

@@ -251,8 +251,13 @@ public final class Run {
     if (bookmarks.isEmpty() || isProblem) {
       return bookmarks;
     }
-    var names = steps().stream().map(it -> withoutTime(it.step().toString())).collect(toSet());
-    return bookmarks.stream().filter(it -> names.contains(withoutTime(it.name()))).toList();
+    var names = journal().latest().names();
+    // A recording of an earlier release has IDs in its bookmarks.
+    var written =
+        steps().stream().map(it -> withoutTime(names.in(it.step().toString()))).collect(toSet());
+    return bookmarks.stream()
+        .filter(it -> written.contains(withoutTime(names.in(it.name()))))
+        .toList();
   }
 
   private static String withoutTime(String step) {

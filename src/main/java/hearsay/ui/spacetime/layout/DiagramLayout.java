@@ -51,7 +51,8 @@ public final class DiagramLayout {
   private static final double SMALLEST_LABEL = 12;
 
   /// The bookmarks that a recorded story has after each step. The events already show the steps.
-  private static final Pattern STORY_STEP = Pattern.compile("[nm][0-9]+[-+>:]\\S+");
+  private static final Pattern STORY_STEP =
+      Pattern.compile("(?:[nm][0-9]+|(?<name>\\S+?))[-+>:=]\\S+");
 
   private final DiagramIndex index;
   private final LayoutRequest request;
@@ -518,7 +519,7 @@ public final class DiagramLayout {
     var byPlace = new TreeMap<Double, Flag>();
     request.bookmarks().stream()
         .filter(mark -> mark.position() >= index.begin() && mark.position() <= index.end())
-        .filter(mark -> !index.isManual() || !STORY_STEP.matcher(mark.name()).matches())
+        .filter(mark -> !index.isManual() || !isStoryStep(mark))
         .sorted(Comparator.comparingLong(Bookmark::position))
         .forEach(
             mark -> {
@@ -528,6 +529,15 @@ public final class DiagramLayout {
               }
             });
     return byPlace.values().stream().filter(flag -> isVisible(flag.x())).toList();
+  }
+
+  private boolean isStoryStep(Bookmark mark) {
+    var step = STORY_STEP.matcher(mark.name());
+    return step.matches()
+        && (step.group("name") == null
+            || index.lifetimes().nodes().stream()
+                .map(index::title)
+                .anyMatch(step.group("name")::equals));
   }
 
   private Flag flag(Bookmark mark) {
