@@ -1,10 +1,18 @@
 package hearsay.ui.model;
 
+import hearsay.journal.Journal;
+import hearsay.journal.analysis.EventDistance;
+import hearsay.journal.spacetime.RunEvents;
+import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;
 import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.selection.Measure;
+import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.StageView;
+import java.util.List;
+import java.util.stream.Stream;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
@@ -53,10 +61,14 @@ final class PracticePlayback {
     if (timeline.isRecording() && left.run().hasUnsavedBookmarks()) {
       run.follow(left); // so that quitting still asks about them
     }
-    int taken = stepsUntilMistake(handout, run);
+    var wrong = wrongBoxes(handout.exercise());
+    int taken = wrong.isEmpty() ? 0 : run.stepsBefore(wrong.getLast().position() + 1);
     var steps = run.steps();
     timeline.show(
         new Run.Place(run, taken < steps.size() ? steps.get(taken).begin() : run.journal().end()));
+    if (wrong.size() == 2 && handout.exercise().labels().isClock()) {
+      compare(run.journal(), wrong);
+    }
     covered = live;
     return () -> {
       covered = null;
@@ -69,16 +81,31 @@ final class PracticePlayback {
     };
   }
 
-  /// Counts the steps up to and including the one with the last check's mistake; 0 without one.
-  private int stepsUntilMistake(Handout handout, Run run) {
+  /// Returns the box of the last check's mistake, or both boxes of a pair with the earlier first.
+  private List<Exercise.Box> wrongBoxes(Exercise exercise) {
     var marking = practice.markingProperty().get();
+    var boxes = exercise.boxes();
     if (marking == null || !marking.hasMistake()) {
-      return 0;
+      return List.of();
+    } else if (marking.box() < boxes.size()) {
+      return List.of(boxes.get(marking.box()));
     }
-    var boxes = handout.exercise().boxes();
-    return marking.box() < boxes.size()
-        ? run.stepsBefore(boxes.get(marking.box()).position() + 1)
-        : run.steps().size();
+    var pair = exercise.pairs().get(marking.box() - boxes.size());
+    return Stream.of(pair.first(), pair.second()).sorted().map(boxes::get).toList();
+  }
+
+  /// Compares two events as a click and a Shift-click on the diagram do.
+  private void compare(Journal journal, List<Exercise.Box> pair) {
+    var positions =
+        RunEvents.of(journal, journal.end()).events().stream()
+            .filter(it -> pair.stream().anyMatch(box -> box.key().equals(it.event().key())))
+            .map(it -> it.event().position())
+            .toList();
+    lab.selection().select(new Selection.Event(positions.getFirst()));
+    lab.selection()
+        .measure(
+            new Measure.Between(
+                EventDistance.of(journal, positions.getFirst(), positions.getLast())));
   }
 
   private Subscription showLabels(Handout handout) {

@@ -3,7 +3,6 @@ package hearsay.ui.practice;
 import hearsay.teach.practice.Marking.Mark;
 import hearsay.teach.practice.Pair;
 import hearsay.ui.control.FormControls;
-import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.TypedBoxes;
 import java.util.ArrayList;
@@ -18,21 +17,17 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// The questions "before, after or concurrent?" under a problem's diagram. Enter chooses an answer
-/// and goes to the next pair, or checks after the last. JavaFX thread only.
-final class PairQuestions extends VBox {
-  private final Label task = FormControls.label("", "pair-task");
-  private final FlowPane rows = new FlowPane();
+/// The questions "before, after or concurrent?" that end a problem. Enter chooses an answer and
+/// goes to the next pair, or checks after the last. JavaFX thread only.
+final class PairQuestions extends FlowPane {
   private final List<ToggleGroup> groups = new ArrayList<>();
   private Subscription shown = Subscription.EMPTY;
 
   PairQuestions() {
     getStyleClass().add("practice-pairs");
-    getChildren().addAll(task, rows);
   }
 
   /// Shows the pairs of a problem in the current language, or nothing if it has none.
@@ -40,13 +35,11 @@ final class PairQuestions extends VBox {
     shown.unsubscribe();
     shown = Subscription.EMPTY;
     groups.clear();
-    rows.getChildren().clear();
+    getChildren().clear();
     if (attempt != null) {
       var exercise = attempt.handout().exercise();
-      task.setText(exercise.pairTask());
-      exercise.pairs().forEach(pair -> rows.getChildren().add(row(attempt.boxes(), pair)));
+      exercise.pairs().forEach(pair -> getChildren().add(row(attempt.boxes(), pair)));
     }
-    Visibility.set(this, !groups.isEmpty());
   }
 
   private HBox row(TypedBoxes typed, Pair pair) {

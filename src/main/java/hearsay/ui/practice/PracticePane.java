@@ -65,10 +65,10 @@ public final class PracticePane extends BorderPane {
     another = button("another", practice::another);
     seedRow = seedRow();
     HBox.setHgrow(task, Priority.ALWAYS);
-    var heading = FormControls.column("practice-heading", new HBox(task, seedRow), rules);
+    var heading = FormControls.column("practice-heading", new HBox(task, seedRow), rules, pairs);
     setTop(new VBox(toolbar(), heading));
     setCenter(diagram);
-    setBottom(new VBox(pairs, result));
+    setBottom(result);
     setMinSize(0, 0);
     addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     practice.attemptProperty().subscribe(this::show);
@@ -79,6 +79,7 @@ public final class PracticePane extends BorderPane {
         () -> {
           showTexts();
           pairs.show(practice.attemptProperty().get());
+          diagram.show(practice.attemptProperty().get());
         });
   }
 
@@ -192,7 +193,12 @@ public final class PracticePane extends BorderPane {
       return;
     }
     var exercise = handout.exercise();
-    task.setText(exercise.task());
+    // Once the boxes are right, the pairs take the place of the rules, so the diagram keeps its
+    // room.
+    boolean isComparing = marking != null && marking.marks().size() > exercise.boxes().size();
+    Visibility.set(pairs, isComparing);
+    Visibility.set(rules, !isComparing);
+    task.setText(isComparing ? exercise.pairTask() : exercise.task());
     rules.setText(exercise.rules());
     Visibility.set(seedRow, handout.problem() != null);
     if (!seed.getText().equals(handout.name())) {

@@ -12,7 +12,9 @@ import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.selection.Measure;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,22 @@ class PracticePlaybackTest {
       assertThat(shown.boxes()).hasSize(wrong + 1);
       assertThat(shown.boxes().getLast().answer()).isEqualTo(boxes.get(wrong).answer());
     }
+  }
+
+  @Test
+  void aWrongPairOpensWithItsTwoEventsCompared() throws Exception {
+    practice.open(Handout.of("mine", Story.parse("rule pn; n1>m1 n2=b"), EventLabels.VECTOR));
+    var answers = List.of("1 0", "0 1", "before");
+    for (int i = 0; i < answers.size(); i++) {
+      practice.attemptProperty().get().boxes().textProperty(i).set(answers.get(i));
+    }
+    practice.check();
+    practice.watch();
+
+    assertThat(taken()).isEqualTo(2);
+    assertThat(model.selection().measureProperty().get())
+        .isInstanceOfSatisfying(
+            Measure.Between.class, it -> assertThat(it.distance().toNode()).isEqualTo("n2"));
   }
 
   @Test

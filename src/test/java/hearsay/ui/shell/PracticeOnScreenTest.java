@@ -133,6 +133,8 @@ class PracticeOnScreenTest {
     lab.run(() -> practice().open(Topic.VECTOR, Difficulty.EASY, "1", 1));
     untilFocused("#box-1");
 
+    assertThat(lab.isShown("#pair-1")).isFalse();
+
     enter(problem.answers().stream().map(Value::text).toList());
 
     for (int pair = 0; pair < 3; pair++) {
