@@ -119,7 +119,8 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
         moment.consistency(),
         code,
         moment.isManual(),
-        moment.names().list());
+        moment.names().list(),
+        wanted.host());
   }
 
   private static void check(NodeSnapshot node, Rule rule, @Nullable CustomRule code) {

@@ -42,7 +42,8 @@ public record ClusterSettings(
     Consistency consistency,
     @Nullable CustomRule custom,
     boolean isManual,
-    List<String> names) {
+    List<String> names,
+    Host host) {
   /// The default host, which other machines cannot reach.
   public static final String LOOPBACK = "127.0.0.1";
 
@@ -70,7 +71,8 @@ public record ClusterSettings(
         Consistency.EVENTUAL,
         null,
         false,
-        List.of());
+        List.of(),
+        Host.SYSTEM);
   }
 
   public ClusterSettings withNodes(int count) {
@@ -135,6 +137,10 @@ public record ClusterSettings(
     return copy(it -> it.listenConfig = other);
   }
 
+  public ClusterSettings withHost(Host other) {
+    return copy(it -> it.host = other);
+  }
+
   public ClusterSettings withGossip(GossipSettings other) {
     return copy(it -> it.gossip = other);
   }
@@ -170,7 +176,8 @@ public record ClusterSettings(
         it.consistency,
         it.custom,
         it.isManual,
-        it.names);
+        it.names,
+        it.host);
   }
 
   /// The settings of a copy, which are validated together once all changes are made.
@@ -189,6 +196,7 @@ public record ClusterSettings(
     @Nullable CustomRule custom = custom();
     boolean isManual = isManual();
     List<String> names = names();
+    Host host = host();
   }
 
   /// Returns the name of the custom rule, or null for a built-in one.
