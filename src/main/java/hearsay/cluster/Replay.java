@@ -1,8 +1,8 @@
 package hearsay.cluster;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepLog;
 import hearsay.journal.event.Topology;
+import hearsay.journal.steps.StepLog;
 import java.io.IOException;
 
 /// Repeats the steps of a manual run on a fresh cluster, so that two rules can be compared under

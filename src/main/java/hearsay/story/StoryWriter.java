@@ -2,8 +2,6 @@ package hearsay.story;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepLog;
-import hearsay.journal.analysis.TakenStep;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -11,6 +9,8 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.steps.StepLog;
+import hearsay.journal.steps.TakenStep;
 import hearsay.journal.verdict.Settling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package hearsay.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.text.EventText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package hearsay.cli.rule;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
-import hearsay.journal.analysis.EventLabels;
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Timestamp;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.EventState;
 import hearsay.journal.spacetime.RunEvents;
 import hearsay.verify.rule.Value;

@@ -10,7 +10,7 @@ import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.net.http.Json;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.expression.Value;

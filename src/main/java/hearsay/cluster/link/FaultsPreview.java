@@ -2,13 +2,13 @@ package hearsay.cluster.link;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.journal.analysis.FaultText;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.text.FaultText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package hearsay.journal.export;
 
 import hearsay.base.text.Printable;
-import hearsay.journal.analysis.EventText;
-import hearsay.journal.analysis.VectorClocks;
+import hearsay.journal.causality.VectorClocks;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.SessionJson;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.text.EventText;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package hearsay.journal.spacetime;
 
-import hearsay.journal.analysis.Causality;
-import hearsay.journal.analysis.LogicalClocks;
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Causality;
+import hearsay.journal.causality.LogicalClocks;
+import hearsay.journal.causality.Timestamp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

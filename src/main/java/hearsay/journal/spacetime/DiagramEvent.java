@@ -1,6 +1,5 @@
 package hearsay.journal.spacetime;
 
-import hearsay.journal.analysis.EventLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,6 @@ package hearsay.journal.spacetime;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;

@@ -2,7 +2,7 @@ package hearsay.journal.spacetime;
 
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
-import hearsay.journal.analysis.EventOwner;
+import hearsay.journal.event.EventOwner;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;

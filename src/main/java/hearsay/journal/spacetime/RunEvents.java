@@ -1,7 +1,7 @@
 package hearsay.journal.spacetime;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Timestamp;
 import java.util.List;
 
 /// The events of a run with their logical times, exactly as the space–time diagram shows them. An

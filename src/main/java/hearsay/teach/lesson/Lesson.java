@@ -1,11 +1,11 @@
 package hearsay.teach.lesson;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import java.util.ArrayList;

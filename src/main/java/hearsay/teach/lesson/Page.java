@@ -1,8 +1,8 @@
 package hearsay.teach.lesson;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.expression.Expression;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Handling.Outcome;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.StampedOperation;
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Timestamp;
 import hearsay.teach.lesson.expression.Value;
 import java.util.ArrayList;
 import java.util.List;

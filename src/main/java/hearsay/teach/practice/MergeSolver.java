@@ -4,7 +4,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.MessageKind;
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Timestamp;
 import hearsay.teach.lesson.expression.Value;
 import java.math.BigInteger;
 import java.util.ArrayList;

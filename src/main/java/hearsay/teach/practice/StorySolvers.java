@@ -7,7 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.rule.CartRules;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.expression.Value;
 import java.math.BigInteger;
 import java.util.List;

@@ -2,7 +2,7 @@ package hearsay.teach.practice;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.expression.Value;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package hearsay.ui.chart;
 
-import hearsay.journal.analysis.TimeSeries;
+import hearsay.journal.series.TimeSeries;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface.Anchor;

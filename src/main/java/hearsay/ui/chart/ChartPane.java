@@ -2,7 +2,7 @@ package hearsay.ui.chart;
 
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
-import hearsay.journal.analysis.TimeSeries;
+import hearsay.journal.series.TimeSeries;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.control.FocusRing;

@@ -1,6 +1,6 @@
 package hearsay.ui.chart;
 
-import hearsay.journal.analysis.TimeSeries;
+import hearsay.journal.series.TimeSeries;
 import hearsay.journal.snapshot.ClusterSnapshot;
 
 /// A stateless renderer for one kind of time chart.

@@ -1,7 +1,7 @@
 package hearsay.ui.chart;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.TimeSeries;
+import hearsay.journal.series.TimeSeries;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;

@@ -1,6 +1,6 @@
 package hearsay.ui.chart;
 
-import hearsay.journal.analysis.TimeSeries;
+import hearsay.journal.series.TimeSeries;
 
 /// Network traffic rates, averaged over equal time intervals called cells.
 ///

@@ -1,7 +1,7 @@
 package hearsay.ui.faults;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.FaultText;
+import hearsay.journal.text.FaultText;
 import hearsay.ui.model.format.CurrentLanguage;
 import java.util.Locale;
 import java.util.regex.Pattern;

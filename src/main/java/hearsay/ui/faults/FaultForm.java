@@ -1,7 +1,7 @@
 package hearsay.ui.faults;
 
 import hearsay.engine.fault.LinkFaults;
-import hearsay.journal.analysis.FaultText;
+import hearsay.journal.text.FaultText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package hearsay.ui.faults;
 
-import hearsay.journal.analysis.FaultText;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.journal.text.FaultText;
 
 /// A row in the list of faulty links.
 record FaultyLinkRow(Link link, String title, String text) {

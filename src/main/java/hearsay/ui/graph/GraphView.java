@@ -1,8 +1,8 @@
 package hearsay.ui.graph;
 
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.Link;
 import hearsay.journal.file.Session;
+import hearsay.journal.text.EventText;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;

@@ -2,11 +2,11 @@ package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.WholeState;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.text.EventText;
 import hearsay.ui.inspector.content.Action;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Row;

@@ -1,9 +1,9 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.Rumour;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.spread.Rumour;
 import hearsay.ui.inspector.content.Cell;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;

@@ -1,7 +1,7 @@
 package hearsay.ui.lesson;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.Lesson.Figure;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;

@@ -1,7 +1,7 @@
 package hearsay.ui.model;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.EventDistance;
+import hearsay.journal.causality.EventDistance;
 import hearsay.journal.spacetime.RunEvents;
 import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;

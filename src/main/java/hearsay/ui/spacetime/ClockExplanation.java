@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.DiagramClocks.Stamped;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.narration.clock.ClockText;

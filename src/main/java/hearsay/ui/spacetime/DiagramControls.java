@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.control.FoldingBar;
 import hearsay.ui.control.LocalizedBindings;

@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.CarriedOperation;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.spread.CarriedOperation;
 import hearsay.ui.control.MenuItems;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.selection.Selection;

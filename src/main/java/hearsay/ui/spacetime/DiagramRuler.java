@@ -1,7 +1,7 @@
 package hearsay.ui.spacetime;
 
-import hearsay.journal.analysis.EventDistance;
-import hearsay.journal.analysis.EventOwner;
+import hearsay.journal.causality.EventDistance;
+import hearsay.journal.event.EventOwner;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;

@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.spacetime.layout.DefaultSpan;

@@ -1,11 +1,11 @@
 package hearsay.ui.spacetime;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventLabels;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
+import hearsay.journal.text.EventText;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;

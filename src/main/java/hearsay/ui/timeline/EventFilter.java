@@ -1,9 +1,9 @@
 package hearsay.ui.timeline;
 
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.text.EventText;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package hearsay.ui.timeline;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.text.EventText;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.MenuItems;
 import hearsay.ui.control.Visibility;

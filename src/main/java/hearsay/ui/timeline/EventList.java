@@ -2,9 +2,9 @@ package hearsay.ui.timeline;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.text.EventText;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.history.Timeline;

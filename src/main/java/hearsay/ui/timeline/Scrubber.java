@@ -4,7 +4,7 @@ import static hearsay.ui.control.MenuItems.item;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
-import hearsay.journal.analysis.EventText;
+import hearsay.journal.text.EventText;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.MouseClicks;
 import hearsay.ui.control.TimeScaleEvent;

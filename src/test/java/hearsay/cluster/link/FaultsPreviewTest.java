@@ -1,7 +1,7 @@
 package hearsay.cluster.link;
 
-import static hearsay.base.text.Wording.ANALYSIS;
 import static hearsay.base.text.Wording.CLUSTER;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
@@ -63,7 +63,7 @@ class FaultsPreviewTest {
     var preview = FaultsPreview.of(now, Map.of(LINK, LATE));
 
     assertThat(preview.caption())
-        .isEqualTo("n1→n2: " + ANALYSIS.text("faults.late", ANALYSIS.text("millis", 200)));
+        .isEqualTo("n1→n2: " + EVENT_TEXT.text("faults.late", EVENT_TEXT.text("millis", 200)));
     assertThat(preview.lines()).containsExactly("n1→n2: latency 0 ms → 200 ms");
   }
 
@@ -82,9 +82,9 @@ class FaultsPreviewTest {
     assertThat(preview.lines())
         .containsExactly(
             "3 links: loss 0 % → 20 %, duplication 0 % → 50 %, reordering 0 % → 100 %",
-            CLUSTER.text("effect.lost", ANALYSIS.text("share.most", 1, 5)),
-            CLUSTER.text("effect.doubled", ANALYSIS.text("share.most", 1, 2)),
-            CLUSTER.text("effect.overtaken", ANALYSIS.text("share.all")));
+            CLUSTER.text("effect.lost", EVENT_TEXT.text("share.most", 1, 5)),
+            CLUSTER.text("effect.doubled", EVENT_TEXT.text("share.most", 1, 2)),
+            CLUSTER.text("effect.overtaken", EVENT_TEXT.text("share.all")));
   }
 
   @Test
@@ -110,7 +110,7 @@ class FaultsPreviewTest {
     var preview = FaultsPreview.of(now, Map.of(LINK, new LinkFaults(false, 0, 0, 1, 0, 0)));
 
     assertThat(preview.lines())
-        .contains(CLUSTER.text("effect.lost", ANALYSIS.text("share.all")))
+        .contains(CLUSTER.text("effect.lost", EVENT_TEXT.text("share.all")))
         .last()
         .asString()
         .contains(CLUSTER.text("group.hears", "A", "n1", "B"));
@@ -152,6 +152,6 @@ class FaultsPreviewTest {
 
     var preview = FaultsPreview.of(now, Map.of(LINK, LATE, LINK.reversed(), LATE));
 
-    assertThat(preview.caption()).isEqualTo("n1–n2: " + ANALYSIS.text("faults.late", "2 s"));
+    assertThat(preview.caption()).isEqualTo("n1–n2: " + EVENT_TEXT.text("faults.late", "2 s"));
   }
 }

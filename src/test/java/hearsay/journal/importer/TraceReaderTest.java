@@ -1,18 +1,16 @@
 package hearsay.journal.importer;
 
-import static hearsay.base.text.Wording.ANALYSIS;
 import static hearsay.base.text.Wording.ANY;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static hearsay.base.text.Wording.RECORDING;
+import static hearsay.base.text.Wording.SPREAD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
-import hearsay.journal.analysis.EventText;
-import hearsay.journal.analysis.RumourQuery;
-import hearsay.journal.analysis.TimeSeries;
-import hearsay.journal.analysis.VectorClocks;
+import hearsay.journal.causality.VectorClocks;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.export.TextFormatTest;
@@ -20,7 +18,10 @@ import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFixtures;
 import hearsay.journal.file.SessionJson;
+import hearsay.journal.series.TimeSeries;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.spread.RumourQuery;
+import hearsay.journal.text.EventText;
 import hearsay.journal.verdict.Verdict;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -130,11 +131,11 @@ class TraceReaderTest {
     assertThat(words(session))
         .contains(
             "shop: order 7",
-            ANALYSIS.text("trace.sent", "shop", "store") + ": prepare",
-            ANALYSIS.text("trace.delivered", "store", "shop") + ": prepare",
-            "bank: prepared, " + ANALYSIS.text("trace.value", 100),
-            ANALYSIS.text("node.crashed", "store"),
-            ANALYSIS.text("frame.lost", "shop", "store") + ": the store is down");
+            EVENT_TEXT.text("trace.sent", "shop", "store") + ": prepare",
+            EVENT_TEXT.text("trace.delivered", "store", "shop") + ": prepare",
+            "bank: prepared, " + EVENT_TEXT.text("trace.value", 100),
+            EVENT_TEXT.text("node.crashed", "store"),
+            EVENT_TEXT.text("frame.lost", "shop", "store") + ": the store is down");
     assertThat(end.node("bank").map(NodeSnapshot::shownValue)).contains(BigInteger.valueOf(93));
     assertThat(end.node("shop").map(NodeSnapshot::hasKnownValue)).contains(false);
     assertThat(Verdict.of(end)).isEqualTo(new Verdict.NotChecked());
@@ -145,7 +146,7 @@ class TraceReaderTest {
     long order = words(session).indexOf("shop: order 7");
     var rumour = RumourQuery.of(journal, order).orElseThrow();
     rumour.advance((int) journal.end());
-    assertThat(rumour.result().text()).isEqualTo(ANALYSIS.text("rumour", "order 7", "shop"));
+    assertThat(rumour.result().text()).isEqualTo(SPREAD.text("rumour", "order 7", "shop"));
     assertThat(rumour.result().receipts()).containsOnlyKeys("shop", "bank", "store");
   }
 
@@ -155,9 +156,9 @@ class TraceReaderTest {
 
     assertThat(words(session))
         .contains(
-            ANALYSIS.text("trace.sent", "c3", "n0") + ": broadcast",
-            ANALYSIS.text("trace.delivered", "n1", "n0") + ": gossip")
-        .doesNotContain(ANALYSIS.text("trace.delivered", "n2", "n0") + ": gossip");
+            EVENT_TEXT.text("trace.sent", "c3", "n0") + ": broadcast",
+            EVENT_TEXT.text("trace.delivered", "n1", "n0") + ": gossip")
+        .doesNotContain(EVENT_TEXT.text("trace.delivered", "n2", "n0") + ": gossip");
     assertThat(session.journal().latest().flights().values())
         .singleElement()
         .satisfies(flight -> assertThat(flight.isExternal()).as("end unknown").isTrue());
@@ -171,10 +172,10 @@ class TraceReaderTest {
 
     assertThat(
             words(session).stream()
-                .filter(line -> line.matches(ANALYSIS.pattern("trace.sent", ANY, ANY) + ".*")))
+                .filter(line -> line.matches(EVENT_TEXT.pattern("trace.sent", ANY, ANY) + ".*")))
         .containsExactly(
-            ANALYSIS.text("trace.sent", "a", "b") + ": x",
-            ANALYSIS.text("trace.sent", "b", "c") + ": y");
+            EVENT_TEXT.text("trace.sent", "a", "b") + ": x",
+            EVENT_TEXT.text("trace.sent", "b", "c") + ": y");
   }
 
   @Test
@@ -187,7 +188,7 @@ class TraceReaderTest {
             "18 b {\"a\":1,\"b\":1} answers");
 
     assertThat(words(session))
-        .contains("a: asks", ANALYSIS.text("trace.sent", "a", "b") + ": asks", "b: answers");
+        .contains("a: asks", EVENT_TEXT.text("trace.sent", "a", "b") + ": asks", "b: answers");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -256,7 +257,7 @@ class TraceReaderTest {
 
     assertThat(words(session))
         .endsWith(
-            ANALYSIS.text("trace.sent", "a", "b"), ANALYSIS.text("trace.delivered", "b", "a"));
+            EVENT_TEXT.text("trace.sent", "a", "b"), EVENT_TEXT.text("trace.delivered", "b", "a"));
   }
 
   @Test

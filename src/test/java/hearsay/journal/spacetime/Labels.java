@@ -1,7 +1,6 @@
 package hearsay.journal.spacetime;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.EventLabels;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,8 +3,8 @@ package hearsay.journal.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.protocol.Message;
-import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.ClientRequest.Status;
+import hearsay.journal.text.RequestText;
 import hearsay.ui.QuorumStory;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static hearsay.teach.practice.MarkingTest.marker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.expression.Value;
 import java.util.Random;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.Story;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Marking.Mark;

@@ -5,7 +5,7 @@ import static hearsay.teach.practice.MarkingTest.exercise;
 import static hearsay.teach.practice.MarkingTest.letters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

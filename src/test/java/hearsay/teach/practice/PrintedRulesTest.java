@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.Story;
 import hearsay.teach.lesson.expression.Value;
 import java.io.IOException;

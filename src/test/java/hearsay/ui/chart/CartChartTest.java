@@ -6,7 +6,7 @@ import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
-import hearsay.journal.analysis.TimeSeries;
+import hearsay.journal.series.TimeSeries;
 import hearsay.ui.draw.SvgSurface;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.Story;
-import hearsay.journal.analysis.TimeSeries;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.series.TimeSeries;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
-import hearsay.journal.analysis.TimeSeries;
+import hearsay.journal.series.TimeSeries;
 import hearsay.ui.draw.SvgSurface;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package hearsay.ui.faults;
 
-import static hearsay.base.text.Wording.ANALYSIS;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static hearsay.base.text.Wording.FAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,7 +84,7 @@ class FaultsPaneTest {
 
     assertThat(((ToggleButton) pane.lookup("#scope-ONE_WAY")).isSelected()).isTrue();
     assertThat(((Label) pane.lookup("#faultsPreview")).getText())
-        .contains(ANALYSIS.text("share.few", 5));
+        .contains(EVENT_TEXT.text("share.few", 5));
     robot.interact(
         () -> {
           button("#faultsApply").fire();

@@ -1,7 +1,7 @@
 package hearsay.ui.faults;
 
-import static hearsay.base.text.Wording.ANALYSIS;
 import static hearsay.base.text.Wording.CLUSTER;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static hearsay.base.text.Wording.FAULTS;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -92,20 +92,22 @@ class FaultsViewModelTest {
                     "preview",
                     LINK,
                     CLUSTER.text(
-                        "preview.loss", ANALYSIS.text("percent", 0), ANALYSIS.text("percent", 20)))
+                        "preview.loss",
+                        EVENT_TEXT.text("percent", 0),
+                        EVENT_TEXT.text("percent", 20)))
                 + "\n"
-                + CLUSTER.text("effect.lost", ANALYSIS.text("share.few", 5)));
+                + CLUSTER.text("effect.lost", EVENT_TEXT.text("share.few", 5)));
     assertThat(lab.cluster().faults(LINK)).isEqualTo(LinkFaults.NONE);
     faults.apply();
     pulsed.pulse();
 
     assertThat(lab.cluster().faults(LINK).loss()).isEqualTo(0.2);
     assertThat(lab.captions().currentProperty().get().text())
-        .isEqualTo("n1→n2: " + ANALYSIS.text("faults.loses", ANALYSIS.text("percent", 20)));
+        .isEqualTo("n1→n2: " + EVENT_TEXT.text("faults.loses", EVENT_TEXT.text("percent", 20)));
     assertThat(faults.faultyLinks())
         .containsExactly(
             new FaultyLinkRow(
-                LINK, "n1→n2", ANALYSIS.text("faults.loses", ANALYSIS.text("percent", 20))));
+                LINK, "n1→n2", EVENT_TEXT.text("faults.loses", EVENT_TEXT.text("percent", 20))));
     assertThat(faults.applicableProperty().get()).isFalse();
     lab.steps().back();
     pulsed.pulse();

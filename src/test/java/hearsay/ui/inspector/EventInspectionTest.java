@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.Reception;
-import hearsay.journal.analysis.Answers;
+import hearsay.journal.Answers;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.DiscoveryRequest;
 import hearsay.ui.inspector.content.Action;

@@ -1,6 +1,6 @@
 package hearsay.ui.inspector;
 
-import static hearsay.base.text.Wording.ANALYSIS;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static hearsay.base.text.Wording.INSPECTOR;
 import static hearsay.ui.inspector.InspectedStory.rows;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,9 +71,9 @@ class LinkInspectionTest {
         .contains(
             INSPECTOR.text("link.faults")
                 + "|"
-                + ANALYSIS.text("faults.late", ANALYSIS.text("millis", 120))
+                + EVENT_TEXT.text("faults.late", EVENT_TEXT.text("millis", 120))
                 + ", "
-                + ANALYSIS.text("faults.loses", ANALYSIS.text("percent", 30))
+                + EVENT_TEXT.text("faults.loses", EVENT_TEXT.text("percent", 30))
                 + "|–");
   }
 

@@ -1,7 +1,7 @@
 package hearsay.ui.model;
 
-import static hearsay.base.text.Wording.ANALYSIS;
 import static hearsay.base.text.Wording.EVENT;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static hearsay.base.text.Wording.SPEECH;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,11 +22,11 @@ class AnnouncerTest {
     assertThat(
             spoken(
                 new JournalEvent.OperationsRefused("n2", 1, 0, Detail.literal("the disk is full"))))
-        .containsExactly(ANALYSIS.text("operation.refused", "n2", "+1") + ": the disk is full");
+        .containsExactly(EVENT_TEXT.text("operation.refused", "n2", "+1") + ": the disk is full");
     assertThat(
             spoken(
                 new JournalEvent.OperationsInDoubt("n2", 1, 0, Detail.literal("the write failed"))))
-        .containsExactly(ANALYSIS.text("operation.doubt", "n2", "+1") + ": the write failed");
+        .containsExactly(EVENT_TEXT.text("operation.doubt", "n2", "+1") + ": the write failed");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package hearsay.ui.model;
 
-import static hearsay.base.text.Wording.ANALYSIS;
 import static hearsay.base.text.Wording.EVENT;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -386,6 +386,6 @@ class LabViewModelTest {
     viewModel.operations().operate("n2", -1);
 
     lab.until(
-        () -> lab.caption().text().startsWith(ANALYSIS.text("operation.refused", "n2", "−1")));
+        () -> lab.caption().text().startsWith(EVENT_TEXT.text("operation.refused", "n2", "−1")));
   }
 }

@@ -2,7 +2,7 @@ package hearsay.ui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.Story;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;

@@ -2,7 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.SmallLesson;

@@ -1,9 +1,9 @@
 package hearsay.ui.shell;
 
-import static hearsay.base.text.Wording.ANALYSIS;
 import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.CHART;
 import static hearsay.base.text.Wording.EVENT;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static hearsay.base.text.Wording.GRAPH;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +87,7 @@ class HeardWindowTest {
         () ->
             heard.stream()
                 .anyMatch(
-                    line -> line.contains(ANALYSIS.text("operation.counted", "n1", "+1", 1))));
+                    line -> line.contains(EVENT_TEXT.text("operation.counted", "n1", "+1", 1))));
   }
 
   @Test

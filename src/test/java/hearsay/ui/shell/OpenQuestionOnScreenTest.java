@@ -5,8 +5,8 @@ import static hearsay.base.text.Wording.QUESTION;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Phase;

@@ -4,8 +4,8 @@ import static hearsay.base.text.Wording.EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.spacetime.layout.DiagramFrame;

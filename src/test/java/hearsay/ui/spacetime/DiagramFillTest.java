@@ -3,9 +3,9 @@ package hearsay.ui.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramMoment;
 import hearsay.ui.spacetime.layout.Labelling;

@@ -3,9 +3,9 @@ package hearsay.ui.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Tally;
-import hearsay.journal.analysis.Rumour;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spread.Rumour;
 import hearsay.ui.model.selection.SelectionState.Highlight;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramMoment;

@@ -1,8 +1,8 @@
 package hearsay.ui.spacetime;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.Stories;
 import hearsay.story.StoryException;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;

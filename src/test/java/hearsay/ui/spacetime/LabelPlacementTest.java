@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.ui.spacetime.layout.DiagramFrame;

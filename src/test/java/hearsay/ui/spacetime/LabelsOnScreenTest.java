@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Topology;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabOnScreen;

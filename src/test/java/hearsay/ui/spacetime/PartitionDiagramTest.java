@@ -3,8 +3,8 @@ package hearsay.ui.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.EventLabels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

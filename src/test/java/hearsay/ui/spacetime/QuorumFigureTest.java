@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.RowOrder;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.Arrow;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
 import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.Labelling;

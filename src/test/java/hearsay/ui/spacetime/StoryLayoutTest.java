@@ -3,7 +3,7 @@ package hearsay.ui.spacetime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.RunEvents;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.spacetime.layout.DiagramFrame;

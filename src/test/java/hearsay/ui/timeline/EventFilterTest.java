@@ -1,6 +1,6 @@
 package hearsay.ui.timeline;
 
-import static hearsay.base.text.Wording.ANALYSIS;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -11,8 +11,8 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Story;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.text.EventText;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -29,8 +29,8 @@ class EventFilterTest {
       Story.of(Rule.PN, "n1", "n12").applied("n1", -2).applied("n12", 12_345).logged("n1");
 
   static Stream<Arguments> searches() {
-    var small = ANALYSIS.text("operation.counted", "n1", "−2", "−2");
-    var large = ANALYSIS.text("operation.counted", "n12", "+12,345", "12,345");
+    var small = EVENT_TEXT.text("operation.counted", "n1", "−2", "−2");
+    var large = EVENT_TEXT.text("operation.counted", "n12", "+12,345", "12,345");
     return Stream.of(
         arguments(small.replace('−', '-'), small),
         arguments("  " + large.toUpperCase(Locale.ROOT) + " ", large),
@@ -62,9 +62,9 @@ class EventFilterTest {
     run.happens(new JournalEvent.NodeRemoved(ADDRESS));
     sendDigestAs("bob");
 
-    var digest = ANALYSIS.text("content.digest", 0);
+    var digest = EVENT_TEXT.text("content.digest", 0);
     assertThat(find("ADA " + digest))
-        .containsExactly(ANALYSIS.text("frame.sent", "ada", "n1", digest, 30));
+        .containsExactly(EVENT_TEXT.text("frame.sent", "ada", "n1", digest, 30));
   }
 
   private void sendDigestAs(String name) {

@@ -1,11 +1,11 @@
 package hearsay.ui.timeline;
 
-import static hearsay.base.text.Wording.ANALYSIS;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.EventText;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.text.EventText;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -51,7 +51,9 @@ class EventIndexTest {
     assertThat(
             narrowed(
                 new EventFilter(
-                    all(), "n2", ANALYSIS.text("node.crashed", "").toUpperCase(Locale.ROOT) + " ")))
+                    all(),
+                    "n2",
+                    EVENT_TEXT.text("node.crashed", "").toUpperCase(Locale.ROOT) + " ")))
         .isEqualTo(1);
     assertThat(index.entry(0).position()).isEqualTo(2);
     assertThat(narrowed(new EventFilter(Set.of(), "", ""))).isZero();

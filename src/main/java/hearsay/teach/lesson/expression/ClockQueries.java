@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.expression;
 
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Timestamp;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.RunEvents;
 import java.util.List;

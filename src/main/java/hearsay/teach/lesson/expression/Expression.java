@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.expression;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package hearsay.teach.lesson.file;
 
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;

@@ -1,9 +1,9 @@
 package hearsay.teach.lesson.play;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepLog;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.steps.StepLog;
 import hearsay.teach.lesson.expression.Snapshots;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepLog;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.steps.StepLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

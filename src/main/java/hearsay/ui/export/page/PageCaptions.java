@@ -1,8 +1,8 @@
 package hearsay.ui.export.page;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.pulse.ShownMoment;

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The playback clock of an exported page. Playback follows real time, except that a
-/// [hearsay.journal.analysis.QuickRun] is played in slow motion with its idle periods shortened.
+/// [hearsay.journal.series.QuickRun] is played in slow motion with its idle periods shortened.
 final class PageClock {
   /// The length of one animation tick in cluster time. Ticks are short because one second of
   /// cluster time can take a minute of real time.

@@ -1,10 +1,10 @@
 package hearsay.ui.export.page;
 
-import hearsay.journal.analysis.RecentEvents;
-import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.text.RequestText;
 import hearsay.journal.verdict.Anomalies;
 import java.util.HashMap;
 import java.util.Map;

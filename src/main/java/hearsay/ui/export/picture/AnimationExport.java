@@ -1,8 +1,8 @@
 package hearsay.ui.export.picture;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.QuickRun;
 import hearsay.journal.file.Session;
+import hearsay.journal.series.QuickRun;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelSurface;

@@ -2,8 +2,8 @@ package hearsay.ui.graph.link;
 
 import hearsay.base.text.Language;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.journal.analysis.FaultText;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.text.FaultText;
 import java.text.DecimalFormatSymbols;
 
 /// The faults displayed on a link that still carries messages. If both directions are open, the

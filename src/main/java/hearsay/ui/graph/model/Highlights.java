@@ -2,11 +2,11 @@ package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.journal.analysis.Causality;
-import hearsay.journal.analysis.Rumour;
+import hearsay.journal.causality.Causality;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spread.Rumour;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState.Highlight;
 import java.util.ArrayList;

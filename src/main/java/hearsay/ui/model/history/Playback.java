@@ -1,9 +1,9 @@
 package hearsay.ui.model.history;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.StepSize;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.ui.model.lesson;
 
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Value;

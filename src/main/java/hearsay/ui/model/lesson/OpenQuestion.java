@@ -2,8 +2,8 @@ package hearsay.ui.model.lesson;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.Optional;

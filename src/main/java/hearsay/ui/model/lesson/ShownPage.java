@@ -1,7 +1,7 @@
 package hearsay.ui.model.lesson;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Step;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.lesson.Page.Task.Question;

@@ -2,12 +2,12 @@ package hearsay.ui.model.narration;
 
 import hearsay.engine.protocol.Message;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.Handlings;
-import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.model.narration.claim.Arrival;

@@ -1,8 +1,8 @@
 package hearsay.ui.model.narration;
 
 import hearsay.cluster.clock.Pace;
-import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.ClientRequest;
+import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Anomalies;
 import java.util.Optional;

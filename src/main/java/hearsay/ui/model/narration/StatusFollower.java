@@ -2,10 +2,10 @@ package hearsay.ui.model.narration;
 
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.LatestUpdates;
-import hearsay.journal.analysis.ManualStep;
-import hearsay.journal.analysis.RecentEvents;
-import hearsay.journal.analysis.Spread;
+import hearsay.journal.recent.ManualStep;
+import hearsay.journal.recent.RecentEvents;
+import hearsay.journal.spread.LatestUpdates;
+import hearsay.journal.spread.Spread;
 import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.LabelledEvent;

@@ -2,11 +2,11 @@ package hearsay.ui.model.narration;
 
 import static hearsay.ui.model.narration.claim.Claim.when;
 
-import hearsay.journal.analysis.LinkChanges;
-import hearsay.journal.analysis.ManualStep;
-import hearsay.journal.analysis.RecentEvents;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.recent.LinkChanges;
+import hearsay.journal.recent.ManualStep;
+import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;

@@ -1,6 +1,6 @@
 package hearsay.ui.model.selection;
 
-import hearsay.journal.analysis.EventDistance;
+import hearsay.journal.causality.EventDistance;
 
 /// A measurement that the user has made in the displayed journal.
 public sealed interface Measure {

@@ -1,15 +1,15 @@
 package hearsay.ui.model.selection;
 
+import hearsay.journal.IncrementalQuery;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
-import hearsay.journal.analysis.Causality;
-import hearsay.journal.analysis.CausalityQuery;
-import hearsay.journal.analysis.IncrementalQuery;
-import hearsay.journal.analysis.Rumour;
-import hearsay.journal.analysis.RumourQuery;
+import hearsay.journal.causality.Causality;
+import hearsay.journal.causality.CausalityQuery;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spread.Rumour;
+import hearsay.journal.spread.RumourQuery;
 import hearsay.ui.model.settings.PaneChoice;
 import java.util.function.Function;
 import java.util.function.IntConsumer;

@@ -1,6 +1,6 @@
 package hearsay.ui.model.settings;
 
-import hearsay.journal.analysis.EventLabels;
+import hearsay.journal.spacetime.EventLabels;
 import java.util.Map;
 import java.util.stream.Stream;
 import javafx.beans.Observable;

@@ -2,9 +2,9 @@ package hearsay.ui.model.steps;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.StepText;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
+import hearsay.journal.text.StepText;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.List;
 import java.util.Map;

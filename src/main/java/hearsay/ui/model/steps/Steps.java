@@ -1,12 +1,12 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.TakenStep;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.steps.TakenStep;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.MessageCommands;

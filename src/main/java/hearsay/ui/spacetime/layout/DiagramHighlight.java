@@ -1,9 +1,9 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.journal.analysis.Causality;
-import hearsay.journal.analysis.Rumour;
+import hearsay.journal.causality.Causality;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.NodeMark;
+import hearsay.journal.spread.Rumour;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
 

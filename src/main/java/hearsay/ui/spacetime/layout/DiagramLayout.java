@@ -2,12 +2,12 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
-import hearsay.journal.analysis.EventLabels;
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Timestamp;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramClocks;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.Interval;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;

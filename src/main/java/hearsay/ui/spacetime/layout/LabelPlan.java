@@ -1,11 +1,11 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.RowOrder;
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.event.Link;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;

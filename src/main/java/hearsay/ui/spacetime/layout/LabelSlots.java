@@ -1,7 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.DiagramEvent;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.draw.Surface.Anchor;

@@ -1,8 +1,8 @@
 package hearsay.ui.spacetime.layout;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.NodeMark;
 
 /// What the diagram writes beside its events, and what it keeps from the reader.

@@ -1,7 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventDistance;
+import hearsay.journal.causality.EventDistance;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Measure;

@@ -2,8 +2,8 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.analysis.RequestText;
 import hearsay.journal.event.ClientRequest.Status;
+import hearsay.journal.text.RequestText;
 import hearsay.ui.QuorumStory;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package hearsay.ui.graph.link;
 
-import static hearsay.base.text.Wording.ANALYSIS;
+import static hearsay.base.text.Wording.EVENT_TEXT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -125,8 +125,8 @@ class LinkFramesTest {
     new LinkPainter(Palette.of(false), 16).paint(svg, frame(world, ""));
 
     assertThat(svg.document())
-        .containsOnlyOnce("+" + ANALYSIS.text("millis", 300))
-        .doesNotContain("+" + ANALYSIS.text("millis", 600));
+        .containsOnlyOnce("+" + EVENT_TEXT.text("millis", 300))
+        .doesNotContain("+" + EVENT_TEXT.text("millis", 600));
   }
 
   @Test
@@ -145,8 +145,8 @@ class LinkFramesTest {
     painter.paint(
         covered, frame(world, ""), List.of(new Box(0, 0, 5_000, 5_000)), ProcessNames.NONE);
 
-    assertThat(roomy.document().split(ANALYSIS.pattern("millis", 300), -1)).hasSize(4);
-    assertThat(covered.document()).containsOnlyOnce("+" + ANALYSIS.text("millis", 300));
+    assertThat(roomy.document().split(EVENT_TEXT.pattern("millis", 300), -1)).hasSize(4);
+    assertThat(covered.document()).containsOnlyOnce("+" + EVENT_TEXT.text("millis", 300));
   }
 
   @Test
@@ -157,7 +157,7 @@ class LinkFramesTest {
 
     assertThat(frame(world, "").lines())
         .extracting(LinkLine::degradation)
-        .containsExactly(new LinkDegradation(0.4, 0.1, "+" + ANALYSIS.text("millis", 300)));
+        .containsExactly(new LinkDegradation(0.4, 0.1, "+" + EVENT_TEXT.text("millis", 300)));
   }
 
   @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Reception;
-import hearsay.journal.analysis.Causality;
-import hearsay.journal.analysis.Rumour;
+import hearsay.journal.causality.Causality;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
+import hearsay.journal.spread.Rumour;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState.Highlight;

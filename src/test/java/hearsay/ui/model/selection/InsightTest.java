@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.Answers;
 import hearsay.journal.Journal;
-import hearsay.journal.analysis.Answers;
-import hearsay.journal.analysis.Causality;
-import hearsay.journal.analysis.Rumour;
+import hearsay.journal.causality.Causality;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.journal.spread.Rumour;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
 import java.util.List;

@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.analysis.EventDistance;
+import hearsay.journal.causality.EventDistance;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.spacetime.Axis;

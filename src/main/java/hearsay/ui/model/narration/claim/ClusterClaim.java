@@ -2,12 +2,12 @@ package hearsay.ui.model.narration.claim;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.Spread;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spread.Spread;
 import hearsay.ui.model.lesson.OpenQuestion;
 import java.util.List;
 

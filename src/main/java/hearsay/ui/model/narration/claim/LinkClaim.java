@@ -1,9 +1,9 @@
 package hearsay.ui.model.narration.claim;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.LinkChanges;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.recent.LinkChanges;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;

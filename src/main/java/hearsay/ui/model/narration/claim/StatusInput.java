@@ -1,11 +1,11 @@
 package hearsay.ui.model.narration.claim;
 
-import hearsay.journal.analysis.LatestUpdates;
-import hearsay.journal.analysis.ManualStep;
-import hearsay.journal.analysis.RecentEvents;
-import hearsay.journal.analysis.Spread;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.recent.ManualStep;
+import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spread.LatestUpdates;
+import hearsay.journal.spread.Spread;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,14 +1,14 @@
 package hearsay.ui.model.narration.clock;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.EventLabels;
-import hearsay.journal.analysis.Timestamp;
+import hearsay.journal.causality.Timestamp;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramClocks;
 import hearsay.journal.spacetime.DiagramClocks.Stamped;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;

@@ -1,9 +1,9 @@
 package hearsay.ui.model.narration.clock;
 
-import hearsay.journal.analysis.EventLabels;
 import hearsay.journal.spacetime.DiagramClocks;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonBoxes;

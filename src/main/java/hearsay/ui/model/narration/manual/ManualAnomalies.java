@@ -2,9 +2,9 @@ package hearsay.ui.model.narration.manual;
 
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.journal.analysis.ManualStep;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.recent.ManualStep;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;

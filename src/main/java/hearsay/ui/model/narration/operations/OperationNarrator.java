@@ -1,11 +1,11 @@
 package hearsay.ui.model.narration.operations;
 
 import hearsay.engine.crdt.Handling.Outcome;
-import hearsay.journal.analysis.Handlings;
-import hearsay.journal.analysis.ManualStep;
+import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
+import hearsay.journal.recent.ManualStep;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.DataNarrator;

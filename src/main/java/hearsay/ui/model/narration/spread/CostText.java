@@ -2,9 +2,9 @@ package hearsay.ui.model.narration.spread;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.journal.analysis.Rumour;
-import hearsay.journal.analysis.Spread;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spread.Rumour;
+import hearsay.journal.spread.Spread;
 import java.util.List;
 
 /// The cost of spreading the latest update (hops, time, messages, bytes).

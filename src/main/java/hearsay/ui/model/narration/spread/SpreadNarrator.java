@@ -4,8 +4,6 @@ import static hearsay.ui.model.narration.claim.UpdateSummary.names;
 import static hearsay.ui.model.narration.claim.UpdateSummary.sentence;
 
 import hearsay.engine.node.InjectedBug;
-import hearsay.journal.analysis.LatestUpdates;
-import hearsay.journal.analysis.Spread;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
@@ -14,6 +12,8 @@ import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.spread.LatestUpdates;
+import hearsay.journal.spread.Spread;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;

@@ -8,14 +8,14 @@ import static hearsay.ui.model.narration.spread.SpreadNarrator.updateName;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
-import hearsay.journal.analysis.Rumour;
-import hearsay.journal.analysis.Spread;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.snapshot.UpdateSet;
+import hearsay.journal.spread.Rumour;
+import hearsay.journal.spread.Spread;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,0 +1,3 @@
+/// Happens-before: the past and future of an event ([Causality]), and Lamport and vector clocks
+/// ([LogicalClocks]).
+package hearsay.journal.causality;

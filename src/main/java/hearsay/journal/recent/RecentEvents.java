@@ -1,0 +1,197 @@
+package hearsay.journal.recent;
+
+import hearsay.engine.node.peer.Reception;
+import hearsay.journal.Journal;
+import hearsay.journal.JournalPages;
+import hearsay.journal.event.ClientRequest;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.spread.LatestUpdates;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks which events came last, which a snapshot does not record. Not thread-safe.
+public final class RecentEvents {
+  private static final int MAX_MERGES = 32;
+  private static final int MAX_READ_EVENTS = 128;
+
+  private final Map<String, JournalEntry> requestEntries = new HashMap<>();
+  private final Set<String> down = new HashSet<>();
+  private final Deque<FrameDelivered> merges = new ArrayDeque<>();
+  private final Deque<JournalEvent> reads = new ArrayDeque<>();
+  private final Map<String, Long> timerStarts = new HashMap<>();
+  private final LinkChanges links = new LinkChanges();
+  private long manualSinceNanos;
+  private long networkChangedAt = -1;
+  private @Nullable ClientRequest request;
+  private @Nullable JournalEvent nodeChange;
+  private boolean isUpdateNewer = true;
+  private boolean isRequestNewer;
+
+  /// Reconstructs the tracker's state just before a journal position, from as many entries as
+  /// [LatestUpdates] searches.
+  public static RecentEvents before(Journal journal, long position) {
+    var recent = new RecentEvents();
+    JournalPages.forward(journal, position - LatestUpdates.MAX_BACK, position)
+        .forEach(recent::accept);
+    return recent;
+  }
+
+  /// Whether the event may change which local nodes can reach each other.
+  public static boolean changesNetwork(JournalEvent event) {
+    return event instanceof JournalEvent.LinkFaultsChanged
+        || event instanceof JournalEvent.TopologyChanged
+        || event instanceof JournalEvent.NodeCrashed
+        || event instanceof JournalEvent.NodeFailed
+        || (event instanceof JournalEvent.NodeStarted started && started.isLocal());
+  }
+
+  public void accept(JournalEntry entry) {
+    var event = entry.event();
+    links.accept(event);
+    if (changesNetwork(event)) {
+      networkChangedAt = entry.position();
+      isUpdateNewer = false;
+      isRequestNewer = false;
+    }
+    switch (event) {
+      case JournalEvent.RequestEvent changed -> accept(entry, changed.request());
+      case JournalEvent.DeliveryChanged(var isManual) -> modeChanged(isManual, entry.atNanos());
+      case JournalEvent.OperationClicked _ -> request = null;
+      case JournalEvent.OperationsApplied _ -> updated();
+      case FrameDelivered delivered when delivered.reception() == Reception.CHANGED ->
+          merged(delivered);
+      case JournalEvent.NodeCrashed(var node) -> changed(event, down.add(node));
+      case JournalEvent.NodeFailed(var node, _) -> changed(event, down.add(node));
+      case JournalEvent.NodeStarted started -> changed(event, down.remove(started.node()));
+      case JournalEvent.NodeRemoved(var node) -> {
+        down.remove(node);
+        requestEntries.remove(node);
+        timerStarts.remove(node);
+        nodeChange = null;
+      }
+      case JournalEvent.LinkFaultsChanged(_, var faults) -> {
+        nodeChange = null;
+        if (faults.isSevered()) {
+          merges.clear();
+        }
+      }
+      case JournalEvent.ClusterEvent _,
+          JournalEvent.NodeEvent _,
+          JournalEvent.OperationEvent _,
+          JournalEvent.FrameEvent _,
+          JournalEvent.LinkEvent _,
+          JournalEvent.GossipEvent _,
+          JournalEvent.DiscoveryEvent _ -> {}
+    }
+  }
+
+  private void accept(JournalEntry entry, ClientRequest changed) {
+    var isStart = entry.event() instanceof JournalEvent.RequestStarted;
+    var known = requestEntries.get(changed.node());
+    if (isStart
+        || known == null
+        || ((JournalEvent.RequestEvent) known.event()).request().id() <= changed.id()) {
+      requestEntries.put(changed.node(), entry);
+      request = changed;
+    }
+    if (isStart) {
+      isRequestNewer = true;
+      nodeChange = null;
+      timerStarts.put(changed.node(), entry.atNanos());
+    }
+    if (changed.isRead() && (isStart || !changed.isWaiting())) {
+      if (reads.size() == MAX_READ_EVENTS) {
+        reads.removeFirst();
+      }
+      reads.addLast(entry.event());
+    }
+  }
+
+  private void modeChanged(boolean isManual, long atNanos) {
+    if (isManual) {
+      manualSinceNanos = atNanos;
+    } else {
+      timerStarts.replaceAll((_, start) -> start + atNanos - Math.max(start, manualSinceNanos));
+    }
+  }
+
+  private void updated() {
+    links.clear();
+    isUpdateNewer = true;
+    nodeChange = null;
+  }
+
+  private void merged(FrameDelivered delivered) {
+    if (merges.size() == MAX_MERGES) {
+      merges.removeLast();
+    }
+    merges.addFirst(delivered);
+    if (LatestUpdates.isExternalUpdate(delivered)) {
+      updated();
+    }
+  }
+
+  private void changed(JournalEvent event, boolean isCrashOrRestart) {
+    nodeChange = isCrashOrRestart ? event : null;
+    request = isCrashOrRestart ? null : request;
+  }
+
+  /// The request whose status changed last, unless an update, a crash or a restart has followed.
+  public Optional<ClientRequest> request() {
+    return Optional.ofNullable(request);
+  }
+
+  /// The entry in which a node's newest request last changed its status.
+  public Optional<JournalEntry> requestEntry(String node) {
+    return Optional.ofNullable(requestEntries.get(node));
+  }
+
+  /// The cluster time from which the timeout of a node's newest request counts. That is its start,
+  /// postponed by the time that it has spent in manual mode.
+  public Optional<Long> timerStartNanos(String node) {
+    return Optional.ofNullable(timerStarts.get(node));
+  }
+
+  /// The position of the latest event that [#changesNetwork], or -1.
+  public long networkChangedAt() {
+    return networkChangedAt;
+  }
+
+  public LinkChanges links() {
+    return links;
+  }
+
+  /// The starts and ends of the last reads, oldest first.
+  public List<JournalEvent> reads() {
+    return List.copyOf(reads);
+  }
+
+  /// The latest crash, failure or restart, unless an update, a request or a fault has followed.
+  public Optional<JournalEvent> nodeChange() {
+    return Optional.ofNullable(nodeChange);
+  }
+
+  /// The last deliveries that changed a replica since a link was cut, newest first.
+  public List<FrameDelivered> merges() {
+    return List.copyOf(merges);
+  }
+
+  /// Whether the network has stayed the same since the latest update.
+  public boolean isUpdateNewer() {
+    return isUpdateNewer;
+  }
+
+  /// Whether the network has stayed the same since the latest request started.
+  public boolean isRequestNewer() {
+    return isRequestNewer;
+  }
+}

@@ -1,0 +1,3 @@
+/// What happened last before a given moment, which a snapshot does not record. Start with
+/// [RecentEvents].
+package hearsay.journal.recent;

@@ -1,0 +1,22 @@
+package hearsay.journal.steps;
+
+import hearsay.journal.event.Step;
+import hearsay.journal.text.StepText;
+
+/// A step in a journal.
+///
+/// @param begin the position of the moment before the step
+/// @param end the position after its immediate effects. Gossip may follow.
+/// @param note for a local event of an imported trace, its description. `step` is then an update
+///   that only names the node. Otherwise empty.
+/// @param name the name that a story gave to the step's event, or empty
+public record TakenStep(Step step, long begin, long end, String note, String name) {
+  public TakenStep(Step step, long begin, long end) {
+    this(step, begin, end, "", "");
+  }
+
+  /// Returns one line.
+  public String text() {
+    return note.isEmpty() ? StepText.of(step) : note;
+  }
+}
