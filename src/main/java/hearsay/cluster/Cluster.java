@@ -201,14 +201,17 @@ public final class Cluster implements Engine {
     operations.continueAfter(point.past().lastBatch());
     requests.continueAfter(point.past().lastRequest(), settings.consistency());
     membership.resume(point, prepared);
-    if (moment.trackedRequests() != null && settings.supportsQuorums()) {
+    boolean inheritsRequests = moment.trackedRequests() != null && settings.supportsQuorums();
+    if (inheritsRequests) {
       membership.enableQuorums();
       client.inherit(journal, moment);
     } else {
       moment.requests().waiting().forEach(request -> requests.resume(request, null).timeOut());
     }
-    // A node on a thread of its own must know its peers before a message arrives, or it ignores it.
-    manual.settleAll();
+    members.all().forEach(Member::start);
+    if (inheritsRequests) {
+      manual.settleAll(); // an inherited request may end or send its next messages at once
+    }
     if (!moment.isPaused()) {
       clock.resume(() -> {});
     }

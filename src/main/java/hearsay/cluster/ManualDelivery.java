@@ -224,7 +224,6 @@ public final class ManualDelivery {
   /// Starts a read, and returns once its requests are waiting.
   synchronized <T> T read(String node, Supplier<T> start) {
     requireRoom(cluster.consistency().readQuorum(members.size()) > 1 ? neighbours(node).size() : 0);
-    settle(members.get(node));
     messages.beginMove(null);
     var request = start.get();
     settle(members.get(node));
@@ -240,7 +239,6 @@ public final class ManualDelivery {
     if (!hasRoom(sends + move.receivers().size())) {
       return operations.refuse(node, move.operation(), Detail.of("manual.full", MAX_WAITING));
     }
-    settle(members.get(node));
     if (members.get(node).isRunning()) {
       cluster.journal().append(new JournalEvent.Moved(move));
     }
@@ -275,9 +273,6 @@ public final class ManualDelivery {
 
   private void act(Step.OnMessage move, Waiting copy) {
     var receiver = members.get(move.to());
-    if (move instanceof Step.Deliver) {
-      settle(receiver);
-    }
     commands.run(
         () -> {
           switch (move) {
@@ -326,9 +321,7 @@ public final class ManualDelivery {
     members.all().forEach(this::settle);
   }
 
-  /// Waits until the node has finished its work, and what it has sent is waiting. A move also waits
-  /// before it begins, because it could overtake an earlier event in the node's mailbox, such as
-  /// the peer list of a restarted node.
+  /// Waits until the node has finished its work, and what it has sent is waiting.
   private void settle(Member member) {
     var runner = member.runner();
     var deadline = waits.forMove();

@@ -69,7 +69,11 @@ final class MembershipChanges {
     links.install(topology.links(List.copyOf(prepared.keySet()), settings.seed()));
     OpenFiles.checkAvailable(OpenFiles.needed(settings, prepared.size(), links.topology()));
     journalTopology(links.topology());
-    prepared.values().forEach(node -> startAmong(prepared, node));
+    prepared.values().forEach(node -> addAmong(prepared, node));
+    if (!settings.consistency().isEventual()) {
+      enableQuorums();
+    }
+    members.all().forEach(Member::start);
   }
 
   /// Opens the ports and logs of a run that continues, and journals that it does.
@@ -81,17 +85,17 @@ final class MembershipChanges {
     return prepared;
   }
 
-  /// Starts the nodes of a run that continues. It journals no start, crash or link.
+  /// Adds the nodes of a run that continues, for the caller to start. It journals no start, crash
+  /// or link.
   void resume(ResumePoint point, Map<String, Members.Prepared> prepared) throws IOException {
     links.resume(point, prepared);
     steps.continueAfter(point.past().earlierLinks());
     OpenFiles.checkAvailable(OpenFiles.needed(settings, prepared.size(), links.topology()));
     var down = point.snapshot().down().stream().map(NodeSnapshot::name).collect(Collectors.toSet());
-    // These come first, so that no other node finds their ports open.
-    down.forEach(name -> members.startCrashed(Objects.requireNonNull(prepared.get(name))));
+    down.forEach(name -> members.addCrashed(Objects.requireNonNull(prepared.get(name))));
     prepared.values().stream()
         .filter(node -> !down.contains(node.name()))
-        .forEach(node -> startAmong(prepared, node));
+        .forEach(node -> addAmong(prepared, node));
     members.sort();
   }
 
@@ -129,8 +133,8 @@ final class MembershipChanges {
     journal.append(new JournalEvent.PaceChanged(pace.hopNanos(), pace.rate()));
   }
 
-  private void startAmong(Map<String, Members.Prepared> others, Members.Prepared node) {
-    members.start(
+  private void addAmong(Map<String, Members.Prepared> others, Members.Prepared node) {
+    members.add(
         node,
         links.neighbours(node.name()).stream()
             .flatMap(neighbour -> Stream.ofNullable(others.get(neighbour)))
@@ -191,8 +195,9 @@ final class MembershipChanges {
   private void join(List<Members.Prepared> added) {
     if (!added.isEmpty()) {
       added.forEach(members::journalStart);
-      added.forEach(node -> members.start(node, List.of()));
+      added.forEach(node -> members.add(node, List.of()));
       rewire(members.names());
+      added.forEach(node -> members.get(node.name()).start());
       added.forEach(node -> discovery.join(members.get(node.name())));
     }
   }
@@ -229,8 +234,9 @@ final class MembershipChanges {
     var prepared = members.prepare(member);
     links.prepare(prepared);
     members.journalStart(prepared);
-    members.start(prepared, links.neighbourAddresses(member.name()));
+    members.add(prepared, links.neighbourAddresses(member.name()));
     announceReplicas(members.names());
+    member.start();
     links.announceLinks(member.name());
     discovery.join(member);
   }

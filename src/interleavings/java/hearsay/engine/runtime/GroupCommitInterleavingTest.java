@@ -45,6 +45,7 @@ class GroupCommitInterleavingTest {
     private final Queue<Runnable> writes = new ConcurrentLinkedQueue<>();
     private final Queue<Event> answers = new ConcurrentLinkedQueue<>();
     private final SerialLoop loop = new SerialLoop(this::handleOne, () -> false);
+    private final Mailbox mailbox = new Mailbox(() -> 0);
     private volatile int onDisk;
 
     Committing() {
@@ -66,7 +67,8 @@ class GroupCommitInterleavingTest {
       operations =
           new OperationQueue(
               Rule.PN,
-              new EffectExecutor(core, new RecordingTransport(), clock, NodeObserver.NONE, log));
+              new EffectExecutor(core, new RecordingTransport(), clock, NodeObserver.NONE, log),
+              mailbox);
     }
 
     void count() {
@@ -93,6 +95,7 @@ class GroupCommitInterleavingTest {
       if (answer != null) {
         operations.resume(answer);
       }
+      mailbox.admit();
       return answer != null || operations.begin();
     }
 

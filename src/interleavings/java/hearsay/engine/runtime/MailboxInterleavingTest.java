@@ -25,7 +25,13 @@ class MailboxInterleavingTest {
         () -> {
           var mailbox = new Mailbox(() -> 0);
           var handled = new ArrayList<MailboxItem>();
-          var loop = new SerialLoop(() -> mailbox.serve(handled::add), () -> false);
+          var loop =
+              new SerialLoop(
+                  () -> {
+                    mailbox.admit();
+                    return mailbox.serve(handled::add);
+                  },
+                  () -> false);
 
           Together.run(
               () -> bring(mailbox, loop, ITEMS.getFirst()),

@@ -32,6 +32,13 @@ public final class Member {
     return address;
   }
 
+  /// Lets a node that has just been added begin to work, unless it was added as crashed.
+  public void start() {
+    if (isRunning()) {
+      runner().start();
+    }
+  }
+
   void restart(Instance next) {
     instance = next;
     port.release();

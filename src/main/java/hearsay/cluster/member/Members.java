@@ -40,7 +40,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Registry that starts, crashes, restarts and removes the local nodes. Reading the registry is
+/// Registry that adds, crashes, restarts and removes the local nodes. Reading the registry is
 /// thread-safe, but changing it requires the `CommandLock`.
 public final class Members {
   private final Rule rule;
@@ -263,10 +263,11 @@ public final class Members {
     }
   }
 
-  /// Starts a node. Call [#journalStart] first.
-  public void start(Prepared prepared, List<PeerAddress> peers) {
+  /// Adds a node with its peers and delivery mode. Call [#journalStart] first, and [Member#start]
+  /// once the node has been told everything else.
+  public void add(Prepared prepared, List<PeerAddress> peers) {
     var address = prepared.address();
-    var runner = run(prepared, peers);
+    var runner = newRunner(prepared, peers);
     waiting.remove(prepared);
     var instance = new Member.Instance(runner, prepared.transport(), prepared.journaler());
     var known = members.get(prepared.name());
@@ -284,13 +285,13 @@ public final class Members {
   }
 
   /// Adds a node that the journal already shows as down, with the port and log for a restart.
-  public void startCrashed(Prepared prepared) {
+  public void addCrashed(Prepared prepared) {
     prepared.journaler().mute();
-    start(prepared, List.of());
+    add(prepared, List.of());
     crash(get(prepared.name()));
   }
 
-  private NodeRunner run(Prepared prepared, List<PeerAddress> peers) {
+  private NodeRunner newRunner(Prepared prepared, List<PeerAddress> peers) {
     var initial = prepared.initial();
     var settings =
         new NodeSettings(
@@ -304,16 +305,14 @@ public final class Members {
             bug,
             custom);
     var transport = prepared.transport();
-    var journaler = prepared.journaler();
-    long seed = seeds.nextLong();
-    if (!isManual) {
-      return NodeRunner.start(settings, peers, transport, clock, journaler, seed, initial.log());
-    }
-    // The node must be quiet before it learns its peers, or it would contact one.
-    transport.intercept(waitingMessages);
     var runner =
-        NodeRunner.start(settings, List.of(), transport, clock, journaler, seed, initial.log());
-    runner.offer(new Event.DeliveryChanged(true));
+        new NodeRunner(
+            settings, transport, clock, prepared.journaler(), seeds.nextLong(), initial.log());
+    if (isManual) {
+      // The node must be quiet before it learns its peers, or it would contact one.
+      transport.intercept(waitingMessages);
+      runner.offer(new Event.DeliveryChanged(true));
+    }
     runner.offer(new Event.PeersLearned(peers));
     return runner;
   }

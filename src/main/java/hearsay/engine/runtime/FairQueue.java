@@ -18,7 +18,7 @@ final class FairQueue {
 
   private static final class Flow implements Comparable<Flow> {
     final long connection;
-    final Queue<MailboxItem> items = new ArrayDeque<>(4);
+    final Queue<MailboxItem.Scheduled> items = new ArrayDeque<>(4);
 
     /// The flow's virtual time: its initial virtual time plus the time spent processing its items.
     long servedNanos;
@@ -49,7 +49,7 @@ final class FairQueue {
   }
 
   /// Appends an item to its flow. A barrier is appended to every flow.
-  void add(MailboxItem item) {
+  void add(MailboxItem.Scheduled item) {
     switch (item) {
       case MailboxItem.Arrival arrival -> flow(arrival.id().connection()).items.add(item);
       case MailboxItem.Notice _ -> flow(NO_CONNECTION).items.add(item);
@@ -72,7 +72,7 @@ final class FairQueue {
   }
 
   /// Passes the next item to the handler. Returns false if the queue is empty.
-  boolean serve(Consumer<MailboxItem> handler) {
+  boolean serve(Consumer<MailboxItem.Scheduled> handler) {
     for (var flow = schedule.poll(); flow != null; flow = schedule.poll()) {
       var item = flow.items.poll();
       if (item != null) {
@@ -84,7 +84,8 @@ final class FairQueue {
     return false;
   }
 
-  private void serve(Flow flow, MailboxItem item, Consumer<MailboxItem> handler) {
+  private void serve(
+      Flow flow, MailboxItem.Scheduled item, Consumer<MailboxItem.Scheduled> handler) {
     servedNanos = flow.servedNanos;
     long begunNanos = nanoClock.getAsLong();
     try {

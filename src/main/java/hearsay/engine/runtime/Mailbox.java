@@ -5,12 +5,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// A node's multi-producer, single-consumer event queue. Frames from the same connection stay in
-/// order, and a [FairQueue] chooses which connection to serve next.
+/// A node's multi-producer, single-consumer queue of inputs.
+///
+/// Nothing overtakes a notice: items are admitted in the order of their arrival, and admission
+/// stops behind a notice until it is served. A [FairQueue] chooses among the admitted items, so a
+/// busy connection holds up neither that notice nor the items behind it. Frames from the same
+/// connection stay in order.
 ///
 /// A [SharedQuota] limits the frames queued for each connection. Dropping a frame is safe, because
-/// anti-entropy resends its updates. Other events have no limit: they are rare and must not be
-/// lost.
+/// anti-entropy resends its updates. Notices have no limit: they are rare and must not be lost.
 final class Mailbox {
   /// The maximum number of queued frames. This is enough for several bursts from a 100-node mesh,
   /// and a full queue takes well under a second to process.
@@ -30,6 +33,9 @@ final class Mailbox {
   private final FairQueue queue;
   private final SharedQuota frames = new SharedQuota(MAX_FRAMES);
   private final SharedQuota bytes = new SharedQuota(MAX_BYTES);
+
+  /// Whether [#queue] holds a notice. It never holds two.
+  private boolean isNoticeAdmitted;
 
   Mailbox(LongSupplier nanoClock) {
     this.queue = new FairQueue(nanoClock);
@@ -53,15 +59,28 @@ final class Mailbox {
     arrived.add(item);
   }
 
-  /// Passes the next item to the handler. Returns false if the mailbox is empty.
-  boolean serve(Consumer<MailboxItem> handler) {
-    for (var next = arrived.poll(); next != null; next = arrived.poll()) {
-      queue.add(next);
+  /// Moves the items that have no notice ahead of them to their queues. Only the consumer may call
+  /// this.
+  void admit() {
+    while (!isNoticeAdmitted && !arrived.isEmpty()) {
+      switch (arrived.remove()) {
+        case MailboxItem.Request(var enqueue) -> enqueue.run();
+        case MailboxItem.Scheduled item -> {
+          queue.add(item);
+          isNoticeAdmitted = item instanceof MailboxItem.Notice;
+        }
+      }
     }
+  }
+
+  /// Passes the next [admitted][#admit] item to the handler. Returns false if there is none.
+  boolean serve(Consumer<MailboxItem.Scheduled> handler) {
     return queue.serve(
         item -> {
-          if (item instanceof MailboxItem.Arrival arrival) {
-            release(arrival);
+          switch (item) {
+            case MailboxItem.Arrival arrival -> release(arrival);
+            case MailboxItem.Notice _ -> isNoticeAdmitted = false;
+            case MailboxItem.Barrier _ -> {}
           }
           handler.accept(item);
         });

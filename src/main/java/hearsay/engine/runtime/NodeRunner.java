@@ -36,6 +36,8 @@ import org.slf4j.LoggerFactory;
 /// A running node: a [NodeCore] connected to a transport, a clock and an optional log. A runner is
 /// thread-safe, never waits indefinitely and has no thread of its own (see [SerialLoop]).
 ///
+/// No message, update or quorum call overtakes an event that was [offered][#offer] before it.
+///
 /// A custom rule may block, so its node runs on virtual threads and never on a caller's thread.
 public final class NodeRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRunner.class);
@@ -59,6 +61,11 @@ public final class NodeRunner implements AutoCloseable {
   private final QuorumRequests quorums;
   private final WakeTimer timer;
   private final PeerQueries peers = new PeerQueries();
+
+  /// Completes when the events that were offered before [#start()] have been handled.
+  private final CompletableFuture<Boolean> configured = new CompletableFuture<>();
+
+  private volatile boolean isStarted;
   private volatile boolean isWakeDue;
   private volatile boolean isLogDue;
   private volatile int replicaCount;
@@ -66,13 +73,20 @@ public final class NodeRunner implements AutoCloseable {
   /// The result of the pending commit, held until the node's event loop handles it.
   private volatile @Nullable Event logAnswer;
 
-  private NodeRunner(
+  /// Creates a node that only queues its inputs until [#start()], so that it can first be given its
+  /// peers, replicas and delivery mode. It takes ownership of the log and the listening transport.
+  ///
+  /// @param log a log that already contains the recovered state, or null
+  public NodeRunner(
       NodeSettings settings,
       Transport transport,
       Clock clock,
       NodeObserver observer,
       long seed,
       @Nullable Log log) {
+    require(
+        settings.address().equals(transport.address()),
+        "the node's address must match its transport");
     this.settings = settings;
     this.transport = transport;
     this.observer = observer;
@@ -103,14 +117,12 @@ public final class NodeRunner implements AutoCloseable {
             new LogOwner(),
             Thread::startVirtualThread);
     this.executor = new EffectExecutor(core, transport, clock, observer, this.log);
-    this.operations = new OperationQueue(settings.rule(), executor);
-    this.quorums = new QuorumRequests(new QuorumHost(executor, operations, clock, loop));
+    this.operations = new OperationQueue(settings.rule(), executor, mailbox);
+    this.quorums = new QuorumRequests(new QuorumHost(executor, operations, clock, this::put));
     this.timer = new WakeTimer(clock, this::wake);
   }
 
-  /// Starts a node. The node takes ownership of the log and of the already listening transport.
-  ///
-  /// @param log a log that already contains the recovered state, or null
+  /// Creates and starts a node that needs to know only its peers.
   public static NodeRunner start(
       NodeSettings settings,
       List<PeerAddress> peers,
@@ -119,13 +131,18 @@ public final class NodeRunner implements AutoCloseable {
       NodeObserver observer,
       long seed,
       @Nullable Log log) {
-    require(
-        settings.address().equals(transport.address()),
-        "the node's address must match its transport");
     var runner = new NodeRunner(settings, transport, clock, observer, seed, log);
-    transport.start(new MailboxReceiver(runner.mailbox, runner.loop, observer));
     runner.offer(new Event.PeersLearned(peers));
+    runner.start();
     return runner;
+  }
+
+  /// Starts the node. It handles the events offered so far before any timer, message or request.
+  public void start() {
+    mailbox.offer(new MailboxItem.Barrier(configured));
+    transport.start(new MailboxReceiver(mailbox, loop, observer));
+    isStarted = true;
+    loop.run();
   }
 
   public NodeSettings settings() {
@@ -186,12 +203,13 @@ public final class NodeRunner implements AutoCloseable {
   /// Changes the replicas for all requests that are submitted after this call.
   public void setReplicas(Event.ReplicasChanged change) {
     replicaCount = change.replicas().size();
-    quorums.setReplicas(change);
+    offer(change);
   }
 
   /// Takes over the open calls of an earlier node. Call it after [#setReplicas] and before [#call].
   public void inherit(List<PastInput> history, List<QuorumRequests.Inherited> calls) {
-    quorums.inherit(history, calls);
+    quorums.inherit(calls);
+    offer(new Event.RequestsInherited(history));
   }
 
   /// Returns N, or 0 if the node has no list of replicas.
@@ -346,7 +364,7 @@ public final class NodeRunner implements AutoCloseable {
     try {
       peers.answer(executor::peers);
       var reason = stopReason.get();
-      return reason == null ? handleOne() : discardOne(reason);
+      return reason == null ? isStarted && handleOne() : discardOne(reason);
     } catch (RuntimeException | Error broken) {
       fail(broken);
       return true;
@@ -354,6 +372,10 @@ public final class NodeRunner implements AutoCloseable {
   }
 
   private boolean handleOne() {
+    while (!configured.isDone()) {
+      mailbox.admit();
+      mailbox.serve(this::handle);
+    }
     if (isWakeDue) {
       isWakeDue = false;
       timer.cancel();
@@ -374,6 +396,7 @@ public final class NodeRunner implements AutoCloseable {
       executor.logRemoteUpdates();
       return true;
     }
+    mailbox.admit();
     var hasServed = quorums.serve();
     var hasBegun = operations.begin();
     if (mailbox.serve(this::handle)) {
@@ -387,7 +410,7 @@ public final class NodeRunner implements AutoCloseable {
     return hasBegun;
   }
 
-  private void handle(MailboxItem item) {
+  private void handle(MailboxItem.Scheduled item) {
     switch (item) {
       case MailboxItem.Arrival(var id, var frame, _) ->
           executor.step(new Event.FrameReceived(frame.sender(), frame.message()), id);
@@ -399,12 +422,13 @@ public final class NodeRunner implements AutoCloseable {
   private boolean discardOne(Detail reason) {
     timer.cancel();
     log.cancelTimer();
+    mailbox.admit();
     operations.discard(reason);
     quorums.discard(reason);
-    return mailbox.serve(this::discard);
+    return mailbox.serve(this::discard) || mailbox.hasItems();
   }
 
-  private void discard(MailboxItem item) {
+  private void discard(MailboxItem.Scheduled item) {
     switch (item) {
       case MailboxItem.Arrival(var id, var frame, _) ->
           observer.frameDropped(id, frame.sender(), LossReason.NODE_DOWN);

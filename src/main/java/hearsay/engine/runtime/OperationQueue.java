@@ -6,18 +6,18 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeObservation;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The queue of local operations, kept separate from the `Mailbox` so that messages and timers are
-/// handled while operations wait for the disk. Confined to the node's event loop, except for
-/// [#put], [#isIdle] and [#finish].
+/// The queue of local operations. They wait here once they have passed through the [Mailbox], so
+/// that messages and timers are handled while operations wait for the disk. Confined to the node's
+/// event loop, except for [#put], [#isIdle] and [#finish].
 ///
 /// Queued PN-counter operations form a batch that shares one event, log record and fsync (group
 /// commit; DeWitt et al. 1984, section 5.2). An operation that would overflow the counter is left
@@ -40,28 +40,46 @@ final class OperationQueue {
 
   private final Rule rule;
   private final EffectExecutor executor;
+  private final Mailbox mailbox;
 
-  private final Queue<QueuedOperation> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<QueuedOperation> waiting = new ArrayDeque<>(1);
+
+  /// The number of operations in [#waiting] or still in the mailbox.
   private final AtomicInteger waitingCount = new AtomicInteger();
 
   private volatile @Nullable OperationBatch activeBatch;
   private volatile boolean isClosing;
 
-  OperationQueue(Rule rule, EffectExecutor executor) {
+  OperationQueue(Rule rule, EffectExecutor executor, Mailbox mailbox) {
     this.rule = rule;
     this.executor = executor;
+    this.mailbox = mailbox;
   }
 
   /// Queues an operation, or refuses it if the queue is full. Returns whether the caller must run
   /// the node's event loop.
   boolean put(QueuedOperation operation) {
+    if (!reserve(operation)) {
+      return false;
+    }
+    mailbox.offer(new MailboxItem.Request(() -> waiting.add(operation)));
+    return activeBatch == null;
+  }
+
+  /// Like [#put], for the operation of a quorum call that has already passed through the mailbox.
+  void putAdmitted(QueuedOperation operation) {
+    if (reserve(operation)) {
+      waiting.add(operation);
+    }
+  }
+
+  private boolean reserve(QueuedOperation operation) {
     if (waitingCount.incrementAndGet() > MAX_WAITING) {
       waitingCount.decrementAndGet();
       operation.answer().complete(new Outcome.Refused(Outcome.Cause.QUEUE_FULL, QUEUE_FULL));
       return false;
     }
-    waiting.add(operation);
-    return activeBatch == null;
+    return true;
   }
 
   private @Nullable QueuedOperation take() {
@@ -73,7 +91,7 @@ final class OperationQueue {
   }
 
   boolean isIdle() {
-    return activeBatch == null && waiting.isEmpty();
+    return activeBatch == null && waitingCount.get() == 0;
   }
 
   /// Prevents new batches from starting and waits for the current batch to complete. Returns false

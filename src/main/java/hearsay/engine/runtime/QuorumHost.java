@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Connects [QuorumRequests] to a running node.
-record QuorumHost(EffectExecutor executor, OperationQueue operations, Clock clock, SerialLoop loop)
+record QuorumHost(
+    EffectExecutor executor, OperationQueue operations, Clock clock, Consumer<MailboxItem> mailbox)
     implements QuorumRequests.Host {
   @Override
   public long nowNanos() {
@@ -29,7 +30,7 @@ record QuorumHost(EffectExecutor executor, OperationQueue operations, Clock cloc
         local
             .exceptionally(failure -> new Outcome.Unknown(Detail.messageOf(failure)))
             .thenAccept(onOutcome);
-    operations.put(new QueuedOperation(write.increments(), write.decrements(), local));
+    operations.putAdmitted(new QueuedOperation(write.increments(), write.decrements(), local));
   }
 
   @Override
@@ -43,7 +44,7 @@ record QuorumHost(EffectExecutor executor, OperationQueue operations, Clock cloc
   }
 
   @Override
-  public void wake() {
-    loop.run();
+  public void post(Runnable enqueue) {
+    mailbox.accept(new MailboxItem.Request(enqueue));
   }
 }

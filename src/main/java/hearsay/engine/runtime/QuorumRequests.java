@@ -5,15 +5,14 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.Coordinator;
-import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.QuorumStatus;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -46,8 +45,9 @@ public final class QuorumRequests {
     /// Removes and returns the oldest status change of a request, or null if there is none.
     @Nullable QuorumStatus pollStatus();
 
-    /// Asks for a call of [QuorumRequests#serve]. Any thread may call this.
-    void wake();
+    /// Runs `enqueue` after the node's earlier local events, and then calls [QuorumRequests#serve].
+    /// Any thread may call this.
+    void post(Runnable enqueue);
   }
 
   /// A call that an earlier node had begun, under the ID that it has in that node's history.
@@ -67,16 +67,14 @@ public final class QuorumRequests {
 
   private sealed interface Task {}
 
-  private record Pass(Event event) implements Task {}
+  private record Cancel(long id) implements Task {}
 
   private record Begin(Request request, ClientCall call) implements Task {}
 
   private record Confirm(Request request, CounterState written) implements Task {}
 
-  private record Inherit(List<PastInput> history, List<Inherited> calls) implements Task {}
-
   private final Host host;
-  private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
+  private final Queue<Task> tasks = new ArrayDeque<>(0);
   private final Semaphore permits = new Semaphore(Coordinator.MAX_PENDING);
   private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
@@ -85,19 +83,14 @@ public final class QuorumRequests {
     this.host = host;
   }
 
-  void setReplicas(Event.ReplicasChanged change) {
-    pass(change);
-  }
-
-  void inherit(List<PastInput> history, List<Inherited> calls) {
+  /// Follows the open calls of an earlier node.
+  void inherit(List<Inherited> calls) {
     calls.forEach(call -> lastId.accumulateAndGet(call.id(), Math::max));
-    tasks.add(new Inherit(history, calls));
-    host.wake();
+    host.post(() -> calls.forEach(this::await));
   }
 
-  private void pass(Event event) {
-    tasks.add(new Pass(event));
-    host.wake();
+  private void put(Task task) {
+    host.post(() -> tasks.add(task));
   }
 
   /// Starts a call. Cancelling the future frees the call's place, but does not roll back a write.
@@ -115,12 +108,11 @@ public final class QuorumRequests {
         answer.whenComplete(
             (_, cancellation) -> {
               if (cancellation != null) {
-                pass(new Event.Cancel(id));
+                put(new Cancel(id));
               }
             });
     var request = new Request(id, level, host.nowNanos() + timeoutNanos, listener, answer);
-    tasks.add(new Begin(request, call));
-    host.wake();
+    put(new Begin(request, call));
     return answer;
   }
 
@@ -137,13 +129,9 @@ public final class QuorumRequests {
       return false;
     }
     switch (task) {
-      case Pass(var event) -> host.step(event);
+      case Cancel(long id) -> host.step(new Event.Cancel(id));
       case Begin(var request, var call) -> begin(request, call);
       case Confirm(var request, var written) -> askReplicas(request, written);
-      case Inherit(var history, var calls) -> {
-        calls.forEach(this::await);
-        host.step(new Event.RequestsInherited(history));
-      }
     }
     tasks.remove();
     return true;
@@ -158,7 +146,7 @@ public final class QuorumRequests {
     var refused = new QuorumOutcome.Failed(new Outcome.Refused(Outcome.Cause.STOP, reason));
     for (var task = tasks.poll(); task != null; task = tasks.poll()) {
       switch (task) {
-        case Pass _, Inherit _ -> {}
+        case Cancel _ -> {}
         case Begin(var request, _) -> complete(request, refused);
         case Confirm(var request, _) -> complete(request, unconfirmed);
       }

@@ -120,8 +120,7 @@ public final class StandaloneNode implements AutoCloseable {
     meter = log == null ? null : log.meter();
     var others = replicas.addresses().stream().filter(replica -> node.refusal(replica).isEmpty());
     var peers = Stream.concat(settings.peers().stream(), others).distinct().toList();
-    runner =
-        NodeRunner.start(node, List.of(), transport, CLOCK, reporter, random.nextLong(), meter);
+    runner = new NodeRunner(node, transport, CLOCK, reporter, random.nextLong(), meter);
     try {
       if (replicas.size() > 0) {
         runner.setReplicas(replicas.addresses());
@@ -129,6 +128,7 @@ public final class StandaloneNode implements AutoCloseable {
       }
       // Connecting to peers reveals their aliases, so the replicas must be set first.
       runner.offer(new Event.PeersLearned(peers));
+      runner.start();
       var discovered = new DiscoveredPeers(runner, output);
       discovered.reportUnusable(settings.peers());
       api = serve(settings, runner, metrics, meter, output);

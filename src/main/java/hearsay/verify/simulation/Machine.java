@@ -442,7 +442,8 @@ final class Machine {
     }
 
     @Override
-    public void wake() {
+    public void post(Runnable enqueue) {
+      enqueue.run();
       drain();
     }
   }

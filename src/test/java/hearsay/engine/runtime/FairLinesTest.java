@@ -128,7 +128,7 @@ class FairLinesTest {
                 item instanceof MailboxItem.Arrival a && a.id().connection() == 1 ? DEAR : CHEAP));
   }
 
-  private void handle(MailboxItem item, long nanos) {
+  private void handle(MailboxItem.Scheduled item, long nanos) {
     nowNanos += nanos;
     switch (item) {
       case MailboxItem.Arrival arrival -> served.add(arrival.id().connection());

@@ -136,6 +136,7 @@ class MailboxTest {
 
   private @Nullable MailboxItem next() {
     var next = new AtomicReference<@Nullable MailboxItem>();
+    mailbox.admit();
     assertThat(mailbox.serve(next::set)).isEqualTo(next.get() != null);
     return next.get();
   }

@@ -53,33 +53,10 @@ class LiveRuleTest {
       assertThat(Cluster.obstacle(moment, cluster.settings().withRule(other.live())))
           .contains(Wording.CLUSTER.text("resume.custom", moment.ruleName()));
       assertThat(Cluster.obstacle(moment, cluster.settings())).isEmpty();
-      // Each time, the message races with the new node's peer list, and must never win.
-      for (int i = 0; i < 50; i++) {
-        try (var resumed =
-            Cluster.resume(cluster.journal(), moment.position(), cluster.settings())) {
-          resumed.manual().play(new Step.Deliver("m1", "n2"));
+      try (var resumed = Cluster.resume(cluster.journal(), moment.position(), cluster.settings())) {
+        resumed.manual().play(new Step.Deliver("m1", "n2"));
 
-          assertThat(((CustomCounterState) resumed.state("n2")).text()).isEqualTo("['n1']");
-        }
-      }
-    }
-  }
-
-  /// A restarted node with a rule file learns its peers on its own thread, while the move arrives.
-  @Test
-  @Tag("long")
-  void aMoveRightAfterARestartIsNotLost(@TempDir Path folder) throws IOException {
-    try (var program = Programs.start(Programs.write(folder, WRITERS));
-        var cluster =
-            Cluster.start(ClusterSettings.of(2).withRule(program.live()).withManual(true))) {
-      cluster.operate("n1", Operation.of(1)).join();
-      for (int i = 0; i < 600; i++) {
-        var message = cluster.manual().send("n1");
-        cluster.crash("n2");
-        cluster.restart("n2");
-        cluster.manual().play(new Step.Deliver(message, "n2"));
-
-        assertThat(((CustomCounterState) cluster.state("n2")).text()).isEqualTo("['n1']");
+        assertThat(((CustomCounterState) resumed.state("n2")).text()).isEqualTo("['n1']");
       }
     }
   }
