@@ -135,7 +135,7 @@ class ArchitectureTest {
         Room.of("teach.classroom", "base.contract base.text engine.net.http engine.net.tls"),
         Room.of(
             "engine.net.transport",
-            "base.contract engine.protocol engine.fault base.text engine.net.tls"),
+            "base.contract base.concurrent engine.protocol engine.fault base.text engine.net.tls"),
         Room.of(
             "engine.net.discovery",
             "base.contract engine.protocol engine.net.http base.text engine.net.tls"),
@@ -145,13 +145,13 @@ class ArchitectureTest {
             "engine.runtime",
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text"
                 + " engine.net.tls engine.net.http engine.net.transport engine.net.discovery"
-                + " engine.wal engine.rule"),
+                + " engine.wal engine.rule base.concurrent"),
         Room.of("engine.server", "base engine"),
         Room.of(
             "verify.maelstrom",
             "base.contract engine.crdt engine.protocol engine.node base.text engine.net.http"
                 + " engine.net.transport engine.wal"),
-        Room.of("journal", EVENT + " base.file"),
+        Room.of("journal", EVENT + " base.file base.concurrent"),
         Room.of("journal.event", EVENT),
         Room.of("journal.snapshot", EVENT + " journal.event"),
         Room.of("journal.verdict", EVENT + " journal.event journal.snapshot"),

@@ -16,7 +16,7 @@ class JournalInterleavingTest {
     Lincheck.runConcurrentTest(
         INTERLEAVINGS,
         () -> {
-          var journal = new Journal(() -> 0, Runnable::run);
+          var journal = new Journal(() -> 0);
 
           Together.run(
               () -> journal.append(new JournalEvent.Paused()),
@@ -33,7 +33,7 @@ class JournalInterleavingTest {
     Lincheck.runConcurrentTest(
         INTERLEAVINGS,
         () -> {
-          var journal = new Journal(() -> 0, Runnable::run);
+          var journal = new Journal(() -> 0);
           var seen = new ArrayList<Object>();
 
           Together.run(

@@ -1,5 +1,6 @@
 package hearsay.cluster;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.link.LinkControl;
@@ -20,7 +21,6 @@ import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.PeerAddress;
@@ -45,7 +45,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /// A cluster of real TCP nodes in this process, named n1, n2 and so on. Cluster commands follow the
 /// contract of [Engine] and run one at a time. A command may block on disks or sockets, so the UI
@@ -54,14 +53,14 @@ public final class Cluster implements Engine {
   /// Above this many nodes, only a sample of the discovery heartbeats is journalled.
   private static final int LARGE_CLUSTER_NODES = 100;
 
-  /// Compacts the journal in the background, so that the thread that appends events is not delayed.
-  private static final Executor JOURNAL_COMPACTOR =
-      CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+  /// How long after it fills up the journal is compacted, in real time.
+  private static final long COMPACTION_DELAY_NANOS = 50_000_000;
 
   /// How long ago the past of a resumed run seems, in real time: as long as a card shows an event.
   private static final long PAST_AGE_MILLIS = 4_000;
 
   private final ClusterSettings settings;
+  private final Scheduler scheduler;
   private final ClusterClock clock;
   private final Journal journal;
   private final FrameMatcher matcher;
@@ -82,17 +81,20 @@ public final class Cluster implements Engine {
   private final ManualDelivery manual;
   private final Housekeeping housekeeping;
 
-  /// Creates a cluster without nodes. `journals` makes its journal, given the cluster clock.
-  private Cluster(
-      ClusterSettings settings, LongSupplier realNanos, Function<LongSupplier, Journal> journals)
+  /// Creates a cluster without nodes. `journals` makes its journal.
+  private Cluster(ClusterSettings settings, Function<Journal.Context, Journal> journals)
       throws IOException {
     var empty = emptyState(settings);
     this.settings = settings;
-    this.clock = new ClusterClock(new Pace(settings.hopNanos()), TcpTransport::afterBacklog);
-    this.journal = journals.apply(clock::nowNanos);
-    this.matcher = new FrameMatcher(journal);
+    this.scheduler = settings.host().scheduler();
+    this.clock =
+        new ClusterClock(new Pace(settings.hopNanos()), scheduler, settings.host()::afterBacklog);
+    this.journal =
+        journals.apply(
+            new Journal.Context(clock::nowNanos, scheduler::wallMillis, compactor(scheduler)));
+    this.matcher = new FrameMatcher(journal, scheduler::nanoTime);
     this.members = new Members(settings, empty, clock, journal, matcher);
-    var waits = new NodeWaits(settings.rule(), clock, members, realNanos);
+    var waits = new NodeWaits(settings.rule(), clock, members);
     this.links = new LinkControl(members, journal);
     this.commands = new CommandLock(clock::recheckStopCondition);
     this.steps = new LinkEditor(commands, links);
@@ -117,7 +119,13 @@ public final class Cluster implements Engine {
     this.retirement = new Retirement(clock, members, waits, links, discovery);
     var toggle = new DeliverySwitch(members, waits, links, matcher, journal);
     this.manual = new ManualDelivery(this, commands, waits, toggle, links, operations, clocks);
-    this.housekeeping = new Housekeeping(this::runMaintenance);
+    this.housekeeping = new Housekeeping(scheduler, this::runMaintenance);
+  }
+
+  /// Compacts the journal in the background, so that the thread that appends events is not delayed.
+  private static Executor compactor(Scheduler scheduler) {
+    return task ->
+        scheduler.at(scheduler.nanoTime() + COMPACTION_DELAY_NANOS, () -> scheduler.spawn(task));
   }
 
   /// Asks the rule once, so that no later command waits for a custom rule or fails with it.
@@ -133,17 +141,10 @@ public final class Cluster implements Engine {
   ///
   /// @throws IOException if a port or write-ahead log cannot be opened, or a custom rule fails
   public static Cluster start(ClusterSettings settings) throws IOException {
-    return start(settings, System::nanoTime);
-  }
-
-  /// Starts a cluster whose commands measure their timeouts with `realNanos`.
-  static Cluster start(ClusterSettings settings, LongSupplier realNanos) throws IOException {
     var code = settings.custom();
     var cluster =
         new Cluster(
-            code == null ? settings : settings.withRule(code.forNewCluster()),
-            realNanos,
-            clock -> new Journal(clock, JOURNAL_COMPACTOR));
+            code == null ? settings : settings.withRule(code.forNewCluster()), Journal::new);
     return cluster.initialize(cluster::begin);
   }
 
@@ -176,8 +177,7 @@ public final class Cluster implements Engine {
     var cluster =
         new Cluster(
             ResumePoint.settings(moment, base, !past.isRecorded()),
-            System::nanoTime,
-            clock -> past.continuedAt(moment, PAST_AGE_MILLIS, clock, JOURNAL_COMPACTOR));
+            context -> past.continuedAt(moment, PAST_AGE_MILLIS, context));
     return cluster.initialize(() -> cluster.takeOver(moment.position()));
   }
 
@@ -232,8 +232,8 @@ public final class Cluster implements Engine {
       throw failed;
     }
     members.externalNodes().onNewLink(housekeeping::wake);
-    housekeeping.start();
-    Thread.ofVirtual().name("hearsay-discovery").start(() -> openDiscovery(isServerStopped));
+    housekeeping.wake();
+    scheduler.spawn(() -> openDiscovery(isServerStopped));
     return this;
   }
 
@@ -533,11 +533,11 @@ public final class Cluster implements Engine {
   }
 
   private void runMaintenance() {
-    matcher.settleAbandoned(System.nanoTime());
+    matcher.settleAbandoned(scheduler.nanoTime());
     commands.runIfOpen(
         () -> {
           membership.cleanUpFailed();
-          links.refreshExternal(System.nanoTime());
+          links.refreshExternal(System.nanoTime()); // external nodes always run in real time
         });
   }
 

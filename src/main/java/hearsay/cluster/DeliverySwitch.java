@@ -33,7 +33,8 @@ record DeliverySwitch(
 
   /// Delivers the messages that have crossed their sockets, and returns whether none remains.
   private boolean deliverAll(Deadline deadline) {
-    matcher.settleAbandoned(System.nanoTime()); // housekeeping is waiting for the lock
+    matcher.settleAbandoned(
+        waits.clock().scheduler().nanoTime()); // housekeeping is waiting for the lock
     members.all().forEach(DeliverySwitch::deliverDelayed);
     // Twice, because a message that arrives during the first check may be answered after it.
     return IntStream.range(0, 2).allMatch(_ -> isQuiet(deadline));

@@ -1,6 +1,6 @@
 package hearsay.cluster;
 
-import java.util.concurrent.locks.LockSupport;
+import hearsay.base.concurrent.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,48 +11,29 @@ final class Housekeeping {
 
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
-  private final Thread thread;
-  private volatile boolean isWoken;
-  private volatile boolean isClosed;
+  private final Scheduler.Worker worker;
 
-  Housekeeping(Runnable task) {
-    // A platform thread, because waking a sleeping virtual thread involves two other threads.
-    this.thread =
-        Thread.ofPlatform().daemon().name("hearsay-housekeeping").unstarted(() -> runLoop(task));
+  Housekeeping(Scheduler scheduler, Runnable task) {
+    worker = scheduler.worker("hearsay-housekeeping", () -> perform(task));
   }
 
-  void start() {
-    thread.start();
-  }
-
-  /// Requests a run of the maintenance task without blocking. May be called from any thread.
+  /// Requests a run without blocking. The first call also starts the periodic runs. Thread-safe.
   void wake() {
-    isWoken = true;
-    LockSupport.unpark(thread);
+    worker.wake();
   }
 
   /// Stops the thread without interrupting a running task.
   void close() {
-    isClosed = true;
-    LockSupport.unpark(thread);
+    worker.stop();
   }
 
   /// Runs the task and logs any exception, so that a failure does not prevent later runs.
-  private static void perform(Runnable task) {
+  private static long perform(Runnable task) {
     try {
       task.run();
     } catch (RuntimeException e) {
       LOG.error("housekeeping failed; continuing", e);
     }
-  }
-
-  private void runLoop(Runnable task) {
-    while (!isClosed) {
-      if (!isWoken) {
-        LockSupport.parkNanos(PERIOD_NANOS);
-      }
-      isWoken = false;
-      perform(task);
-    }
+    return PERIOD_NANOS;
   }
 }

@@ -246,7 +246,7 @@ public final class ManualDelivery {
     var answer =
         operations.operateAt(node, move.operation(), Objects.requireNonNull(move.timeMillis()));
     var deadline = waits.forMove();
-    if (!deadline.await(answer::isDone)) {
+    if (!deadline.await(answer)) {
       throw deadline.missed("timeout.move", List.of(node));
     }
     var outcome = answer.join();
@@ -329,13 +329,11 @@ public final class ManualDelivery {
         || !deadline.await(() -> !isOn() || !runner.isRunning() || runner.isSettled())) {
       throw deadline.missed("timeout.move", List.of(member.name()));
     }
-    try {
-      var receivers = messages.awaitArrivals(deadline.remainingNanos());
+    if (!deadline.await(messages.arrivals()) && !Thread.currentThread().isInterrupted()) {
+      var receivers = messages.giveUpArrivals();
       if (!receivers.isEmpty()) {
         throw deadline.missed("timeout.message", receivers);
       }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -6,14 +6,11 @@ import hearsay.cluster.member.Members;
 import hearsay.engine.crdt.Rule;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /// The waits of commands for a cluster's nodes, and their limits. A wait ends as soon as the nodes
 /// are done, which normally takes microseconds. Thread-safe.
-///
-/// @param realNanos monotonic real time, because the cluster clock may be paused
-record NodeWaits(Rule rule, ClusterClock clock, Members members, LongSupplier realNanos) {
+record NodeWaits(Rule rule, ClusterClock clock, Members members) {
   /// The longest wait for nodes and sockets. It exceeds the time limit of a custom rule.
   static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -23,12 +20,12 @@ record NodeWaits(Rule rule, ClusterClock clock, Members members, LongSupplier re
 
   /// Starts a wait for one node's answer to a move.
   Deadline forMove() {
-    return new Deadline(LIMIT, realNanos);
+    return new Deadline(LIMIT, clock.scheduler());
   }
 
   /// Starts a wait during which the clock is stopped or the `CommandLock` is held.
   Deadline forCluster() {
-    return new Deadline(rule.isCustom() ? CUSTOM_RULE_LIMIT : LIMIT, realNanos);
+    return new Deadline(rule.isCustom() ? CUSTOM_RULE_LIMIT : LIMIT, clock.scheduler());
   }
 
   /// Waits until the nodes have handled all messages that arrived before the clock stopped. Returns

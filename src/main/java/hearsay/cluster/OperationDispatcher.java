@@ -13,7 +13,6 @@ import hearsay.journal.event.JournalEvent;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -78,8 +77,8 @@ final class OperationDispatcher {
       clock.unfreeze();
       throw e;
     }
-    return CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
-        .completeOnTimeout(null, deadline.remainingNanos(), TimeUnit.NANOSECONDS)
+    return deadline
+        .bound(CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new)))
         .whenComplete((_, _) -> clock.unfreeze())
         .thenApply(_ -> answers(outcomes, deadline));
   }

@@ -39,7 +39,7 @@ record QuorumClient(Members members, ClusterClock clock, RequestJournaler reques
     // As with `operate`, the caller's callbacks may block, so they must not run on the node's loop.
     return call.local().isDone()
         ? call.local()
-        : call.local().whenCompleteAsync((_, _) -> {}, Thread::startVirtualThread);
+        : call.local().whenCompleteAsync((_, _) -> {}, clock.scheduler()::spawn);
   }
 
   CompletableFuture<ClientRequest> read(Member member) {

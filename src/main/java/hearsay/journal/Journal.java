@@ -2,6 +2,7 @@ package hearsay.journal;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -38,11 +39,18 @@ public final class Journal {
   /// Above this fill ratio, appending threads compact the journal themselves to bound memory.
   private static final double MAX_FILL = 1.25;
 
-  private final LongSupplier clusterNanos;
+  /// The clocks and the background thread of a journal that can grow. All must be thread-safe.
+  ///
+  /// @param wallMillis monotonic time since the epoch
+  public record Context(LongSupplier clusterNanos, LongSupplier wallMillis, Executor compactor) {
+    Context(LongSupplier clusterNanos, Executor compactor) {
+      this(clusterNanos, Scheduler.SYSTEM::wallMillis, compactor);
+    }
+  }
+
+  private final Context context;
 
   private final boolean isRecorded;
-
-  private final Executor compactor;
 
   /// Guards [#store], [#lastNanos] and [#isCompactionPending]. This lock is a monitor because
   /// monitors spin before parking a thread, and parking takes much longer than an append.
@@ -72,20 +80,19 @@ public final class Journal {
   /// @param capacity the number of entries to retain, provided that they fit in [#MAX_BYTES]. It is
   ///   rounded up to a multiple of 1,024, and to at least 2,048.
   public Journal(LongSupplier clusterNanos, int capacity) {
-    this(clusterNanos, capacity, MAX_BYTES, Runnable::run);
+    this(new Context(clusterNanos, Runnable::run), capacity, MAX_BYTES);
   }
 
-  /// Creates a journal that is compacted on the given executor. Appending threads compact the
-  /// journal themselves only when the journal is 25% over capacity.
-  public Journal(LongSupplier clusterNanos, Executor compactor) {
-    this(clusterNanos, DEFAULT_CAPACITY, MAX_BYTES, compactor);
+  /// Creates a journal that is compacted in the background. Appending threads compact the journal
+  /// themselves only when the journal is 25% over capacity.
+  public Journal(Context context) {
+    this(context, DEFAULT_CAPACITY, MAX_BYTES);
   }
 
-  Journal(LongSupplier clusterNanos, int capacity, long maxBytes, Executor compactor) {
+  Journal(Context context, int capacity, long maxBytes) {
     require(capacity >= 1, "the capacity must be positive");
     require(maxBytes >= 1, "the memory limit must be positive");
-    this.clusterNanos = clusterNanos;
-    this.compactor = compactor;
+    this.context = context;
     this.isRecorded = false;
     this.store = new EntryStore(0, capacity, maxBytes);
     this.history = new SnapshotHistory(ClusterSnapshot.EMPTY);
@@ -98,8 +105,7 @@ public final class Journal {
   private Journal(ClusterSnapshot base, List<JournalEntry> entries, long originMillis) {
     this.originMillis =
         entries.isEmpty() ? 0 : Math.min(originMillis, entries.getFirst().wallMillis());
-    this.clusterNanos = base::atNanos;
-    this.compactor = Runnable::run;
+    this.context = new Context(base::atNanos, Runnable::run);
     this.isRecorded = true;
     this.store = new EntryStore(base.position(), MAX_RECORDED, Long.MAX_VALUE);
     this.history = new SnapshotHistory(base);
@@ -107,16 +113,14 @@ public final class Journal {
   }
 
   /// Copies `past` up to `last`. The caller holds its [#foldLock], so nothing is evicted meanwhile.
-  private Journal(
-      Journal past, ClusterSnapshot last, long ageMillis, LongSupplier clock, Executor compactor) {
-    this.clusterNanos = clock;
-    this.compactor = compactor;
+  private Journal(Journal past, ClusterSnapshot last, long ageMillis, Context context) {
+    this.context = context;
     this.isRecorded = false;
     this.store = new EntryStore(past.begin(), DEFAULT_CAPACITY, MAX_BYTES);
     this.history = past.history.until(last);
     var entries = past.read(past.begin(), (int) (last.position() - past.begin()));
     long lastMillis = entries.isEmpty() ? past.originMillis : entries.getLast().wallMillis();
-    long shiftMillis = WallClock.millis() - ageMillis - lastMillis;
+    long shiftMillis = context.wallMillis().getAsLong() - ageMillis - lastMillis;
     for (var it : entries) {
       store.append(
           new JournalEntry(it.position(), it.atNanos(), it.wallMillis() + shiftMillis, it.event()));
@@ -132,12 +136,11 @@ public final class Journal {
   /// been evicted, the result ends at the base snapshot instead.
   ///
   /// @param ageMillis how long ago the last entry seems; all wall times are shifted alike
-  public Journal continuedAt(
-      ClusterSnapshot moment, long ageMillis, LongSupplier clusterNanos, Executor compactor) {
+  public Journal continuedAt(ClusterSnapshot moment, long ageMillis, Context next) {
     foldLock.lock();
     try {
       var last = moment.position() < begin() ? history.base() : moment;
-      return new Journal(this, last, ageMillis, clusterNanos, compactor);
+      return new Journal(this, last, ageMillis, next);
     } finally {
       foldLock.unlock();
     }
@@ -202,7 +205,7 @@ public final class Journal {
 
   /// Returns what a correct node clock shows now in a journal that can grow.
   public long clockMillis() {
-    long elapsedMillis = WallClock.millis() - originMillis;
+    long elapsedMillis = context.wallMillis().getAsLong() - originMillis;
     return correctTime.epochMillis() + elapsedMillis + jumpedBefore(Long.MAX_VALUE);
   }
 
@@ -257,7 +260,7 @@ public final class Journal {
       return end();
     }
     // Read outside the lock, because the clock has its own lock.
-    long now = clusterNanos.getAsLong();
+    long now = context.clusterNanos().getAsLong();
     double fill;
     long position;
     boolean shouldCompact;
@@ -265,7 +268,7 @@ public final class Journal {
       // Threads may acquire the lock in a different order than they read the clock.
       lastNanos = Math.max(lastNanos, now);
       position = store.end();
-      long wallMillis = WallClock.millis();
+      long wallMillis = context.wallMillis().getAsLong();
       if (position == 0) {
         originMillis = wallMillis;
       }
@@ -275,7 +278,7 @@ public final class Journal {
       isCompactionPending |= shouldCompact;
     }
     if (shouldCompact) {
-      compactor.execute(this::compact);
+      context.compactor().execute(this::compact);
     } else if (fill > MAX_FILL) {
       evictSegmentAbove(MAX_FILL);
     }
@@ -285,7 +288,7 @@ public final class Journal {
   /// Appends events so that a reader sees either all or none of them. The journal must not be
   /// empty. Any compaction is left to the next [#append].
   public void appendTogether(List<JournalEvent> events) {
-    appendTogether(events, WallClock::millis);
+    appendTogether(events, context.wallMillis());
   }
 
   /// Like [#appendTogether(List)], but the events get the wall time of the last entry, so that no
@@ -301,7 +304,7 @@ public final class Journal {
 
   private void appendTogether(List<JournalEvent> events, LongSupplier wallClock) {
     require(!isRecorded, "a recording is read-only");
-    long now = clusterNanos.getAsLong();
+    long now = context.clusterNanos().getAsLong();
     synchronized (appendLock) {
       lastNanos = Math.max(lastNanos, now);
       long wallMillis = wallClock.getAsLong();

@@ -149,7 +149,7 @@ class ClusterTimeoutTest {
   @Test
   void moveReportsAMessageThatDoesNotCrossItsSocket() throws IOException {
     var time = new ExpiringTime();
-    try (var cluster = Cluster.start(Clusters.settings(2).withManual(true), time)) {
+    try (var cluster = time.start(Clusters.settings(2).withManual(true))) {
       cluster.time().pause();
       cluster.manual().send("n1"); // opens the connection
       awaitIdle(cluster);

@@ -174,6 +174,7 @@ class CustomClusterTest {
     eventually().until(() -> isStuck.tryAcquire(2));
     time.expireWaits();
     assertThatThrownBy(cluster.time()::pause).isInstanceOf(ClusterTimeout.class);
+    time.resume();
     cluster.time().resume();
     cluster.operate("n3", Operation.of(1)).join();
     cluster.crash("n1");
@@ -261,7 +262,7 @@ class CustomClusterTest {
   }
 
   private Cluster start(CustomRule rule, int nodes) throws IOException {
-    clusters.add(Cluster.start(ClusterSettings.of(nodes).withRule(rule), time));
+    clusters.add(time.start(ClusterSettings.of(nodes).withRule(rule)));
     return clusters.getLast();
   }
 

@@ -1,25 +1,68 @@
 package hearsay.cluster;
 
+import hearsay.base.concurrent.Scheduler;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.SystemHost;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Real time for a cluster's waits, which a test can make time out without waiting.
-final class ExpiringTime implements LongSupplier {
-  private final AtomicLong skippedNanos = new AtomicLong();
-  private volatile long jumpNanos;
+/// Real threads and real time, with waits that a test can make time out without waiting.
+final class ExpiringTime implements Scheduler {
+  private volatile boolean isExpired;
 
-  /// Makes each later reading jump beyond every limit, so that a wait that has to block fails.
+  Cluster start(ClusterSettings settings) throws IOException {
+    return Cluster.start(settings.withHost(new SystemHost(this)));
+  }
+
+  /// Makes each later wait fail if it has to block, and each later timer fire at once.
   void expireWaits() {
-    jumpNanos = NodeWaits.LIMIT.plus(Duration.ofSeconds(1)).toNanos();
+    isExpired = true;
   }
 
   void resume() {
-    jumpNanos = 0;
+    isExpired = false;
   }
 
   @Override
-  public long getAsLong() {
-    return System.nanoTime() + skippedNanos.addAndGet(jumpNanos);
+  public boolean await(BooleanSupplier condition, Duration limit) {
+    return SYSTEM.await(condition, isExpired ? Duration.ZERO : limit);
+  }
+
+  @Override
+  public boolean await(Future<?> future, Duration limit) {
+    return SYSTEM.await(future, isExpired ? Duration.ZERO : limit);
+  }
+
+  @Override
+  public Timer at(long nanoTime, Runnable task) {
+    return SYSTEM.at(isExpired ? nanoTime() : nanoTime, task);
+  }
+
+  @Override
+  public long nanoTime() {
+    return SYSTEM.nanoTime();
+  }
+
+  @Override
+  public long wallNanosAt(long nanoTime) {
+    return SYSTEM.wallNanosAt(nanoTime);
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    SYSTEM.execute(task);
+  }
+
+  @Override
+  public void spawn(Runnable task) {
+    SYSTEM.spawn(task);
+  }
+
+  @Override
+  public Worker worker(String name, LongSupplier turn) {
+    return SYSTEM.worker(name, turn);
   }
 }

@@ -2,26 +2,26 @@ package hearsay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
 class HousekeepingTest {
   @Test
-  void aChoreThatFailsIsDoneAgain() throws InterruptedException {
+  void aChoreThatFailsIsDoneAgain() {
+    var scheduler = new MemoryHost().scheduler();
     var done = new CountDownLatch(2);
     var housekeeping =
         new Housekeeping(
+            scheduler,
             () -> {
               done.countDown();
               throw new IllegalStateException("thrown by this test");
             });
 
-    housekeeping.start();
+    housekeeping.wake();
 
-    assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(scheduler.await(() -> done.getCount() == 0, Duration.ofMinutes(1))).isTrue();
     housekeeping.close();
   }
 }

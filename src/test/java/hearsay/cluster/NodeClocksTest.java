@@ -4,11 +4,11 @@ import static hearsay.engine.crdt.Item.EGGS;
 import static hearsay.engine.crdt.Item.MILK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Operation.Add;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
-import hearsay.journal.WallClock;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
 import java.util.List;
@@ -70,7 +70,7 @@ class NodeClocksTest {
   }
 
   private static long elapsedMillis(Journal journal) {
-    return WallClock.millis() - journal.originMillis();
+    return Scheduler.SYSTEM.wallMillis() - journal.originMillis();
   }
 
   private static List<Long> times(Cluster cluster) {

@@ -58,7 +58,7 @@ final class ScriptedCluster {
   private final Agenda agenda = new Agenda();
   private final Journal journal = new Journal(this::nowNanos);
   private final NodeAddresses addresses = new NodeAddresses();
-  private final FrameMatcher matcher = new FrameMatcher(journal);
+  private final FrameMatcher matcher = new FrameMatcher(journal, System::nanoTime);
   private final ExternalNodes foreign;
   private long nowNanos;
   private int births;

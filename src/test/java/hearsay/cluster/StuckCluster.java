@@ -29,7 +29,7 @@ public final class StuckCluster implements AutoCloseable {
             },
             Math::max,
             BigInteger::valueOf);
-    cluster = Cluster.start(Clusters.settings(nodes).withRule(rule), time);
+    cluster = time.start(Clusters.settings(nodes).withRule(rule));
   }
 
   private void block() {
@@ -64,6 +64,7 @@ public final class StuckCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    time.resume();
     cluster.close();
   }
 }

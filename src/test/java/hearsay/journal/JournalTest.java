@@ -147,7 +147,7 @@ class JournalTest {
     }
     var state = states.stream().reduce(PnCounter.empty(), PnCounter::merge);
     long bytes = EntryWeight.BASE_BYTES + state.bytes();
-    var journal = new Journal(clock(), 100_000, 10_000 * bytes, Runnable::run);
+    var journal = new Journal(new Journal.Context(clock(), Runnable::run), 100_000, 10_000 * bytes);
 
     for (int i = 0; i < 20_000; i++) {
       journal.append(new JournalEvent.OperationsApplied("n1", 1, 0, PnCounter.empty(), state));
@@ -160,7 +160,7 @@ class JournalTest {
   @Test
   void whoAppendsLeavesItToTheHousekeeperToMakeRoomUntilThereIsFarTooMuch() {
     var chores = new ArrayDeque<Runnable>();
-    var journal = new Journal(clock(), chores::add);
+    var journal = new Journal(new Journal.Context(clock(), chores::add));
 
     append(journal, Journal.DEFAULT_CAPACITY + 10_000);
     var beginBefore = journal.begin();

@@ -1,5 +1,6 @@
 package hearsay.engine.runtime;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
@@ -44,7 +45,7 @@ class GroupCommitInterleavingTest {
     final OperationQueue operations;
     private final Queue<Runnable> writes = new ConcurrentLinkedQueue<>();
     private final Queue<Event> answers = new ConcurrentLinkedQueue<>();
-    private final SerialLoop loop = new SerialLoop(this::handleOne, () -> false);
+    private final SerialLoop loop = new SerialLoop(Scheduler.SYSTEM, this::handleOne, () -> false);
     private final Mailbox mailbox = new Mailbox(() -> 0);
     private volatile int onDisk;
 

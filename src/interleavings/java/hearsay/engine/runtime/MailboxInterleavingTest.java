@@ -1,5 +1,6 @@
 package hearsay.engine.runtime;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.engine.node.Event;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ class MailboxInterleavingTest {
           var handled = new ArrayList<MailboxItem>();
           var loop =
               new SerialLoop(
+                  Scheduler.SYSTEM,
                   () -> {
                     mailbox.admit();
                     return mailbox.serve(handled::add);

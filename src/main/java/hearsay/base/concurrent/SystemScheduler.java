@@ -1,10 +1,16 @@
 package hearsay.base.concurrent;
 
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /// Real threads and real time.
 final class SystemScheduler implements Scheduler {
@@ -13,6 +19,8 @@ final class SystemScheduler implements Scheduler {
 
   private static final long MAX_POLL_NANOS = 10_000_000;
 
+  private final long epochNanos = System.currentTimeMillis() * 1_000_000 - System.nanoTime();
+  private final TimerThread timers = new TimerThread();
   private final Executor threads =
       Executors.newCachedThreadPool(
           Thread.ofPlatform().daemon().name("hearsay-commands").factory());
@@ -23,8 +31,40 @@ final class SystemScheduler implements Scheduler {
   }
 
   @Override
+  public long wallNanosAt(long nanoTime) {
+    return epochNanos + nanoTime;
+  }
+
+  @Override
   public void execute(Runnable task) {
     threads.execute(task);
+  }
+
+  @Override
+  public void spawn(Runnable task) {
+    Thread.startVirtualThread(task);
+  }
+
+  @Override
+  public Timer at(long nanoTime, Runnable task) {
+    return timers.at(nanoTime, task);
+  }
+
+  @Override
+  public Worker worker(String name, LongSupplier turn) {
+    return new WorkerThread(name, turn);
+  }
+
+  @Override
+  public boolean await(Future<?> future, Duration limit) {
+    try {
+      future.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | CancellationException | TimeoutException e) {
+      // The future's state tells the caller what happened.
+    }
+    return future.isDone();
   }
 
   @Override

@@ -1,8 +1,9 @@
 package hearsay.cluster.clock;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.engine.net.transport.Clock;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -17,22 +18,23 @@ import org.slf4j.LoggerFactory;
 public final class ClusterClock implements Clock, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterClock.class);
 
-  private final AwakeTime awakeTime = new AwakeTime(System::nanoTime);
+  private final Scheduler scheduler;
+  private final AwakeTime awakeTime;
   private final BackpressureClock realTime;
   private final Consumer<Runnable> afterBacklog;
   private final ClusterTimeMapping time;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private final Condition taskDone = lock.newCondition();
   private final TaskQueue tasks = new TaskQueue();
-  private final Thread thread;
+  private final Scheduler.Worker worker;
   private volatile Pace pace;
   private volatile boolean isPaused;
   private volatile boolean isHolding;
   private int freezes;
-  private boolean isTaskRunning;
   private boolean isClosed;
   private volatile @Nullable Run run;
+
+  /// The clock thread while it runs a task, and otherwise null.
+  private volatile @Nullable Thread taskThread;
 
   /// A backpressure check that waits until the overdue tasks have run. Confined to the clock
   /// thread.
@@ -44,13 +46,21 @@ public final class ClusterClock implements Clock, AutoCloseable {
 
   /// Creates and starts a clock. The `afterBacklog` callback is given a task, which it must run
   /// after all pending input has been handled. The task may run on any thread.
-  public ClusterClock(Pace pace, Consumer<Runnable> afterBacklog) {
+  public ClusterClock(Pace pace, Scheduler scheduler, Consumer<Runnable> afterBacklog) {
+    this.scheduler = scheduler;
     this.pace = pace;
     this.afterBacklog = afterBacklog;
+    awakeTime = new AwakeTime(scheduler::nanoTime);
     realTime = new BackpressureClock(awakeTime::nowNanos, this::afterDueTasks);
     time = new ClusterTimeMapping(realTime::nowNanos);
     time.setRate(pace.rate());
-    thread = Thread.ofPlatform().daemon().name("hearsay-clock").start(this::runTasks);
+    worker = scheduler.worker("hearsay-clock", this::runNext);
+    worker.wake();
+  }
+
+  @Override
+  public Scheduler scheduler() {
+    return scheduler;
   }
 
   @Override
@@ -65,7 +75,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
     try {
       var task = tasks.add(atNanos, action);
       if (tasks.peek() == task) {
-        changed.signal();
+        worker.wake();
       }
       return () -> cancel(task);
     } finally {
@@ -177,7 +187,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
       change.run();
       isHolding = isPaused || freezes > 0 || run != null;
       time.setRate(isPaused || freezes > 0 ? 0 : pace.rate());
-      changed.signal();
+      worker.wake();
     } finally {
       lock.unlock();
     }
@@ -190,37 +200,33 @@ public final class ClusterClock implements Clock, AutoCloseable {
   /// Waits for the running task of a paused or frozen clock to finish. Returns false on timeout or
   /// interrupt. A task does not wait for itself.
   public boolean awaitTask(long limitNanos) {
-    if (Thread.currentThread() == thread) {
-      return true;
-    }
+    return Thread.currentThread() == taskThread
+        || scheduler.await(() -> taskThread == null, Duration.ofNanos(limitNanos));
+  }
+
+  /// Runs the next task if it is due. Returns the real time for which the clock thread may rest.
+  private long runNext() {
+    TaskQueue.Task next;
     lock.lock();
     try {
-      var left = limitNanos;
-      while (isTaskRunning && left > 0) {
-        left = taskDone.awaitNanos(left);
+      awakeTime.beat();
+      next = tasks.peek();
+      forwardProbe(next);
+      if (next == null) {
+        return AwakeTime.BEAT_NANOS;
+      } else if (isPaused || freezes > 0 || isClosed) {
+        return Scheduler.Worker.UNTIL_WOKEN;
+      } else if (next.atNanos() > time.nowNanos()) {
+        return realNanosUntil(next.atNanos());
       }
-      return !isTaskRunning;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      return false;
+      tasks.poll();
+      taskThread = Thread.currentThread();
     } finally {
       lock.unlock();
     }
-  }
-
-  private void runTasks() {
-    try {
-      while (true) {
-        var task = awaitNext();
-        if (task == null) {
-          return;
-        }
-        perform(task);
-        finish();
-      }
-    } catch (InterruptedException interrupted) {
-      LOG.debug("the clock was interrupted", interrupted);
-    }
+    perform(next);
+    finish();
+    return 0;
   }
 
   /// Runs a task and logs any failure. An uncaught exception would stop the clock for all nodes.
@@ -265,35 +271,6 @@ public final class ClusterClock implements Clock, AutoCloseable {
     }
   }
 
-  /// Blocks until a task is due and returns it, or returns null once the clock is closed.
-  private TaskQueue.@Nullable Task awaitNext() throws InterruptedException {
-    lock.lock();
-    try {
-      while (!isClosed) {
-        awakeTime.beat();
-        var next = tasks.peek();
-        forwardProbe(next);
-        if (next == null) {
-          changed.awaitNanos(AwakeTime.BEAT_NANOS);
-        } else if (isDue(next)) {
-          isTaskRunning = true;
-          return tasks.poll();
-        } else if (isPaused || freezes > 0) {
-          changed.await();
-        } else {
-          changed.awaitNanos(realNanosUntil(next.atNanos()));
-        }
-      }
-      return null;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private boolean isDue(TaskQueue.Task next) {
-    return freezes == 0 && !isPaused && next.atNanos() <= time.nowNanos();
-  }
-
   /// Returns the real time remaining until cluster time `atNanos`. The result is at least 1 µs, to
   /// avoid busy waiting, and at most the time until the next beat.
   private long realNanosUntil(long atNanos) {
@@ -309,13 +286,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
     if (present != null && isOver(present)) {
       end(present);
     }
-    lock.lock();
-    try {
-      isTaskRunning = false;
-      taskDone.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    taskThread = null;
   }
 
   /// Pauses the clock at the end of a time step, unless that step was replaced or cancelled.
@@ -342,7 +313,7 @@ public final class ClusterClock implements Clock, AutoCloseable {
     try {
       isClosed = true;
       tasks.clear();
-      changed.signal();
+      worker.stop();
     } finally {
       lock.unlock();
     }

@@ -1,5 +1,6 @@
 package hearsay.cluster.member;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.base.text.Detail;
 import hearsay.cluster.observe.ExternalNodes;
 import hearsay.cluster.settings.ClusterSettings;
@@ -242,7 +243,8 @@ public final class Discovery {
       registrations.values().forEach(Registration::abandon);
     } else {
       // Each client limits its own wait, and logs a timeout.
-      Members.forEachInParallel(List.copyOf(registrations.values()), Registration::close);
+      Members.forEachInParallel(
+          Scheduler.SYSTEM, List.copyOf(registrations.values()), Registration::close);
     }
     registrations.clear();
   }

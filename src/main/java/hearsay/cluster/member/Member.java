@@ -1,19 +1,20 @@
 package hearsay.cluster.member;
 
 import hearsay.cluster.observe.NodeJournaler;
+import hearsay.cluster.settings.Host;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.net.transport.FaultyTransport;
-import hearsay.engine.net.transport.socket.PortReservation;
 import hearsay.engine.node.Event;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.runtime.NodeRunner;
+import org.jspecify.annotations.Nullable;
 
 /// A local node, which keeps its name and port across restarts. Reads are thread-safe.
 public final class Member {
   private final String name;
   private final PeerAddress address;
-  private final PortReservation port = new PortReservation();
   private volatile Instance instance;
+  private volatile @Nullable Runnable portRelease;
 
   /// The components of one run of a node, from start to crash.
   public record Instance(NodeRunner runner, FaultyTransport transport, NodeJournaler journaler) {}
@@ -41,17 +42,23 @@ public final class Member {
 
   void restart(Instance next) {
     instance = next;
-    port.release();
+    releasePort();
   }
 
   /// Crashes the node and reserves its port for a restart.
-  void crash() {
-    port.hold(address.port());
+  void crash(Host host) {
+    if (portRelease == null) {
+      portRelease = host.reservePort(address.port());
+    }
     runner().crash();
   }
 
   void releasePort() {
-    port.release();
+    var release = portRelease;
+    portRelease = null;
+    if (release != null) {
+      release.run();
+    }
   }
 
   public Instance instance() {

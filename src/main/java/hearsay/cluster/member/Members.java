@@ -1,5 +1,6 @@
 package hearsay.cluster.member;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.observe.ExternalNodes;
 import hearsay.cluster.observe.FrameMatcher;
@@ -8,13 +9,10 @@ import hearsay.cluster.observe.NodeJournaler;
 import hearsay.cluster.observe.WaitingMessages;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
-import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.FaultyTransport;
-import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.net.transport.Transport;
-import hearsay.engine.net.transport.socket.PortPicker;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -29,14 +27,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class Members {
   private final Rule rule;
   private final @Nullable CustomRule custom;
-  private final ListenConfig listenConfig;
+  private final ClusterSettings cluster;
   private final GossipSettings gossip;
   private final InjectedBug bug;
   private final ClusterClock clock;
@@ -56,7 +55,7 @@ public final class Members {
   private final NodeAddresses names = new NodeAddresses();
   private final ExternalNodes externalNodes;
 
-  private final Set<Prepared> waiting = new HashSet<>();
+  private final Set<Prepared> waiting = new LinkedHashSet<>();
 
   private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
   private final WaitingMessages waitingMessages;
@@ -71,7 +70,7 @@ public final class Members {
       FrameMatcher matcher) {
     this.rule = settings.rule();
     this.custom = settings.custom();
-    this.listenConfig = settings.listenConfig();
+    this.cluster = settings;
     this.gossip = settings.gossip();
     this.bug = settings.bug();
     this.clock = clock;
@@ -119,7 +118,7 @@ public final class Members {
   }
 
   public String host() {
-    return listenConfig.host();
+    return cluster.listenConfig().host();
   }
 
   public int size() {
@@ -164,7 +163,7 @@ public final class Members {
 
   /// Opens ports and logs for `count` new nodes. If this method fails, call [#closeAll].
   public Map<String, Prepared> prepare(int count) throws IOException {
-    PortPicker.SHARED.keepAscending(count);
+    cluster.host().keepPortsAscending(count);
     var prepared = new LinkedHashMap<String, Prepared>();
     for (var i = 0; i < count; i++) {
       var node = prepare();
@@ -177,8 +176,8 @@ public final class Members {
   /// a new port. If this method fails, call [#closeAll] to release the nodes already prepared.
   public Map<String, Prepared> prepare(ResumePoint point) throws IOException {
     var past = point.past();
-    TcpTransport.skipConnectionNumbers(past.lowestConnection(), past.highestConnection());
-    PortPicker.SHARED.keepAscending(point.nodes().size());
+    cluster.host().skipConnectionNumbers(past.lowestConnection(), past.highestConnection());
+    cluster.host().keepPortsAscending(point.nodes().size());
     recovery.continueFrom(point);
     var prepared = new LinkedHashMap<String, Prepared>();
     for (var node : point.nodes()) {
@@ -219,18 +218,10 @@ public final class Members {
   private Prepared prepare(String name, int port, StateLoader loader) throws IOException {
     var journaler =
         new NodeJournaler(name, names, journal, matcher, externalNodes, waitingMessages);
-    var tcp =
-        TcpTransport.listen(
-            listenConfig.host(),
-            port,
-            listenConfig.host(),
-            0,
-            "",
-            listenConfig.identity(),
-            journaler);
+    var sockets = cluster.host().listen(cluster, port, journaler);
     var transport =
         new FaultyTransport(
-            tcp, clock, clock::hopClusterNanos, journaler, seeds.nextLong(), names::of);
+            sockets, clock, clock::hopClusterNanos, journaler, seeds.nextLong(), names::of);
     var prepared = new Prepared(name, begin(loader, transport), transport, journaler);
     waiting.add(prepared);
     return prepared;
@@ -325,7 +316,7 @@ public final class Members {
   }
 
   public void crash(Member member) {
-    member.crash();
+    member.crash(cluster.host());
     nodeDown(member.name());
   }
 
@@ -352,6 +343,7 @@ public final class Members {
     waiting.forEach(Prepared::abandon);
     waiting.clear();
     forEachInParallel(
+        clock.scheduler(),
         all(),
         member -> {
           member.runner().crash();
@@ -362,13 +354,20 @@ public final class Members {
     recovery.deleteLogs();
   }
 
-  static <T> void forEachInParallel(Collection<T> items, Consumer<T> action) {
-    var threads =
-        items.stream().map(item -> Thread.startVirtualThread(() -> action.accept(item))).toList();
+  static <T> void forEachInParallel(Scheduler scheduler, Collection<T> items, Consumer<T> action) {
+    var done = new CountDownLatch(items.size());
+    for (var item : items) {
+      scheduler.spawn(
+          () -> {
+            try {
+              action.accept(item);
+            } finally {
+              done.countDown();
+            }
+          });
+    }
     try {
-      for (var thread : threads) {
-        thread.join();
-      }
+      done.await();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -12,8 +12,8 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.Objects;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Provides the replica ID and state with which a node starts. A durable node recovers its ID and
@@ -24,11 +24,12 @@ public final class NodeRecovery {
   private final ListenConfig listenConfig;
   private final Journal journal;
   private final @Nullable LogDirectory logs;
-  private final SecureRandom incarnations = new SecureRandom();
+  private final RandomGenerator incarnations;
   private boolean isAmnesiac;
 
   NodeRecovery(ClusterSettings settings, ReplicaState empty, Journal journal) {
     this.empty = empty;
+    this.incarnations = settings.host().newRandom();
     this.listenConfig = settings.listenConfig();
     this.journal = journal;
     this.logs = settings.isLogged() ? new LogDirectory(settings.rule()) : null;

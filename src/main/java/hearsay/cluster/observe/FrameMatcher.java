@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Combines the reports from both ends of a connection, so that each sent frame is journalled as
@@ -30,14 +31,16 @@ public final class FrameMatcher {
   static final long ABANDONED_AFTER_NANOS = 3_000_000_000L;
 
   private final Journal journal;
+  private final LongSupplier realNanos;
   private final Map<Long, ConnectionTracker> connections = new ConcurrentHashMap<>();
   private final AtomicLong stateChanges = new AtomicLong();
 
   /// The frames that wait for the user. They outlive their connections and their nodes.
   private final Set<FrameKey> waiting = ConcurrentHashMap.newKeySet();
 
-  public FrameMatcher(Journal journal) {
+  public FrameMatcher(Journal journal, LongSupplier realNanos) {
     this.journal = journal;
+    this.realNanos = realNanos;
   }
 
   /// Records that one end has opened a connection. A local sender always reports a connection
@@ -144,7 +147,7 @@ public final class FrameMatcher {
   void diallerEnded(long connection, Detail reason) {
     var tracker = connections.get(connection);
     if (tracker != null) {
-      tracker.diallerEnded(System.nanoTime());
+      tracker.diallerEnded(realNanos.getAsLong());
       finish(connection, tracker, reason);
     }
   }
@@ -156,7 +159,7 @@ public final class FrameMatcher {
     }
     var isExternal = connection < 0;
     if (isExternal) {
-      tracker.diallerEnded(System.nanoTime());
+      tracker.diallerEnded(realNanos.getAsLong());
     }
     lose(tracker, tracker.listenerEnded(frames), LossReason.CONNECTION_CLOSED.detail());
     finish(connection, tracker, reason);
@@ -170,17 +173,17 @@ public final class FrameMatcher {
             lose(tracker, tracker.listenerGone(), LossReason.NODE_DOWN.detail());
           }
           if (tracker.link().from().equals(node)) {
-            tracker.diallerEnded(System.nanoTime());
+            tracker.diallerEnded(realNanos.getAsLong());
           }
           finish(connection, tracker, LossReason.NODE_DOWN.detail());
         });
   }
 
   /// Journals frames as lost if their connection closed before being accepted. Call periodically.
-  public void settleAbandoned(long realNanos) {
+  public void settleAbandoned(long nowNanos) {
     connections.forEach(
         (connection, tracker) -> {
-          if (tracker.isAbandoned(realNanos, ABANDONED_AFTER_NANOS)) {
+          if (tracker.isAbandoned(nowNanos, ABANDONED_AFTER_NANOS)) {
             lose(tracker, tracker.listenerGone(), LossReason.CONNECTION_CLOSED.detail());
             finish(connection, tracker, LossReason.CONNECTION_CLOSED.detail());
           }

@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -52,6 +53,7 @@ public final class WaitingMessages implements Interceptor {
   /// The names given during the current move, so that all receivers of one send get the same name.
   private final Map<Send, String> names = new HashMap<>();
 
+  private CompletableFuture<Void> arrivals = CompletableFuture.completedFuture(null);
   private @Nullable String chosenName;
   private long lastNumber;
 
@@ -138,6 +140,9 @@ public final class WaitingMessages implements Interceptor {
           chosenName != null && !message.kind().isQuorum()
               ? chosenName
               : names.computeIfAbsent(new Send(link.from(), message), _ -> reserve(nextName()));
+      if (expected.isEmpty()) {
+        arrivals = new CompletableFuture<>();
+      }
       expected.add(new Expected(name, link, message));
     }
     return true;
@@ -153,6 +158,7 @@ public final class WaitingMessages implements Interceptor {
       // It was given up as lost, or is from an external node, which cannot be told to keep quiet.
       matcher.lost(id, link, LossReason.DROPPED);
     }
+    completeArrivals(); // last, so that the waiting thread finds the message in the journal
   }
 
   private Optional<Expected> takeExpected(Link link, Message message) {
@@ -161,19 +167,19 @@ public final class WaitingMessages implements Interceptor {
             .filter(it -> it.link().equals(link) && it.message().equals(message))
             .findFirst();
     found.ifPresent(expected::remove);
-    notifyAll();
     return found;
   }
 
   /// Stops expecting a message that the transport could not send.
   synchronized void unsent(Link link, Message message) {
     takeExpected(link, message);
+    completeArrivals();
   }
 
   /// Stops expecting the messages on the sockets of a node that has stopped.
   public synchronized void nodeDown(String node) {
     expected.removeIf(it -> it.link().from().equals(node) || it.link().to().equals(node));
-    notifyAll();
+    completeArrivals();
   }
 
   /// Makes a frame wait that was taken off its link in automatic mode.
@@ -188,17 +194,23 @@ public final class WaitingMessages implements Interceptor {
     }
   }
 
-  /// Blocks until every message sent so far has crossed its socket. After the limit, it gives up
-  /// the others, which are dropped if they still come, and returns their receivers.
-  public synchronized List<String> awaitArrivals(long limitNanos) throws InterruptedException {
-    long endNanos = System.nanoTime() + limitNanos;
-    for (long left = limitNanos;
-        !expected.isEmpty() && left > 0;
-        left = endNanos - System.nanoTime()) {
-      TimeUnit.NANOSECONDS.timedWait(this, left);
+  /// Returns a future that is done once no message is crossing its socket.
+  public synchronized Future<?> arrivals() {
+    return arrivals;
+  }
+
+  private void completeArrivals() {
+    if (expected.isEmpty()) {
+      arrivals.complete(null);
     }
+  }
+
+  /// Gives up the messages that are crossing their sockets, and returns their receivers. They are
+  /// dropped if they still come.
+  public synchronized List<String> giveUpArrivals() {
     var receivers = expected.stream().map(it -> it.link().to()).distinct().toList();
     expected.clear();
+    completeArrivals();
     return receivers;
   }
 
@@ -229,7 +241,7 @@ public final class WaitingMessages implements Interceptor {
   public synchronized void loseAll(Link link) {
     all().stream().filter(it -> it.link().equals(link)).forEach(it -> lose(it, LossReason.SEVERED));
     expected.removeIf(it -> it.link().equals(link));
-    notifyAll();
+    completeArrivals();
   }
 
   public synchronized void duplicate(Waiting it) {

@@ -1,8 +1,37 @@
 package hearsay.cluster.settings;
 
 import hearsay.base.concurrent.Scheduler;
+import hearsay.engine.net.transport.Transport;
+import hearsay.engine.net.transport.TransportObserver;
+import java.io.IOException;
+import java.util.random.RandomGenerator;
 
-/// What a cluster runs on. Hearsay always uses [#SYSTEM], and tests may pass in another.
-public record Host(Scheduler scheduler) {
-  public static final Host SYSTEM = new Host(Scheduler.SYSTEM);
+/// What a cluster runs on: threads, time, chance and sockets. Hearsay always uses [#SYSTEM], and
+/// tests may pass in another. Several clusters can share a host.
+public interface Host {
+  Host SYSTEM = new SystemHost(Scheduler.SYSTEM);
+
+  Scheduler scheduler();
+
+  /// Returns a generator of replica IDs, which must differ even between runs with the same seed.
+  RandomGenerator newRandom();
+
+  /// Opens the transport of one of a cluster's nodes.
+  ///
+  /// @param port 0 selects a free port
+  /// @throws IOException if the port cannot be opened
+  Transport listen(ClusterSettings settings, int port, TransportObserver observer)
+      throws IOException;
+
+  /// Makes the next `count` free ports ascend, so that nodes sort alike by address and by number.
+  void keepPortsAscending(int count);
+
+  /// Keeps a crashed node's port from other nodes until the returned action is run.
+  Runnable reservePort(int port);
+
+  /// Keeps new connections from getting the numbers that an earlier run has used.
+  void skipConnectionNumbers(long lowest, long highest);
+
+  /// Runs a task, on any thread, once all pending network input has been read.
+  void afterBacklog(Runnable task);
 }

@@ -89,7 +89,7 @@ final class LogWriter {
       long delayNanos,
       Owner owner,
       Consumer<Runnable> starter) {
-    this.loop = new SerialLoop(this::writeOne, starter);
+    this.loop = new SerialLoop(clock.scheduler(), this::writeOne, starter);
     this.log = log;
     this.clock = clock;
     this.delayNanos = delayNanos;

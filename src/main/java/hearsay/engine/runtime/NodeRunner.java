@@ -2,6 +2,7 @@ package hearsay.engine.runtime;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
@@ -24,10 +25,10 @@ import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.wal.Log;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +52,8 @@ public final class NodeRunner implements AutoCloseable {
   private final NodeSettings settings;
   private final Transport transport;
   private final NodeObserver observer;
-  private final Mailbox mailbox = new Mailbox(System::nanoTime);
+  private final Scheduler scheduler;
+  private final Mailbox mailbox;
   private final SerialLoop loop;
   private final @Nullable StoppableRule custom;
   private final AtomicReference<@Nullable Detail> stopReason = new AtomicReference<>();
@@ -90,6 +92,8 @@ public final class NodeRunner implements AutoCloseable {
     this.settings = settings;
     this.transport = transport;
     this.observer = observer;
+    this.scheduler = clock.scheduler();
+    this.mailbox = new Mailbox(scheduler::nanoTime);
     var recovered = settings.recovered();
     require(
         (log != null) == (recovered.kind() == RecoveredState.Kind.LOG),
@@ -98,8 +102,8 @@ public final class NodeRunner implements AutoCloseable {
     this.custom = code == null ? null : new StoppableRule(code);
     this.loop =
         custom == null
-            ? new SerialLoop(this::runOne, mailbox::hasItems)
-            : new SerialLoop(this::runOne, Thread::startVirtualThread);
+            ? new SerialLoop(scheduler, this::runOne, mailbox::hasItems)
+            : new SerialLoop(scheduler, this::runOne, scheduler::spawn);
     var core =
         new NodeCore(
             custom == null ? settings : settings.with(custom),
@@ -110,12 +114,12 @@ public final class NodeRunner implements AutoCloseable {
             log,
             settings.actor(),
             recovered.state(),
-            SystemClock.shared(),
+            new SystemClock(scheduler),
             settings.bug() == InjectedBug.EARLY_ACK
                 ? LogWriter.EARLY_ACK_DELAY_NANOS
                 : LogWriter.REMOTE_DELAY_NANOS,
             new LogOwner(),
-            Thread::startVirtualThread);
+            scheduler::spawn);
     this.executor = new EffectExecutor(core, transport, clock, observer, this.log);
     this.operations = new OperationQueue(settings.rule(), executor, mailbox);
     this.quorums = new QuorumRequests(new QuorumHost(executor, operations, clock, this::put));
@@ -162,10 +166,8 @@ public final class NodeRunner implements AutoCloseable {
     return detached(submit(increments, decrements));
   }
 
-  private static CompletableFuture<Outcome> detached(CompletableFuture<Outcome> answer) {
-    return answer.isDone()
-        ? answer
-        : answer.whenCompleteAsync((_, _) -> {}, Thread::startVirtualThread);
+  private CompletableFuture<Outcome> detached(CompletableFuture<Outcome> answer) {
+    return answer.isDone() ? answer : answer.whenCompleteAsync((_, _) -> {}, scheduler::spawn);
   }
 
   /// Submits one operation, at `timeMillis` on the node's clock. Otherwise like the other overload.
@@ -298,7 +300,7 @@ public final class NodeRunner implements AutoCloseable {
     }
     var reached = new CompletableFuture<Boolean>();
     put(new MailboxItem.Barrier(reached));
-    return reached.completeOnTimeout(false, limitNanos, TimeUnit.NANOSECONDS).join();
+    return scheduler.await(reached, Duration.ofNanos(limitNanos));
   }
 
   public boolean isRunning() {

@@ -1,7 +1,8 @@
 package hearsay.engine.runtime;
 
+import hearsay.base.concurrent.Scheduler;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +20,10 @@ final class SerialLoop {
   /// Time after which the loop moves to a new virtual thread if more work is waiting.
   static final long MAX_NANOS_ON_BORROWED_THREAD = 1_000_000;
 
-  private static final long IDLE_CHECK_NANOS = 20_000;
-
   /// The number of pending `run()` requests. The caller that raises it from 0 starts the loop.
   private final AtomicLong requests = new AtomicLong();
 
+  private final Scheduler scheduler;
   private final BooleanSupplier body;
   private final BooleanSupplier isMoreWaiting;
   private final Consumer<Runnable> starter;
@@ -33,17 +33,21 @@ final class SerialLoop {
   ///
   /// @param body handles one item and returns whether there may be more; must not throw
   /// @param isMoreWaiting whether potentially slow work is queued
-  SerialLoop(BooleanSupplier body, BooleanSupplier isMoreWaiting) {
-    this(body, isMoreWaiting, Runnable::run);
+  SerialLoop(Scheduler scheduler, BooleanSupplier body, BooleanSupplier isMoreWaiting) {
+    this(scheduler, body, isMoreWaiting, Runnable::run);
   }
 
   /// Creates a loop whose body may block. The loop runs on a thread supplied by `starter`.
-  SerialLoop(BooleanSupplier body, Consumer<Runnable> starter) {
-    this(body, () -> false, starter);
+  SerialLoop(Scheduler scheduler, BooleanSupplier body, Consumer<Runnable> starter) {
+    this(scheduler, body, () -> false, starter);
   }
 
   private SerialLoop(
-      BooleanSupplier body, BooleanSupplier isMoreWaiting, Consumer<Runnable> starter) {
+      Scheduler scheduler,
+      BooleanSupplier body,
+      BooleanSupplier isMoreWaiting,
+      Consumer<Runnable> starter) {
+    this.scheduler = scheduler;
     this.body = body;
     this.isMoreWaiting = isMoreWaiting;
     this.starter = starter;
@@ -70,14 +74,14 @@ final class SerialLoop {
 
   private void drainAll() {
     var calls = 0;
-    var begunNanos = System.nanoTime();
+    var begunNanos = scheduler.nanoTime();
     var served = requests.get();
     do {
       owner = Thread.currentThread();
       while (body.getAsBoolean()) {
         if (++calls == MAX_CALLS_ON_BORROWED_THREAD || isTooLong(begunNanos)) {
           owner = null; // give up ownership before the new thread starts
-          Thread.startVirtualThread(this::drain);
+          scheduler.spawn(this::drain);
           return;
         }
       }
@@ -87,7 +91,7 @@ final class SerialLoop {
   }
 
   private boolean isTooLong(long begunNanos) {
-    return System.nanoTime() - begunNanos > MAX_NANOS_ON_BORROWED_THREAD
+    return scheduler.nanoTime() - begunNanos > MAX_NANOS_ON_BORROWED_THREAD
         && isMoreWaiting.getAsBoolean();
   }
 
@@ -101,13 +105,6 @@ final class SerialLoop {
 
   /// Waits until the loop is idle. Returns false on timeout or when called from inside the loop.
   boolean awaitIdle(long limitNanos) {
-    var deadline = System.nanoTime() + limitNanos;
-    while (!isIdle()) {
-      if (isOwnedByThisThread() || System.nanoTime() - deadline > 0) {
-        return false;
-      }
-      LockSupport.parkNanos(IDLE_CHECK_NANOS);
-    }
-    return true;
+    return !isOwnedByThisThread() && scheduler.await(this::isIdle, Duration.ofNanos(limitNanos));
   }
 }

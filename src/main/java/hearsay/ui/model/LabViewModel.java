@@ -4,7 +4,6 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.WallClock;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.command.Amnesia;
@@ -508,7 +507,8 @@ public final class LabViewModel implements AutoCloseable {
     var reading = running.read();
     updateLiveParts(reading, realNanos);
     var clusterNow = running.find().map(Engine::nowNanos).orElse(0L);
-    var showing = timeline.onFrame(reading, clusterNow, WallClock.nanosAt(realNanos), realNanos);
+    long wallNanos = running.settings().host().scheduler().wallNanosAt(realNanos);
+    var showing = timeline.onFrame(reading, clusterNow, wallNanos, realNanos);
     gate.onFrame(showing.snapshot());
     var basis = gate.canAct() ? showing.snapshot() : reading.snapshot();
     choice.onFrame(basis);

@@ -4,6 +4,7 @@ import static hearsay.cluster.Clusters.SECOND;
 import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.concurrent.Scheduler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ClusterClockTest {
   private static final long FAR = 3_600 * SECOND;
 
-  private final ClusterClock clock = new ClusterClock(new Pace(0), Runnable::run);
+  private final ClusterClock clock = new ClusterClock(new Pace(0), Scheduler.SYSTEM, Runnable::run);
   private final List<String> ran = new CopyOnWriteArrayList<>();
 
   @AfterEach
@@ -43,7 +44,7 @@ class ClusterClockTest {
   @Test
   void timeWaitsForWhatIsNotHandledYet() {
     var backlog = new LinkedBlockingQueue<Runnable>();
-    try (var busy = new ClusterClock(new Pace(0), backlog::add)) {
+    try (var busy = new ClusterClock(new Pace(0), Scheduler.SYSTEM, backlog::add)) {
       busy.at(0, () -> ran.add("overdue"));
       busy.at(busy.nowNanos() + 2 * BackpressureClock.MAX_AHEAD_NANOS, () -> ran.add("due"));
       eventually().until(() -> busy.nowNanos() == busy.nowNanos());
@@ -59,7 +60,7 @@ class ClusterClockTest {
   @Test
   void timeWaitsForDeliveriesThatAreLate() {
     var mayEnd = new Semaphore(0);
-    try (var busy = new ClusterClock(new Pace(0), Runnable::run)) {
+    try (var busy = new ClusterClock(new Pace(0), Scheduler.SYSTEM, Runnable::run)) {
       busy.freeze();
       busy.at(0, () -> ran.add("first"));
       busy.at(0, mayEnd::acquireUninterruptibly);

@@ -6,6 +6,7 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Clusters;
 import hearsay.cluster.clock.ClusterClock;
@@ -104,10 +105,15 @@ class ClusterCommandsTest {
   @Test
   void nodesThatListenAndNeverStartedEndWithTheOthers() throws IOException {
     var settings = new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1);
-    try (var clock = new ClusterClock(new Pace(0), Runnable::run)) {
+    try (var clock = new ClusterClock(new Pace(0), Scheduler.SYSTEM, Runnable::run)) {
       var journal = new Journal(clock::nowNanos);
       var members =
-          new Members(settings, PnCounter.empty(), clock, journal, new FrameMatcher(journal));
+          new Members(
+              settings,
+              PnCounter.empty(),
+              clock,
+              journal,
+              new FrameMatcher(journal, System::nanoTime));
       var prepared = members.prepare(3);
 
       members.closeAll();

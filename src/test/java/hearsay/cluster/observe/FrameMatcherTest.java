@@ -24,7 +24,7 @@ class FrameMatcherTest {
   private static final Message DELTA = new Message.Delta(PnCounter.empty());
 
   private final Journal journal = new Journal(() -> 0, 10_000);
-  private final FrameMatcher matcher = new FrameMatcher(journal);
+  private final FrameMatcher matcher = new FrameMatcher(journal, System::nanoTime);
 
   private void open() {
     matcher.opened(1, LINK, 40_000, null, false);

@@ -21,7 +21,7 @@ class WaitingMessagesTest {
   private static final FrameId ID = new FrameId(1, 0);
 
   private final Journal journal = new Journal(() -> 0, 10_000);
-  private final FrameMatcher matcher = new FrameMatcher(journal);
+  private final FrameMatcher matcher = new FrameMatcher(journal, System::nanoTime);
   private final NodeAddresses addresses = new NodeAddresses();
   private final WaitingMessages messages =
       new WaitingMessages(addresses, matcher, () -> 0, _ -> true);
@@ -40,16 +40,16 @@ class WaitingMessagesTest {
   }
 
   @Test
-  void messageThatComesInTimeWaitsForTheUser() throws InterruptedException {
+  void messageThatComesInTimeWaitsForTheUser() {
     crossSocket();
 
-    assertThat(messages.awaitArrivals(0)).isEmpty();
+    assertThat(messages.giveUpArrivals()).isEmpty();
     assertThat(messages.all()).extracting(WaitingMessages.Waiting::name).containsExactly("m1");
   }
 
   @Test
-  void messageThatWasGivenUpIsDroppedWhenItComes() throws InterruptedException {
-    assertThat(messages.awaitArrivals(0)).containsExactly("n2");
+  void messageThatWasGivenUpIsDroppedWhenItComes() {
+    assertThat(messages.giveUpArrivals()).containsExactly("n2");
 
     crossSocket();
 
@@ -59,9 +59,9 @@ class WaitingMessagesTest {
   }
 
   @Test
-  void messageThatCouldNotBeSentIsNotWaitedFor() throws InterruptedException {
+  void messageThatCouldNotBeSentIsNotWaitedFor() {
     messages.unsent(LINK, DELTA);
 
-    assertThat(messages.awaitArrivals(0)).isEmpty();
+    assertThat(messages.giveUpArrivals()).isEmpty();
   }
 }

@@ -57,7 +57,8 @@ class CartSettingsTest {
                 Consistency.EVENTUAL,
                 null,
                 false,
-                List.of()));
+                List.of(),
+                Host.SYSTEM));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ClusterSettings(13, Rule.LWW, Topology.MESH, 0, 1))
         .withMessage(ClusterSettings.nodesRefusal(Rule.LWW, 13).orElseThrow());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.base.concurrent.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,9 @@ class SerialLoopTest {
   @Test
   void theThreadThatAsksAnIdleLoopRunsItAtOnce() {
     var ranOn = new AtomicReference<Thread>();
-    var loop = new SerialLoop(() -> ranOn.getAndSet(Thread.currentThread()) == null, () -> false);
+    var loop =
+        new SerialLoop(
+            Scheduler.SYSTEM, () -> ranOn.getAndSet(Thread.currentThread()) == null, () -> false);
 
     loop.run();
 
@@ -33,6 +36,7 @@ class SerialLoopTest {
     var calls = new AtomicInteger();
     var loop =
         new SerialLoop(
+            Scheduler.SYSTEM,
             () -> {
               if (calls.incrementAndGet() == 1) {
                 throw new OutOfMemoryError("as if");
@@ -52,7 +56,7 @@ class SerialLoopTest {
   void aThreadThatHandedTheLoopOverOwnsItNoMore() {
     for (var round = 0; round < 2_000; round++) {
       var left = new AtomicInteger(SerialLoop.MAX_CALLS_ON_BORROWED_THREAD);
-      var loop = new SerialLoop(() -> left.decrementAndGet() >= 0, () -> false);
+      var loop = new SerialLoop(Scheduler.SYSTEM, () -> left.decrementAndGet() >= 0, () -> false);
 
       loop.run();
 
@@ -67,6 +71,7 @@ class SerialLoopTest {
     var self = new AtomicReference<SerialLoop>();
     var loop =
         new SerialLoop(
+            Scheduler.SYSTEM,
             () -> {
               var item = work.poll();
               if (item != null) {
@@ -95,6 +100,7 @@ class SerialLoopTest {
     var done = new AtomicInteger();
     var loop =
         new SerialLoop(
+            Scheduler.SYSTEM,
             () -> {
               worst.accumulateAndGet(inside.incrementAndGet(), Math::max);
               var found = work.poll() != null;
@@ -131,6 +137,7 @@ class SerialLoopTest {
     var calls = new AtomicInteger();
     var loop =
         new SerialLoop(
+            Scheduler.SYSTEM,
             () -> {
               var call = calls.incrementAndGet();
               if (call > SerialLoop.MAX_CALLS_ON_BORROWED_THREAD) {
@@ -154,6 +161,7 @@ class SerialLoopTest {
       var threads = new CopyOnWriteArrayList<Thread>();
       var loop =
           new SerialLoop(
+              Scheduler.SYSTEM,
               () -> {
                 threads.add(Thread.currentThread());
                 outstay();

@@ -2,6 +2,7 @@ package hearsay.ui.model;
 
 import static org.awaitility.Awaitility.await;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -14,10 +15,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/// A lab without any toolkit: the test pulses it.
+/// A lab without any toolkit: the test pulses it. It waits on the host of its settings, so it works
+/// on real threads and in memory.
 public final class PulsedLab implements AutoCloseable {
   private static final long PULSE_NANOS = 1_000_000;
 
+  private final Scheduler scheduler;
   private final LabViewModel model;
   private long nowNanos;
 
@@ -39,6 +42,7 @@ public final class PulsedLab implements AutoCloseable {
   }
 
   private PulsedLab(Cluster cluster, LabSettings remembered) {
+    scheduler = cluster.settings().host().scheduler();
     model = new LabViewModel(cluster, remembered);
     pulse();
   }
@@ -49,16 +53,15 @@ public final class PulsedLab implements AutoCloseable {
 
   /// Pulses until all that was asked for is done and shown; at least once.
   public void pulse() {
-    await()
-        .pollInSameThread()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              var wasBusy = model.isBusy();
-              model.pulse(nowNanos += PULSE_NANOS);
-              return !wasBusy;
-            });
+    poll(
+        () -> {
+          var wasBusy = model.isBusy();
+          model.pulse(nowNanos += PULSE_NANOS);
+          if (wasBusy) {
+            scheduler.sleep(Duration.ofMillis(1));
+          }
+          return !wasBusy;
+        });
   }
 
   /// Lets time pass until the next pulse.
@@ -68,14 +71,17 @@ public final class PulsedLab implements AutoCloseable {
 
   /// Pulses until something is so.
   public void until(Callable<Boolean> condition) {
-    await()
-        .pollInSameThread()
-        .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              pulse();
-              return condition.call();
-            });
+    poll(
+        () -> {
+          scheduler.sleep(Duration.ofMillis(5));
+          pulse();
+          return condition.call();
+        });
+  }
+
+  /// The limit is in real time on any host, because files are always read on real threads.
+  private static void poll(Callable<Boolean> attempt) {
+    await().pollInSameThread().pollInterval(Duration.ZERO).until(attempt);
   }
 
   public ClusterSnapshot now() {

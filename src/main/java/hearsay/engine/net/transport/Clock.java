@@ -1,5 +1,7 @@
 package hearsay.engine.net.transport;
 
+import hearsay.base.concurrent.Scheduler;
+
 /// A monotonic time source and scheduler for nodes and links. A clock may be paused or slowed down.
 public interface Clock {
   /// Returns the current time, measured from an arbitrary origin.
@@ -12,6 +14,11 @@ public interface Clock {
   /// Whether the clock is paused, in which case even frames with zero delay are not delivered.
   default boolean isPaused() {
     return false;
+  }
+
+  /// Returns the threads and the real time on which this clock and its nodes run.
+  default Scheduler scheduler() {
+    return Scheduler.SYSTEM;
   }
 
   /// A handle for cancelling a task that has not started yet. Cancelling is idempotent.

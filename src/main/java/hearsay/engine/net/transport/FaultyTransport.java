@@ -6,12 +6,13 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class FaultyTransport implements Transport {
   /// The maximum number of incoming links to track. It is above a node's limit of 4,096 peers.
   static final int MAX_LINKS = 8_192;
-
-  private static final long DELIVERY_POLL_NANOS = 20_000;
 
   private final Transport inner;
   private final TransportObserver observer;
@@ -115,16 +114,14 @@ public final class FaultyTransport implements Transport {
   /// Waits for deliveries in progress to finish, and returns false on timeout. No new delivery
   /// starts while the clock is paused.
   public boolean awaitDeliveries(long timeoutNanos) {
-    var deadline = System.nanoTime() + timeoutNanos;
-    for (var link : links.values()) {
-      while (link.isDelivering()) {
-        if (System.nanoTime() - deadline > 0) {
-          return false;
-        }
-        LockSupport.parkNanos(DELIVERY_POLL_NANOS);
-      }
-    }
-    return true;
+    var busy = new ArrayList<>(links.values());
+    var scheduler = frames.clock().scheduler();
+    return scheduler.await(
+        () -> {
+          busy.removeIf(link -> !link.isDelivering());
+          return busy.isEmpty();
+        },
+        Duration.ofNanos(timeoutNanos));
   }
 
   private void change(

@@ -33,7 +33,7 @@ final class IncomingConnection implements SelectorLoop.Handler {
   /// The number of frames to receive before acknowledging the sender's address. The first frame is
   /// not acknowledged, because a client may send one frame and close its socket. An unread
   /// acknowledgement would then cause a TCP reset.
-  private static final int FRAMES_UNTIL_ACK = 2;
+  static final int FRAMES_UNTIL_ACK = 2;
 
   /// How long a peer whose certificate has expired may keep sending before it must reconnect.
   private static final Duration EXPIRY_GRACE = Duration.ofSeconds(10);

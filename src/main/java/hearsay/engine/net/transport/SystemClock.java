@@ -1,17 +1,10 @@
 package hearsay.engine.net.transport;
 
-import java.util.Comparator;
-import java.util.TreeSet;
+import hearsay.base.concurrent.Scheduler;
 
-/// The real-time [Clock]. One lazily started daemon thread runs the tasks of all nodes.
-public final class SystemClock implements Clock {
-  private static final SystemClock SHARED = new SystemClock();
-
-  private final TreeSet<Task> tasks = new TreeSet<>(Task.ORDER);
-  private long tasksGiven;
-  private boolean isRunning;
-
-  private SystemClock() {}
+/// The [Clock] that shows a scheduler's real time, and is never paused or slowed down.
+public record SystemClock(Scheduler scheduler) implements Clock {
+  private static final SystemClock SHARED = new SystemClock(Scheduler.SYSTEM);
 
   public static SystemClock shared() {
     return SHARED;
@@ -19,61 +12,11 @@ public final class SystemClock implements Clock {
 
   @Override
   public long nowNanos() {
-    return System.nanoTime();
+    return scheduler.nanoTime();
   }
 
   @Override
-  public Timer at(long atNanos, Runnable action) {
-    synchronized (tasks) {
-      var task = new Task(atNanos, ++tasksGiven, action);
-      tasks.add(task);
-      if (!isRunning) {
-        isRunning = true;
-        Thread.ofPlatform().daemon().name("hearsay-clock").start(this::run);
-      }
-      if (tasks.first().number == task.number) {
-        tasks.notifyAll();
-      }
-      return () -> cancel(task);
-    }
-  }
-
-  private void cancel(Task task) {
-    synchronized (tasks) {
-      tasks.remove(task);
-    }
-  }
-
-  private void run() {
-    while (true) {
-      try {
-        next().action.run();
-      } catch (InterruptedException e) {
-        return; // only a debugger interrupts this thread
-      } catch (Throwable e) {
-        // A bug in one node must not stop the clock for all the others.
-        var thread = Thread.currentThread();
-        thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
-      }
-    }
-  }
-
-  private Task next() throws InterruptedException {
-    synchronized (tasks) {
-      while (true) {
-        var waitNanos = tasks.isEmpty() ? Long.MAX_VALUE : tasks.first().atNanos - nowNanos();
-        if (waitNanos <= 0) {
-          return tasks.removeFirst();
-        }
-        // wait(0, 0) would block forever. Java rounds the nanoseconds up to a millisecond.
-        var millis = Math.min(waitNanos / 1_000_000, 60_000);
-        tasks.wait(millis, millis == 60_000 ? 0 : (int) (waitNanos % 1_000_000));
-      }
-    }
-  }
-
-  private record Task(long atNanos, long number, Runnable action) {
-    static final Comparator<Task> ORDER =
-        Comparator.<Task>comparingLong(task -> task.atNanos).thenComparingLong(task -> task.number);
+  public Timer at(long atNanos, Runnable task) {
+    return scheduler.at(atNanos, task)::cancel;
   }
 }

@@ -1,7 +1,7 @@
 package hearsay.ui.model.pulse;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.engine.node.peer.Reception;
-import hearsay.journal.WallClock;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -71,7 +71,7 @@ public final class PulseRate {
   public boolean isDue(long realNanos, List<JournalEntry> unread) {
     return realNanos - activeUntilNanos < 0
         || realNanos - fadedAtNanos < 0
-        || WallClock.nanosAt(realNanos) / SECOND_NANOS != shownSecond
+        || Scheduler.SYSTEM.wallNanosAt(realNanos) / SECOND_NANOS != shownSecond
         || unread.size() == MAX_UNREAD
         || !unread.stream().allMatch(this::isInvisible);
   }
@@ -99,7 +99,7 @@ public final class PulseRate {
   /// @param isServerSeen whether discovery traffic is drawn
   public void onFrame(ShownMoment showing, boolean isActive, boolean isServerSeen, long realNanos) {
     this.isServerSeen = isServerSeen;
-    shownSecond = WallClock.nanosAt(realNanos) / SECOND_NANOS;
+    shownSecond = Scheduler.SYSTEM.wallNanosAt(realNanos) / SECOND_NANOS;
     for (var entry : showing.fresh()) {
       fadeUntil(realNanos + fadeNanos(entry));
     }
