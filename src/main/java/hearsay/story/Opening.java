@@ -1,6 +1,7 @@
 package hearsay.story;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
@@ -15,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads and writes the commands that give a story's [Story.Setup]. Each may stand once before the
-/// first step. Anywhere else, `topology`, `consistency` and `manual` are steps.
+/// Reads and writes the commands that give a story's setup. Each may stand once before the first
+/// step. Anywhere else, `topology`, `consistency` and `manual` are steps.
 final class Opening {
   static final List<String> VERBS =
       List.of(
@@ -47,6 +48,18 @@ final class Opening {
 
   boolean isEmpty() {
     return given.isEmpty();
+  }
+
+  @Nullable Rule rule() {
+    return rule;
+  }
+
+  @Nullable Long seed() {
+    return seed;
+  }
+
+  Consistency consistency() {
+    return consistency;
   }
 
   ProcessNames names() {
@@ -83,19 +96,24 @@ final class Opening {
   }
 
   /// Returns the setup, with `highestNode` nodes unless the story says otherwise.
-  Story.Setup setup(int highestNode) throws StoryException {
+  ClusterSettings setup(int highestNode) throws StoryException {
     if (!bug.appliesTo(Rule.PN, isLogged)) {
       throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on");
     }
     int size = nodes == null ? Math.max(highestNode, names.list().size()) : nodes;
-    return new Story.Setup(
-        rule, size, topology, seed, isLogged, bug, consistency, isManual, names.list());
+    return ClusterSettings.of(size)
+        .withTopology(topology)
+        .withLog(isLogged)
+        .withBug(bug)
+        .withConsistency(consistency)
+        .withManual(isManual)
+        .withNames(names.list());
   }
 
   /// Returns the commands for what differs from the defaults.
-  static List<String> write(Story.Setup setup, int highestNode) {
+  static List<String> write(
+      @Nullable Rule rule, @Nullable Long seed, ClusterSettings setup, int highestNode) {
     var commands = new ArrayList<String>();
-    var rule = setup.rule();
     if (rule != null) {
       commands.add("rule " + rule.notation());
     }
@@ -108,8 +126,8 @@ final class Opening {
     if (setup.topology() != Topology.MESH) {
       commands.add(new Step.Rewire(setup.topology()).toString());
     }
-    if (setup.seed() != null) {
-      commands.add("seed " + setup.seed());
+    if (seed != null) {
+      commands.add("seed " + seed);
     }
     if (setup.isLogged()) {
       commands.add("log on");

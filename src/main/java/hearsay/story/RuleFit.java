@@ -16,7 +16,7 @@ final class RuleFit {
   private RuleFit() {}
 
   static void check(Story story, Rule first) throws StoryException {
-    checkSetup(story.setup(), first);
+    checkSetup(story, first);
     var written = story.sources().stream().map(Story.Source::written).toList();
     var rule = first;
     for (int i = 0; i < written.size(); i++) {
@@ -39,15 +39,16 @@ final class RuleFit {
     }
   }
 
-  private static void checkSetup(Story.Setup setup, Rule rule) throws StoryException {
+  private static void checkSetup(Story story, Rule rule) throws StoryException {
+    var setup = story.opening();
     if (setup.isLogged()) {
       require(Feature.LOG, rule, "log on");
     }
     if (setup.bug() != InjectedBug.NONE) {
       require(Feature.INJECTED_BUGS, rule, "bug " + setup.bug().keyword());
     }
-    if (!setup.consistency().isEventual()) {
-      var command = new Step.SetConsistency(setup.consistency()).toString();
+    if (!story.consistency().isEventual()) {
+      var command = new Step.SetConsistency(story.consistency()).toString();
       require(Feature.QUORUMS, rule, command);
       if (setup.bug().affectsReplication()) {
         throw StoryException.of("story.unsuited", command, reason("refused.quorums"));

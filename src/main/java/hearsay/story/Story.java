@@ -3,11 +3,9 @@ package hearsay.story;
 import hearsay.base.text.ProcessNames;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
-import hearsay.journal.event.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,8 +13,20 @@ import org.jspecify.annotations.Nullable;
 
 /// A run as text: a setup and a list of steps.
 ///
+/// @param rule the built-in rule that the story names, or null for the rule in use
+/// @param seed the seed of a random topology, or null for any
+/// @param opening the default settings, changed by the other opening commands. Start a cluster from
+///   [#setup] instead.
+/// @param consistency the initial levels as written. `opening` drops levels that its bug rules out,
+///   but [#check] must report them.
 /// @param sources how each entry was written
-public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
+public record Story(
+    @Nullable Rule rule,
+    @Nullable Long seed,
+    ClusterSettings opening,
+    Consistency consistency,
+    List<Entry> entries,
+    List<Source> sources) {
   /// The most nodes, including those that join.
   public static final int MAX_NODES = 12;
 
@@ -36,40 +46,6 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
   public Story {
     entries = List.copyOf(entries);
     sources = List.copyOf(sources);
-  }
-
-  /// The cluster on which a story starts.
-  ///
-  /// @param rule a built-in rule, or null for the rule in use
-  /// @param seed the seed of a random topology, or null for any
-  /// @param names what the story and its figures call n1, n2 and so on
-  public record Setup(
-      @Nullable Rule rule,
-      int nodes,
-      Topology topology,
-      @Nullable Long seed,
-      boolean isLogged,
-      InjectedBug bug,
-      Consistency consistency,
-      boolean isManual,
-      List<String> names) {
-    public Setup {
-      names = List.copyOf(names);
-    }
-
-    /// Returns `base` with this setup, but with the rule of `base`, which must have passed
-    /// [Story#check].
-    public ClusterSettings applyTo(ClusterSettings base) {
-      return base.withBug(InjectedBug.NONE)
-          .withLog(isLogged)
-          .withBug(bug)
-          .withConsistency(consistency)
-          .withTopology(topology)
-          .withSeed(seed == null ? base.seed() : seed)
-          .withNodes(nodes)
-          .withManual(isManual)
-          .withNames(names);
-    }
   }
 
   /// One press of *Next*.
@@ -110,29 +86,24 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
     RuleFit.check(this, rule);
   }
 
+  /// Returns the cluster on which the story starts.
+  ///
+  /// @param base supplies the rule, which must have passed [#check], and the
+  ///   [surroundings][ClusterSettings#withSurroundingsOf]
+  public ClusterSettings setup(ClusterSettings base) {
+    var code = base.custom();
+    var setup = code == null ? opening.withRule(base.rule()) : opening.withRule(code);
+    return setup.withSurroundingsOf(seed == null ? base : base.withSeed(seed));
+  }
+
   /// Returns this story for another built-in rule, or for the rule in use if `rule` is null.
   public Story withRule(@Nullable Rule rule) {
-    return with(rule, setup.nodes);
+    return new Story(rule, seed, opening, consistency, entries, sources);
   }
 
   /// Returns this story on a cluster with more nodes than it needs.
   public Story withNodes(int nodes) {
-    return with(setup.rule, nodes);
-  }
-
-  private Story with(@Nullable Rule rule, int nodes) {
-    var other =
-        new Setup(
-            rule,
-            nodes,
-            setup.topology,
-            setup.seed,
-            setup.isLogged,
-            setup.bug,
-            setup.consistency,
-            setup.isManual,
-            setup.names);
-    return new Story(other, entries, sources);
+    return new Story(rule, seed, opening.withNodes(nodes), consistency, entries, sources);
   }
 
   /// Returns the entry at `index` and the concurrent ones that follow it.
@@ -169,7 +140,7 @@ public record Story(Setup setup, List<Entry> entries, List<Source> sources) {
   }
 
   public ProcessNames names() {
-    return new ProcessNames(setup.names);
+    return new ProcessNames(opening.names());
   }
 
   /// Gives an error about one of this story's steps its line, its spelling and the story's names.

@@ -79,7 +79,7 @@ final class StoryBuilder {
     requireRoom(sources.size());
     if (isEmpty()) {
       isManual = opening.setup(1).isManual();
-      hasQuorums = !opening.setup(1).consistency().isEventual();
+      hasQuorums = !opening.consistency().isEventual();
       messages = new LookAhead(hasQuorums);
     }
     boolean isConcurrent =
@@ -167,14 +167,21 @@ final class StoryBuilder {
             .mapToObj(
                 i -> new Story.Entry(resolved.get(i), concurrent.get(i), sources.get(i).name()))
             .toList();
-    var story = new Story(opening.setup(highestNode), entries, sources);
+    var story =
+        new Story(
+            opening.rule(),
+            opening.seed(),
+            opening.setup(highestNode),
+            opening.consistency(),
+            entries,
+            sources);
     checkNodes(story);
     return story;
   }
 
   /// Refuses a step that names a node which is not there, or that adds too many.
   private static void checkNodes(Story story) throws StoryException {
-    int total = story.setup().nodes();
+    int total = story.opening().nodes();
     int named = total;
     var present = new HashSet<>(nodes(1, named));
     for (int i = 0; i < story.entries().size(); i++) {

@@ -61,7 +61,7 @@ public final class StoryRecorder implements AutoCloseable {
   public StoryRecorder(Story story, ClusterSettings base) throws IOException, StoryException {
     story.check(base.rule());
     this.story = story;
-    cluster = start(story.setup().applyTo(base));
+    cluster = start(story.setup(base));
   }
 
   private Cluster start(ClusterSettings settings) throws IOException {

@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
@@ -68,10 +69,10 @@ public final class StoryWriter {
             .dropWhile(it -> isSetup(it.step()))
             .toList();
     var start = taken.isEmpty() ? end : journal.snapshotAt(taken.getFirst().begin());
-    var setup = setup(start, seed(journal), taken);
+    long seed = seed(journal);
     try {
       StoryBuilder.requireRoom(taken.size() - 1);
-      var text = new StoryWriter(journal, taken).write(setup, end);
+      var text = new StoryWriter(journal, taken).write(start, seed, end);
       Story.parse(text.line()); // applies the limits
       return text;
     } catch (StoryException tooLarge) {
@@ -97,24 +98,13 @@ public final class StoryWriter {
     throw StoryException.of("run.earlier");
   }
 
-  private static Story.Setup setup(ClusterSnapshot start, long seed, List<TakenStep> taken) {
-    var topology = Topology.parse(start.topology());
-    boolean isRandom =
-        topology == Topology.RANDOM
-            || taken.stream().anyMatch(it -> it.step().equals(new Step.Rewire(Topology.RANDOM)));
-    return new Story.Setup(
-        start.rule().isCustom() ? null : start.rule(),
-        start.nodes().size(),
-        topology,
-        isRandom ? seed : null,
-        start.environment().isLogged(),
-        start.environment().bug(),
-        start.consistency(),
-        start.isManual(),
-        start.names().list());
+  private boolean needsSeed(ClusterSettings setup) {
+    return setup.topology() == Topology.RANDOM
+        || taken.stream().anyMatch(it -> it.step().equals(new Step.Rewire(Topology.RANDOM)));
   }
 
-  private Text write(Story.Setup setup, ClusterSnapshot end) {
+  private Text write(ClusterSnapshot start, long seed, ClusterSnapshot end) {
+    var setup = ClusterSettings.of(1).withTopology(Topology.parse(start.topology())).at(start);
     hasUnnamed =
         !setup.consistency().isEventual()
             || taken.stream().anyMatch(it -> LookAhead.leavesNamesOpen(it.step(), isManual(it)));
@@ -127,7 +117,8 @@ public final class StoryWriter {
       }
     }
     writeSteps(taken.subList(first, taken.size()));
-    var opening = Opening.write(setup, highestNode);
+    var rule = start.rule().isCustom() ? null : start.rule();
+    var opening = Opening.write(rule, needsSeed(setup) ? seed : null, setup, highestNode);
     lines.addAll(0, opening.stream().map(it -> new Line(it, false)).toList());
     var line = new StringBuilder();
     var file = new StringBuilder();

@@ -2,10 +2,10 @@ package hearsay.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.settings.WindowPreset;
 import java.io.IOException;
@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleasedSettingsTest {
   private static final Path RELEASE = Samples.ROOT.resolve("a7cb4132");
-  private static final LabSettings.Nodes CLUSTER =
-      new LabSettings.Nodes(7, Rule.VERSIONED, Topology.RING, 500_000_000, true);
+  private static final ClusterSettings CLUSTER =
+      new ClusterSettings(7, Rule.VERSIONED, Topology.RING, 500_000_000, 1).withLog(true);
 
   @Test
   void everySettingSurvivesLoadingAndSaving(@TempDir Path scratch) throws IOException {

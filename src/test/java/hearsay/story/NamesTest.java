@@ -28,7 +28,7 @@ class NamesTest {
 
   private static Journal played(String text) throws IOException, StoryException {
     var story = Story.parse(text);
-    var rule = story.setup().rule() == null ? Rule.PN : story.setup().rule();
+    var rule = story.rule() == null ? Rule.PN : story.rule();
     return StoryRecorder.record(story, ClusterSettings.of(1).withRule(rule)).journal();
   }
 
@@ -184,7 +184,10 @@ class NamesTest {
 
     var saved = Story.parse(StoryWriter.of(journal, journal.end()).file());
 
-    assertThat(saved.setup()).isEqualTo(Story.parse(text).setup());
+    var typed = Story.parse(text);
+    assertThat(saved)
+        .extracting(Story::rule, Story::seed, Story::opening)
+        .containsExactly(typed.rule(), typed.seed(), typed.opening());
     assertThat(saved.entries()).isEqualTo(Story.parse(text).entries());
   }
 

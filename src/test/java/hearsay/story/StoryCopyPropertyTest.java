@@ -62,8 +62,7 @@ class StoryCopyPropertyTest {
 
         var text = StoryWriter.of(cluster.journal(), cluster.journal().end());
         var story = Story.parse(text.file());
-        var copy =
-            StoryRecorder.record(story, ClusterSettings.of(1).withRule(story.setup().rule()));
+        var copy = StoryRecorder.record(story, ClusterSettings.of(1).withRule(story.rule()));
 
         var as = "seed " + seed + ": " + text.line();
         assertThat(Story.parse(text.line()).entries()).as(as).isEqualTo(story.entries());

@@ -3,6 +3,7 @@ package hearsay.story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -58,18 +59,13 @@ class StoryTest {
             "manual off; seed -7; bug early-ack; log on; consistency majority; topology random;"
                 + " nodes 6; rule operations fifo; n1+1; topology ring; wait; manual on");
 
-    assertThat(story.setup())
+    assertThat(story.rule()).isEqualTo(Rule.OPERATIONS_FIFO);
+    assertThat(story.setup(ClusterSettings.of(1)))
         .isEqualTo(
-            new Story.Setup(
-                Rule.OPERATIONS_FIFO,
-                6,
-                Topology.RANDOM,
-                -7L,
-                true,
-                InjectedBug.EARLY_ACK,
-                Consistency.MAJORITY,
-                false,
-                List.of()));
+            new ClusterSettings(6, Rule.PN, Topology.RANDOM, 0, -7)
+                .withLog(true)
+                .withBug(InjectedBug.EARLY_ACK)
+                .withConsistency(Consistency.MAJORITY));
     assertThat(story.entries())
         .extracting(Story.Entry::command)
         .containsExactly(
@@ -184,7 +180,9 @@ class StoryTest {
     var story = StoryFile.read(file);
 
     var clean = Story.parse("rule or-set; n1+milk>m1; cut n1-n2, n2->n3; m1>n3");
-    assertThat(story.setup()).isEqualTo(clean.setup());
+    assertThat(story)
+        .extracting(Story::rule, Story::seed, Story::opening)
+        .containsExactly(clean.rule(), clean.seed(), clean.opening());
     assertThat(story.entries()).isEqualTo(clean.entries());
   }
 

@@ -39,7 +39,7 @@ class StoryWriterTest {
           rule pn; nodes 2; manual off; lose 5 % everywhere; n1+1                         / true
           """)
   void playedStoryIsCopiedAsItWasWritten(String text, boolean dependsOnTiming) throws Exception {
-    var journal = Stories.record(Story.parse(text).setup().rule(), text).journal();
+    var journal = Stories.record(Story.parse(text).rule(), text).journal();
 
     var copy = copy(journal);
 

@@ -28,7 +28,7 @@ public final class StoryArgument {
 
   /// Returns the rule that the story names, or else the PN-counter.
   public static Rule rule(CommandSpec spec, Story story) {
-    var named = story.setup().rule();
+    var named = story.rule();
     var first = story.entries().stream().flatMap(it -> it.command().updates().stream()).findFirst();
     if (named == null && first.filter(it -> !Rule.PN.type().accepts(it.operation())).isPresent()) {
       throw usage(spec, CommandTexts.get("story.rule"));

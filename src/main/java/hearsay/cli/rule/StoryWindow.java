@@ -18,7 +18,7 @@ final class StoryWindow {
   static void open(NamedRule rule, Story story, PrintWriter out, PrintWriter err)
       throws IOException, InterruptedException {
     var builtIn = rule instanceof NamedRule.BuiltIn it ? it.rule() : null;
-    var launcher = new LabLauncher(LabOptions.of(builtIn, story.setup().nodes()), out, err);
+    var launcher = new LabLauncher(LabOptions.of(builtIn, story.opening().nodes()), out, err);
     Consumer<LabWindow> play =
         window -> window.viewModel().storyPlayer().play(story.withRule(builtIn));
     if (rule instanceof NamedRule.Custom it) {

@@ -237,7 +237,7 @@ public final class LabArguments {
       rule = Rule.OPERATIONS_CAUSAL;
     }
     if (ruleFile == null && program.command() == null) {
-      rule = rule == null ? read.setup().rule() : delivery.applyTo(spec, rule);
+      rule = rule == null ? read.rule() : delivery.applyTo(spec, rule);
     }
     try {
       if (rule != null) {
@@ -250,7 +250,7 @@ public final class LabArguments {
       throw new IOException(CommandTexts.get("display.session", file));
     }
     story = read.withRule(rule);
-    nodes = read.setup().nodes();
+    nodes = read.opening().nodes();
     lesson = ""; // not even that of a preset
     session = null;
   }

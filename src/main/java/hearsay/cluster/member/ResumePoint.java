@@ -5,7 +5,6 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
-import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
@@ -26,7 +25,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,25 +100,14 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
     var nodes = localNodes(moment);
     ClusterSettings.checkNodes(rule, nodes.size());
     nodes.forEach(node -> check(node, rule, code));
-    var environment = moment.environment();
-    var first = Objects.requireNonNullElse(environment.initialBug(), InjectedBug.AMNESIA);
-    var bug = first == InjectedBug.AMNESIA ? environment.bug() : first;
-    return new ClusterSettings(
-        nodes.size(),
-        rule,
-        Topology.parse(moment.topology()),
-        wanted.hopNanos(),
-        wanted.seed(),
-        environment.isLogged(),
-        rule.supportsExternalNodes() ? wanted.discovery() : new DiscoveryChoice.None(),
-        wanted.listenConfig(),
-        wanted.gossip(),
-        bug.appliesTo(rule, environment.isLogged()) ? bug : InjectedBug.NONE,
-        moment.consistency(),
-        code,
-        moment.isManual(),
-        moment.names().list(),
-        wanted.host());
+    // A run continues exactly or not at all, so refuse what `at` would adjust.
+    var topology = Topology.parse(moment.topology());
+    return wanted
+        .at(moment)
+        .withTopology(topology)
+        .withNodes(nodes.size())
+        .withLog(moment.environment().isLogged())
+        .withGossip(wanted.gossip());
   }
 
   private static void check(NodeSnapshot node, Rule rule, @Nullable CustomRule code) {

@@ -11,6 +11,8 @@ import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Environment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -112,9 +114,17 @@ public record ClusterSettings(
           it.rule = other;
           it.custom = code;
           it.isLogged = isLogged && other.supportsLog();
-          it.discovery = other.supportsExternalNodes() ? discovery : new DiscoveryChoice.None();
+          it.discovery = discoveryFor(other);
           it.bug = other.supportsInjectedBugs() ? bug : InjectedBug.NONE;
         });
+  }
+
+  /// Like [#withRule(Rule)], but a rule of another family starts at its default size, with no log.
+  public ClusterSettings switchedTo(Rule other) {
+    var next = withRule(other);
+    return other.family() == rule.family()
+        ? next
+        : next.withNodes(other.defaultNodes()).withLog(false);
   }
 
   public ClusterSettings withTopology(Topology other) {
@@ -157,6 +167,57 @@ public record ClusterSettings(
             it.custom = null;
           }
         });
+  }
+
+  /// Returns a copy with the message delay, seed, gossip settings, listen address and host of
+  /// `base`, and with its discovery if the rule allows one.
+  public ClusterSettings withSurroundingsOf(ClusterSettings base) {
+    return copy(
+        it -> {
+          it.hopNanos = base.hopNanos;
+          it.seed = base.seed;
+          it.gossip = base.gossip;
+          it.discovery = base.discoveryFor(rule);
+          it.listenConfig = base.listenConfig;
+          it.host = base.host;
+        });
+  }
+
+  /// Returns the setup that a run has at `moment`, or these settings if the snapshot is empty.
+  ///
+  /// The seed, message delay, discovery, listen address and host stay as they are. So does the rule
+  /// if the moment's is a custom one, because a journal holds no code. The result is valid for any
+  /// recording or trace: sizes are clamped, and features that the rule lacks are left out.
+  public ClusterSettings at(ClusterSnapshot moment) {
+    if (moment.equals(ClusterSnapshot.EMPTY)) {
+      return this;
+    }
+    var environment = moment.environment();
+    long local = moment.nodes().values().stream().filter(node -> !node.isExternal()).count();
+    var base = moment.rule().isCustom() ? this : withRule(moment.rule());
+    int maxNodes = Math.min(base.rule.maxNodes(), moment.isManual() ? MAX_MANUAL_NODES : MAX_NODES);
+    var lastingBug = lastingBug(environment);
+    return base.copy(
+        it -> {
+          it.nodes = Math.clamp(local == 0 ? nodes : local, 1, maxNodes);
+          it.topology = Topology.find(moment.topology()).orElse(topology);
+          it.isLogged = environment.isLogged() && it.rule.supportsLog();
+          it.bug = lastingBug.appliesTo(it.rule, it.isLogged) ? lastingBug : InjectedBug.NONE;
+          it.gossip = environment.gossip();
+          it.consistency = moment.consistency();
+          it.isManual = moment.isManual();
+          it.names = moment.names().list();
+        });
+  }
+
+  /// A step can add amnesia to another bug. Settings hold only one, so they keep that other bug.
+  private static InjectedBug lastingBug(Environment environment) {
+    var initial = environment.initialBug();
+    return initial == null || initial == InjectedBug.AMNESIA ? environment.bug() : initial;
+  }
+
+  private DiscoveryChoice discoveryFor(Rule other) {
+    return other.supportsExternalNodes() ? discovery : new DiscoveryChoice.None();
   }
 
   private ClusterSettings copy(Consumer<Draft> change) {

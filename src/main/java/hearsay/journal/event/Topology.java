@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -119,6 +120,11 @@ public enum Topology {
             .formatted(
                 text,
                 Arrays.stream(values()).map(Topology::text).collect(Collectors.joining(", "))));
+  }
+
+  /// Returns the topology with exactly this [#text]. A journal may hold other names.
+  public static Optional<Topology> find(String text) {
+    return Arrays.stream(values()).filter(known -> known.text().equals(text)).findFirst();
   }
 
   /// Returns the name used in command-line options and recordings.

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
@@ -38,12 +39,11 @@ public record AlternativeSetup(
     return lesson.with(needs(lesson.setup()), pages);
   }
 
-  private Lesson.Setup needs(Lesson.Setup usual) {
-    return new Lesson.Setup(
-        Objects.requireNonNullElse(rule, usual.rule()),
-        usual.nodes(),
-        Objects.requireNonNullElse(topology, usual.topology()),
-        Objects.requireNonNullElse(isLogged, usual.isLogged()),
-        usual.hopNanos());
+  private ClusterSettings needs(ClusterSettings usual) {
+    return usual
+        .withRule(Objects.requireNonNullElse(rule, usual.rule()))
+        .withNodes(usual.nodes()) // refuses a rule that allows fewer
+        .withTopology(Objects.requireNonNullElse(topology, usual.topology()))
+        .withLog(Objects.requireNonNullElse(isLogged, usual.isLogged()));
   }
 }

@@ -1,9 +1,8 @@
 package hearsay.teach.lesson;
 
-import hearsay.engine.crdt.Rule;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
-import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.expression.Expression;
@@ -19,6 +18,7 @@ import java.util.Optional;
 /// @param minutes the duration in class, 1 to 15
 /// @param idea the lesson's key idea, shown on the summary page
 /// @param teacherNotes notes that only the teacher sees
+/// @param setup the initial cluster, with the message delay at which the lesson is taught
 /// @param pages the lesson's pages in order; never empty
 /// @param harms headlines for outcomes that are bad even though the replicas agree
 public record Lesson(
@@ -29,7 +29,7 @@ public record Lesson(
     LocalizedText idea,
     LocalizedText misconception,
     LocalizedText teacherNotes,
-    Setup setup,
+    ClusterSettings setup,
     List<Page> pages,
     List<Remark> harms,
     List<Claim> claims,
@@ -51,7 +51,7 @@ public record Lesson(
     return with(setup, some);
   }
 
-  public Lesson with(Setup otherSetup, List<Page> otherPages) {
+  public Lesson with(ClusterSettings otherSetup, List<Page> otherPages) {
     return new Lesson(
         id,
         title,
@@ -136,10 +136,6 @@ public record Lesson(
 
   /// A standard term that the lesson introduces.
   public record Term(LocalizedText name, LocalizedText definition) {}
-
-  /// The lesson's initial cluster. `hopNanos` is the message delay used when the lesson is taught,
-  /// from 0 to 5 s of real time.
-  public record Setup(Rule rule, int nodes, Topology topology, boolean isLogged, long hopNanos) {}
 
   /// A condition that must hold at the end of the lesson.
   public record Claim(String id, LocalizedText text, Expression condition) {}

@@ -43,7 +43,7 @@ public record Handout(
   private static Handout play(
       @Nullable Problem problem, String name, Story story, EventLabels labels)
       throws IOException, StoryException {
-    var rule = Objects.requireNonNull(story.setup().rule());
+    var rule = Objects.requireNonNull(story.rule());
     var session = StoryRecorder.record(story, ClusterSettings.of(1).withRule(rule));
     var journal = session.journal();
     var exercise =
@@ -81,8 +81,8 @@ public record Handout(
 
   private static String cause(Story story) {
     var amnesia = new Step.Amnesia(true);
-    if (story.setup().bug() != InjectedBug.NONE) {
-      return TEXTS.get("story.cause.bug", "bug " + story.setup().bug().keyword());
+    if (story.opening().bug() != InjectedBug.NONE) {
+      return TEXTS.get("story.cause.bug", "bug " + story.opening().bug().keyword());
     } else if (has(story, amnesia)) {
       return TEXTS.get("story.cause.bug", amnesia.toString());
     }
@@ -91,7 +91,7 @@ public record Handout(
 
   /// Whether nodes send by themselves, so that another run may give another figure.
   public static boolean hasGossip(Story story) {
-    return !story.setup().isManual() || has(story, new Step.SetManual(false));
+    return !story.opening().isManual() || has(story, new Step.SetManual(false));
   }
 
   private static boolean has(Story story, Step step) {

@@ -1,5 +1,6 @@
 package hearsay.ui.model;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
@@ -19,14 +20,13 @@ record CurrentSetup(Appearance appearance, ClusterChoice choice, PaceControl pac
   }
 
   /// No file may start a user's rule, so the latest built-in rule takes its place.
-  LabSettings.Nodes nodes() {
+  ClusterSettings nodes() {
     var shape = choice.shape();
     var setup = choice.builtIn();
-    return new LabSettings.Nodes(
-        Math.clamp(shape.nodesProperty().get(), 1, shape.maxNodes()),
-        setup.rule(),
-        shape.topologyProperty().get(),
-        pace.hopNanos(),
-        setup.isLogged());
+    return ClusterSettings.of(Math.clamp(shape.nodesProperty().get(), 1, shape.maxNodes()))
+        .withRule(setup.rule())
+        .withTopology(shape.topologyProperty().get())
+        .withHopNanos(pace.hopNanos())
+        .withLog(setup.isLogged());
   }
 }

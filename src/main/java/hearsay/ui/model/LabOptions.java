@@ -39,7 +39,7 @@ public record LabOptions(
   public static final LabOptions FRESH =
       new LabOptions(Setup.SAVED, Network.LOCAL, Source.BUILT_IN, Look.SAVED, null, true);
 
-  /// The first cluster.
+  /// The options that change the first cluster. The defaults depend on which of them were given.
   ///
   /// @param nodes the number of nodes, from 1 to [ClusterSettings#MAX_NODES]
   /// @param seed the seed for the topology, the faults and the nodes' random choices
@@ -167,10 +167,14 @@ public record LabOptions(
   /// Returns the settings of the first cluster. Values not given on the command line come from
   /// `wanted`. With an external discovery server, the default is one node with a PN-counter.
   public ClusterSettings cluster(LabSettings.Start wanted) {
-    var settings =
+    var chosen =
         source.ownRule == null
             ? builtInCluster(wanted)
             : ownCluster(wanted.cluster(), source.ownRule.rule());
+    var settings =
+        chosen
+            .withSeed(setup.seed == null ? DEFAULT_SEED : setup.seed)
+            .withListenConfig(network.listenConfig);
     return setup.isManual || (source.lesson != null && source.lesson.lesson().startsManual())
         ? settings
             .withNodes(Math.min(settings.nodes(), ClusterSettings.MAX_MANUAL_NODES))
@@ -178,42 +182,32 @@ public record LabOptions(
         : settings;
   }
 
-  private ClusterSettings ownCluster(LabSettings.Nodes usual, CustomRule code) {
+  private ClusterSettings ownCluster(ClusterSettings usual, CustomRule code) {
     var rule = code.rule();
     var fits =
         usual.rule().type().isCounter() == rule.type().isCounter()
-            && usual.count() <= rule.maxNodes();
-    return new ClusterSettings(
-            setup.nodes != null ? setup.nodes : fits ? usual.count() : rule.defaultNodes(),
-            Rule.PN,
-            setup.topology != null ? setup.topology : usual.topology(),
-            usual.hopNanos(),
-            setup.seed == null ? DEFAULT_SEED : setup.seed)
-        .withListenConfig(network.listenConfig)
-        .withRule(code);
+            && usual.nodes() <= rule.maxNodes();
+    return usual
+        .withRule(code)
+        .withNodes(setup.nodes != null ? setup.nodes : fits ? usual.nodes() : rule.defaultNodes())
+        .withTopology(setup.topology != null ? setup.topology : usual.topology());
   }
 
   private ClusterSettings builtInCluster(LabSettings.Start wanted) {
     var usual =
         source.lesson != null
-            ? LabSettings.Nodes.of(source.lesson.lesson().setup())
+            ? source.lesson.lesson().setup()
             : network.discovery == null ? wanted.cluster() : LabSettings.DEFAULT.start().cluster();
     var defaults =
-        usual.withRule(
+        usual.switchedTo(
             setup.rule != null ? setup.rule : suits(usual.rule()) ? usual.rule() : Rule.PN);
-    return new ClusterSettings(
-            setup.nodes != null ? setup.nodes : network.discovery == null ? defaults.count() : 1,
-            defaults.rule(),
-            setup.topology != null
-                ? setup.topology
-                : setup.nodes == null
-                    ? defaults.topology()
-                    : defaults.topology().grownTo(setup.nodes),
-            defaults.hopNanos(),
-            setup.seed == null ? DEFAULT_SEED : setup.seed)
-        .withLog(defaults.isLogged())
+    var topology =
+        setup.nodes == null ? defaults.topology() : defaults.topology().grownTo(setup.nodes);
+    return defaults
+        .withNodes(
+            setup.nodes != null ? setup.nodes : network.discovery == null ? defaults.nodes() : 1)
+        .withTopology(setup.topology != null ? setup.topology : topology)
         .withDiscovery(server(defaults.rule()))
-        .withListenConfig(network.listenConfig)
         .withBug(setup.bug)
         .withConsistency(setup.consistency);
   }

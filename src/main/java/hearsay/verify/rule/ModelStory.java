@@ -26,7 +26,7 @@ public record ModelStory(List<ModelStep> steps) {
     var steps = new ArrayList<ModelStep>();
     story.sources().forEach(source -> step(source.written()).ifPresent(steps::add));
     var model = new ModelStory(steps);
-    var setup = story.setup();
+    var setup = story.opening();
     boolean isPlain =
         setup.isManual()
             && setup.nodes() == model.nodes()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.Rule;
@@ -77,7 +78,7 @@ class CartOptionsTest {
     var copy = directory.resolve("copy.preset");
     preset.write(copy);
 
-    assertThat(preset.start().cluster().count()).isEqualTo(3);
+    assertThat(preset.start().cluster().nodes()).isEqualTo(3);
     assertThat(preset.start().cluster().rule()).isEqualTo(Rule.OR_SET);
     assertThat(WindowPreset.read(copy)).isEqualTo(preset);
   }
@@ -105,7 +106,8 @@ class CartOptionsTest {
       boolean hasServer) {
     var first = LabSettings.DEFAULT.start();
     var cluster =
-        new LabSettings.Nodes(8, saved, first.cluster().topology(), 0, saved.supportsLog());
+        new ClusterSettings(8, saved, first.cluster().topology(), 0, 1)
+            .withLog(saved.supportsLog());
     var start =
         new LabSettings.Start(
             first.level(), first.stage(), null, false, first.size(), cluster, first.sight());
@@ -131,7 +133,7 @@ class CartOptionsTest {
     var cluster = new SettingsFile(file).load().settings().start().cluster();
 
     assertThat(cluster.rule()).isEqualTo(Rule.OR_SET);
-    assertThat(cluster.count()).isEqualTo(3);
+    assertThat(cluster.nodes()).isEqualTo(3);
   }
 
   private Path preset(String text) throws IOException {

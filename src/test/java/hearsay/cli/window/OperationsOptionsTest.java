@@ -77,7 +77,7 @@ class OperationsOptionsTest {
     var copy = directory.resolve("copy.preset");
     preset.write(copy);
 
-    assertThat(preset.start().cluster().count()).isEqualTo(3);
+    assertThat(preset.start().cluster().nodes()).isEqualTo(3);
     assertThat(preset.start().cluster().rule()).isEqualTo(order.rule());
     assertThat(WindowPreset.read(copy)).isEqualTo(preset);
   }
@@ -104,7 +104,7 @@ class OperationsOptionsTest {
 
     var saved = file.load().settings().start();
 
-    assertThat(saved.cluster().count()).isEqualTo(3);
+    assertThat(saved.cluster().nodes()).isEqualTo(3);
     assertThat(options(null).cluster(saved).rule()).isEqualTo(order.rule());
     assertThat(options(13).cluster(saved).rule()).isEqualTo(Rule.PN);
   }

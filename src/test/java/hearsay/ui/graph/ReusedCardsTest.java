@@ -34,7 +34,7 @@ class ReusedCardsTest {
     var story =
         Story.parse(
             "nodes 2; n1+milk>m1 m1>n2 n1-milk>m2 n2+eggs>m3 m3>n1 m2>n2 n2-eggs; crash n1");
-    var cluster = Cluster.start(story.setup().applyTo(ClusterSettings.of(1).withRule(rule)));
+    var cluster = Cluster.start(story.setup(ClusterSettings.of(1).withRule(rule)));
     var moments = new ArrayList<ShownMoment>();
     for (var entry : story.entries()) {
       StoryRunner.play(cluster, List.of(entry));

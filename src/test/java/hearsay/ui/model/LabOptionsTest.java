@@ -2,6 +2,7 @@ package hearsay.ui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.Rule;
@@ -38,7 +39,7 @@ class LabOptionsTest {
             false,
             false,
             LabSettings.DEFAULT.start().size(),
-            new LabSettings.Nodes(60, Rule.VERSIONED, Topology.RING, 0, true),
+            new ClusterSettings(60, Rule.VERSIONED, Topology.RING, 0, 1).withLog(true),
             GraphViewport.ALL);
     var visit =
         LabOptions.of(

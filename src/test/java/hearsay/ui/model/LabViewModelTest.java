@@ -299,7 +299,7 @@ class LabViewModelTest {
     assertThat(viewModel.start().matchesCurrent(LabSettings.DEFAULT.start().size())).isFalse();
     assertThat(viewModel.settings().start().size()).isEqualTo(size);
     assertThat(viewModel.settings().start().level()).isEqualTo(DetailLevel.EXPLORE);
-    assertThat(viewModel.settings().start().cluster().count()).isEqualTo(3);
+    assertThat(viewModel.settings().start().cluster().nodes()).isEqualTo(3);
 
     viewModel.start().toggle(size);
 

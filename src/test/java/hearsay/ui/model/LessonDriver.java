@@ -39,10 +39,7 @@ public final class LessonDriver implements AutoCloseable {
                 : settings);
     model = lab.model();
     lessons = model.lessons();
-    var needs = lesson.setup();
-    var fast =
-        new Lesson.Setup(
-            needs.rule(), needs.nodes(), needs.topology(), needs.isLogged(), HOP_NANOS);
+    var fast = lesson.setup().withHopNanos(HOP_NANOS);
     lessons.start(lesson.with(fast, lesson.pages()));
     until(lessons::isPlaying);
   }

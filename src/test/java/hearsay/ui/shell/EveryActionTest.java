@@ -3,11 +3,11 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
@@ -91,7 +91,7 @@ class EveryActionTest {
 
   /// Starts a paused ring in which n1 and n2 are cut off and a majority write waits on n1.
   private Cluster prepare() {
-    var ring = new LabSettings.Nodes(5, Rule.PN, Topology.RING, 0, false);
+    var ring = new ClusterSettings(5, Rule.PN, Topology.RING, 0, 1);
     lab.until(() -> lab.viewModel().choice().start(ring));
     settle();
     var cluster = lab.onFx(lab.viewModel()::cluster);

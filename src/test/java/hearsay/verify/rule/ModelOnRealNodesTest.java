@@ -45,7 +45,7 @@ class ModelOnRealNodesTest {
   }
 
   private static Cluster start(Rule rule, ModelStory story) throws Exception {
-    return Cluster.start(story.toStory().setup().applyTo(Clusters.settings(1).withRule(rule)));
+    return Cluster.start(story.toStory().setup(Clusters.settings(1).withRule(rule)));
   }
 
   private static ModelStory storyOf(Cluster cluster) throws StoryException {

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// A static check that a lesson's goals, hints, options and claims are complete and non-trivial.
-record ContentCheck(Lesson lesson, ParseContext context) {
+record ContentCheck(Lesson lesson, boolean asksForLog, ParseContext context) {
   private static final Snapshots NOTHING = new Snapshots(ClusterSnapshot.EMPTY, Map.of());
 
   /// The number of hints per task: a vague hint, a specific hint and the solution.
@@ -105,9 +105,12 @@ record ContentCheck(Lesson lesson, ParseContext context) {
 
   @SuppressWarnings("ReferenceEquality") // SAME marks an absent scenario, not an empty one
   private void checkScenario(AlternativeSetup scenario, Object part) {
+    // The scenario may be invalid, so it cannot be applied yet.
     boolean isSame =
         scenario != AlternativeSetup.SAME
-            && scenario.applyTo(lesson).setup().equals(lesson.setup())
+            && (scenario.rule() == null || scenario.rule() == lesson.setup().rule())
+            && (scenario.topology() == null || scenario.topology() == lesson.setup().topology())
+            && (scenario.isLogged() == null || scenario.isLogged() == asksForLog)
             && scenario.commands().isEmpty();
     if (isSame) {
       context.warnAt(

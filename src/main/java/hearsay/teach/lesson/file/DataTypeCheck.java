@@ -18,19 +18,21 @@ import org.jspecify.annotations.Nullable;
 /// what-if scenarios, and that it uses only what the rule at each point supports.
 final class DataTypeCheck {
   private final Lesson lesson;
+  private final boolean asksForLog;
   private final ParseContext context;
 
   /// The rule at the point being checked, which `start over with` changes.
   private Rule rule;
 
-  DataTypeCheck(Lesson lesson, ParseContext context) {
+  DataTypeCheck(Lesson lesson, boolean asksForLog, ParseContext context) {
     this.lesson = lesson;
+    this.asksForLog = asksForLog;
     this.context = context;
     rule = lesson.setup().rule();
   }
 
   void run() {
-    require(!lesson.setup().isLogged() || rule.supportsLog(), lesson.setup(), "log: on");
+    require(!asksForLog || rule.supportsLog(), lesson.setup(), "log: on");
     require(
         lesson.figure() != Lesson.Figure.ENTRIES || type().isCounter(), lesson, "show: entries");
     lesson.pages().forEach(this::checkPage);
@@ -74,8 +76,7 @@ final class DataTypeCheck {
     var usual = rule;
     changeRule(scenario, scenario.rule());
     boolean isLogged =
-        Objects.requireNonNullElse(
-            scenario.isLogged(), scenario.rule() != null && lesson.setup().isLogged());
+        Objects.requireNonNullElse(scenario.isLogged(), scenario.rule() != null && asksForLog);
     require(!isLogged || rule.supportsLog(), scenario, "log: on");
     scenario.commands().forEach(this::checkCommand);
     if (rule != usual) {

@@ -106,15 +106,15 @@ public final class LessonFile {
             .filter(LessonReader::checkFormat);
     var lesson = reader.map(readable -> readable.lesson(seed));
     if (!context.hasFailed()) {
-      lesson.ifPresent(read -> check(read, context));
+      lesson.ifPresent(read -> check(read, reader.orElseThrow().asksForLog(), context));
     }
     return new Attempt(context, lesson, reader.map(LessonReader::variants).orElse(1L));
   }
 
-  private static void check(Lesson lesson, ParseContext context) {
+  private static void check(Lesson lesson, boolean asksForLog, ParseContext context) {
     new TextCheck(lesson, context).run();
-    new DataTypeCheck(lesson, context).run();
+    new DataTypeCheck(lesson, asksForLog, context).run();
     new ReferenceCheck(lesson, context).run();
-    new ContentCheck(lesson, context).run();
+    new ContentCheck(lesson, asksForLog, context).run();
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.Quantities;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
@@ -29,6 +30,7 @@ final class LessonReader {
 
   private final ParseContext context;
   private final YamlValue file;
+  private boolean asksForLog;
 
   LessonReader(YamlValue file) {
     this.file = file;
@@ -157,9 +159,14 @@ final class LessonReader {
     return id;
   }
 
-  private Lesson.Setup needs(YamlSection lesson) {
-    var defaults =
-        new Lesson.Setup(Rule.PN, Rule.PN.defaultNodes(), Topology.MESH, false, DEFAULT_HOP_NANOS);
+  /// Whether `needs` says `log: on`. If the rule has no log, the lesson's setup leaves it out, and
+  /// [DataTypeCheck] reports it.
+  boolean asksForLog() {
+    return asksForLog;
+  }
+
+  private ClusterSettings needs(YamlSection lesson) {
+    var defaults = ClusterSettings.of(Rule.PN.defaultNodes()).withHopNanos(DEFAULT_HOP_NANOS);
     return lesson.get(
         "needs",
         defaults,
@@ -167,13 +174,15 @@ final class LessonReader {
           var needs = value.section(KnownKeys.NEEDS);
           var rule = rule(needs).orElse(defaults.rule());
           int maxNodes = Math.min(MAX_NODES, rule.maxNodes());
+          asksForLog = needs.isOn("log");
           var setup =
-              new Lesson.Setup(
-                  rule,
-                  needs.get("nodes", rule.defaultNodes(), nodes -> nodes.integer(1, maxNodes)),
-                  needs.get("topology", defaults.topology(), LessonReader::topology),
-                  needs.isOn("log"),
-                  needs.get("hop", DEFAULT_HOP_NANOS, this::hopNanos));
+              defaults
+                  .withRule(rule)
+                  .withNodes(
+                      needs.get("nodes", rule.defaultNodes(), nodes -> nodes.integer(1, maxNodes)))
+                  .withTopology(needs.get("topology", defaults.topology(), LessonReader::topology))
+                  .withLog(asksForLog && rule.supportsLog())
+                  .withHopNanos(needs.get("hop", DEFAULT_HOP_NANOS, this::hopNanos));
           return context.recordPlace(setup, value.place());
         });
   }

@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
 import hearsay.cluster.StepRunner;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
@@ -14,7 +15,6 @@ import hearsay.teach.lesson.play.LessonCluster;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Captions;
-import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.HashSet;
 import java.util.Objects;
@@ -93,18 +93,14 @@ final class LessonStage implements LessonCluster {
     } else {
       int count = Math.min(now.nodes().size(), rule.maxNodes());
       var topology = running.settings().topology();
-      choice.start(
-          new LabSettings.Nodes(count, rule, topology, now.hopNanos(), false), now.isManual());
+      choice.start(new ClusterSettings(count, rule, topology, now.hopNanos(), 1), now.isManual());
     }
   }
 
   @Override
   public void reset(Lesson lesson) {
     trouble = "";
-    var needs = lesson.setup();
-    var nodes =
-        new LabSettings.Nodes(
-            needs.nodes(), needs.rule(), needs.topology(), snapshot().hopNanos(), needs.isLogged());
+    var nodes = lesson.setup().withHopNanos(snapshot().hopNanos());
     restartCaption = TEXTS.get("lesson.replaying");
     isStartingOver = choice.start(nodes, lesson.startsManual());
   }
@@ -120,7 +116,7 @@ final class LessonStage implements LessonCluster {
   }
 
   void start(Lesson lesson) {
-    isQueued = !choice.start(LabSettings.Nodes.of(lesson.setup()), lesson.startsManual());
+    isQueued = !choice.start(lesson.setup(), lesson.startsManual());
   }
 
   /// Returns whether the running cluster was started for `lesson`. Also starts the lesson's cluster

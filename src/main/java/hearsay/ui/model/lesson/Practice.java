@@ -240,7 +240,7 @@ public final class Practice {
     var open = attempt.get();
     return open != null
         && (open.handout.exercise().boxes().getFirst().answer() instanceof Value.Cart
-            || !open.handout.story().setup().names().isEmpty());
+            || !open.handout.story().opening().names().isEmpty());
   }
 
   public void watch() {

@@ -44,7 +44,7 @@ final class PreviousSetup {
   /// Saves the default settings if no cluster ran before the lesson.
   void saveDefaultIfAbsent() {
     if (saved == null) {
-      saved = LabSettings.DEFAULT.start().cluster().settings(running.settings().seed());
+      saved = LabSettings.DEFAULT.start().cluster().withSeed(running.settings().seed());
     }
   }
 

@@ -2,9 +2,6 @@ package hearsay.ui.model.settings;
 
 import hearsay.base.text.Language;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.Rule;
-import hearsay.journal.event.Topology;
-import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.format.PaceScale;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +39,7 @@ public record LabSettings(
               null,
               false,
               new WindowSize(1280, 800),
-              new Nodes(5, Rule.PN, Topology.MESH, PaceScale.LECTURE_NANOS, false),
+              ClusterSettings.of(5).withHopNanos(PaceScale.LECTURE_NANOS),
               GraphViewport.ALL),
           new Looks(null, 1, "", KeyChoice.DEFAULT),
           Panes.DEFAULT,
@@ -52,18 +49,21 @@ public record LabSettings(
 
   /// The start-up settings, which the command line can override. If `isDark` is null, the theme
   /// follows the operating system.
+  ///
+  /// @param cluster must have a built-in rule; it is reduced to the settings that a file stores
   public record Start(
       DetailLevel level,
       StageView stage,
       @Nullable Boolean isDark,
       boolean isProjector,
       WindowSize size,
-      Nodes cluster,
+      ClusterSettings cluster,
       GraphViewport sight) {
     public Start {
       check(
           level != null && size != null && cluster != null, "level, size and cluster are required");
       check(stage != null && sight != null, "stage and sight are required");
+      cluster = ClusterJson.of(cluster).settings();
     }
 
     public Start withDark(@Nullable Boolean dark) {
@@ -110,38 +110,6 @@ public record LabSettings(
       check(Math.abs(x) <= MAX_SIDE && Math.abs(y) <= MAX_SIDE, "the notes window is off screen");
       check(width >= MIN_SIZE && width <= MAX_SIDE, "the notes window width is out of range");
       check(height >= MIN_SIZE && height <= MAX_SIDE, "the notes window height is out of range");
-    }
-  }
-
-  /// The initial cluster: 1 to [Rule#maxNodes] nodes and a message delay of 0 to 5 s.
-  public record Nodes(int count, Rule rule, Topology topology, long hopNanos, boolean isLogged) {
-    public static Nodes of(Lesson.Setup needs) {
-      return new Nodes(
-          needs.nodes(), needs.rule(), needs.topology(), needs.hopNanos(), needs.isLogged());
-    }
-
-    public Nodes {
-      check(rule != null && topology != null, "rule and topology are required");
-      check(!rule.isCustom(), "the rule must be a built-in one");
-      check(
-          hopNanos >= 0 && hopNanos <= PaceScale.SLOWEST_NANOS,
-          "the message delay must be from 0 to 5 s");
-      check(
-          count >= 1 && count <= rule.maxNodes(),
-          "the node count must be from 1 to " + rule.maxNodes());
-      check(!isLogged || rule.supportsLog(), "the write-ahead log requires a counter");
-    }
-
-    public ClusterSettings settings(long seed) {
-      return new ClusterSettings(count, rule, topology, hopNanos, seed).withLog(isLogged);
-    }
-
-    /// Returns this cluster under another rule. A change of the rule's family also resets the size
-    /// and the storage.
-    public Nodes withRule(Rule other) {
-      return other.family() == rule.family()
-          ? new Nodes(count, other, topology, hopNanos, isLogged)
-          : new Nodes(other.defaultNodes(), other, topology, hopNanos, false);
     }
   }
 
@@ -266,7 +234,7 @@ public record LabSettings(
         activity);
   }
 
-  private static void check(boolean holds, String rule) {
+  static void check(boolean holds, String rule) {
     if (!holds) {
       throw new IllegalArgumentException(rule);
     }

@@ -8,7 +8,6 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.format.PaceScale;
-import hearsay.ui.model.settings.LabSettings.Nodes;
 import hearsay.ui.model.settings.LabSettings.Panes;
 import hearsay.ui.model.settings.LabSettings.Start;
 import java.time.Duration;
@@ -165,17 +164,17 @@ record PresetText(Map<String, Line> entries) {
             find("dark").map(Line::isOn).orElse(null),
             isOn("projector", false),
             first.size(),
-            nodes(first.cluster()),
+            cluster(first.cluster()),
             first.sight()),
         panes,
         find("hide").map(PresetText::parts).orElse(Set.of()),
         find("lesson").map(Line::value).orElse(""));
   }
 
-  private Nodes nodes(Nodes first) {
-    var usual = first.withRule(rule(first.rule()));
+  private ClusterSettings cluster(ClusterSettings first) {
+    var usual = first.switchedTo(rule(first.rule()));
     var rule = usual.rule();
-    var count = find("nodes").map(Line::nodes).orElse(usual.count());
+    var count = find("nodes").map(Line::nodes).orElse(usual.nodes());
     if (count > rule.maxNodes()) {
       throw unsupported(
           "nodes", TEXTS.get("preset.nodes", usual.rule().keyword(), rule.maxNodes()));
@@ -184,12 +183,11 @@ record PresetText(Map<String, Line> entries) {
     if (isLogged && !rule.supportsLog()) {
       throw unsupported("log", TEXTS.get("preset.log", usual.rule().keyword()));
     }
-    return new Nodes(
-        count,
-        usual.rule(),
-        word("topology", usual.topology()),
-        find("hop").map(Line::hopNanos).orElse(usual.hopNanos()),
-        isLogged);
+    return usual
+        .withNodes(count)
+        .withTopology(word("topology", usual.topology()))
+        .withHopNanos(find("hop").map(Line::hopNanos).orElse(usual.hopNanos()))
+        .withLog(isLogged);
   }
 
   /// As on the command line, a delivery order implies the rule `operations`.
@@ -238,7 +236,7 @@ record PresetText(Map<String, Line> entries) {
 
   static String of(WindowPreset preset) {
     var start = preset.start();
-    var nodes = start.cluster();
+    var cluster = start.cluster();
     var panes = preset.panes();
     var text =
         """
@@ -261,15 +259,15 @@ record PresetText(Map<String, Line> entries) {
                 yes(start.isProjector()),
                 yes(panes.isRightShown()),
                 yes(panes.isBottomShown()),
-                nodes.count(),
-                nodes.rule().listedAs().keyword(),
-                word(nodes.topology()),
-                nodes.hopNanos() / SECOND_NANOS,
-                yes(nodes.isLogged()));
+                cluster.nodes(),
+                cluster.rule().listedAs().keyword(),
+                word(cluster.topology()),
+                cluster.hopNanos() / SECOND_NANOS,
+                yes(cluster.isLogged()));
     var hidden = WindowPreset.PARTS.stream().filter(preset.hidden()::contains).toList();
     var isDark = start.isDark();
     return text
-        + nodes.rule().deliveryOrder().map(order -> "delivery: " + word(order) + "\n").orElse("")
+        + cluster.rule().deliveryOrder().map(order -> "delivery: " + word(order) + "\n").orElse("")
         + (panes.bottomTab() == Panes.NO_TAB ? "" : "tab: " + TABS.get(panes.bottomTab()) + "\n")
         + (isDark == null ? "" : "dark: " + yes(isDark) + "\n")
         + (hidden.isEmpty() ? "" : "hide: " + String.join(", ", hidden) + "\n")

@@ -3,6 +3,7 @@ package hearsay.ui.model.settings;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import java.util.Locale;
 import java.util.Objects;
@@ -38,6 +39,8 @@ final class SettingsJson {
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .addModule(
               new SimpleModule()
+                  .addSerializer(ClusterSettings.class, new ClusterWriter())
+                  .addDeserializer(ClusterSettings.class, new ClusterReader())
                   .addSerializer(Rule.class, new RuleWriter())
                   .addDeserializer(Rule.class, new RuleReader())
                   .addDeserializer(DetailLevel.class, new LevelReader())
@@ -51,6 +54,21 @@ final class SettingsJson {
     public Boolean deserialize(JsonParser parser, DeserializationContext context) {
       return Quantities.flag(parser.getString())
           .orElseThrow(() -> DatabindException.from(parser, "not a boolean"));
+    }
+  }
+
+  private static final class ClusterWriter extends ValueSerializer<ClusterSettings> {
+    @Override
+    public void serialize(
+        ClusterSettings cluster, JsonGenerator out, SerializationContext context) {
+      context.writeValue(out, ClusterJson.of(cluster));
+    }
+  }
+
+  private static final class ClusterReader extends ValueDeserializer<ClusterSettings> {
+    @Override
+    public ClusterSettings deserialize(JsonParser parser, DeserializationContext context) {
+      return context.readValue(parser, ClusterJson.class).settings();
     }
   }
 

@@ -326,17 +326,17 @@ public final class ClusterChoice {
 
   /// Starts a cluster that uses the current discovery server. Returns false if another cluster is
   /// already starting.
-  public boolean start(LabSettings.Nodes wanted) {
+  public boolean start(ClusterSettings wanted) {
     return start(wanted, false);
   }
 
-  public boolean start(LabSettings.Nodes wanted, boolean isManual) {
+  public boolean start(ClusterSettings wanted, boolean isManual) {
     dismissConfirmation();
     pace.setHopNanos(wanted.hopNanos());
     var settings = running.settings();
     var next =
         wanted
-            .settings(settings.seed())
+            .withSeed(settings.seed())
             .withDiscovery(discoveryFor(wanted.rule()))
             .withListenConfig(settings.listenConfig())
             .withManual(isManual);

@@ -99,7 +99,7 @@ public final class StoryPlayer {
     var rule = choice.ruleProperty().get();
     return _ -> {
       var story = StoryFile.read(file);
-      story.check(Objects.requireNonNullElse(story.setup().rule(), rule));
+      story.check(Objects.requireNonNullElse(story.rule(), rule));
       return () -> {
         try {
           open(story);
@@ -122,14 +122,14 @@ public final class StoryPlayer {
   }
 
   private Rule ruleOf(Story story) {
-    return Objects.requireNonNullElse(story.setup().rule(), choice.ruleProperty().get());
+    return Objects.requireNonNullElse(story.rule(), choice.ruleProperty().get());
   }
 
   /// Opens a story with the rule that it names, or else with the rule in use, which it must suit.
   public void play(Story story) {
     if (!running.abilities().isBuiltIn()) {
       captions.showText(TEXTS.phrase("mode.engine"));
-    } else if (choice.startOver(ruleOf(story), story.setup()::applyTo, () -> opening = null)) {
+    } else if (choice.startOver(ruleOf(story), story::setup, () -> opening = null)) {
       opening = story.entries();
     }
   }

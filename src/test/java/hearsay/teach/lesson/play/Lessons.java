@@ -1,8 +1,7 @@
 package hearsay.teach.lesson.play;
 
-import hearsay.engine.crdt.Rule;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Command;
-import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
@@ -29,7 +28,7 @@ final class Lessons {
         words("The idea."),
         LocalizedText.NONE,
         LocalizedText.NONE,
-        new Lesson.Setup(Rule.PN, 2, Topology.MESH, false, 0),
+        ClusterSettings.of(2),
         List.of(pages),
         List.of(),
         claims,

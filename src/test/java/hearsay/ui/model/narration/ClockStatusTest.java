@@ -138,7 +138,7 @@ class ClockStatusTest {
 
   private static Status end(String text, EventLabels labels, boolean isBlank) throws Exception {
     var story = Story.parse(text);
-    var rule = story.setup().rule();
+    var rule = story.rule();
     var session =
         StoryRecorder.record(story, ClusterSettings.of(1).withRule(rule == null ? Rule.PN : rule));
     return at(session, session.journal().end(), labels, isBlank);

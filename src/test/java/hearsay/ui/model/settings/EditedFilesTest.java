@@ -59,7 +59,7 @@ class EditedFilesTest {
     var preset = Files.writeString(directory.resolve("b.preset"), "\uFEFFnodes: 7\r\n", charset);
     var settings =
         Files.writeString(directory.resolve("s.json"), "\uFEFF{\"scale\": 2, // big\r\n}", charset);
-    assertThat(WindowPreset.read(preset).start().cluster().count()).isEqualTo(7);
+    assertThat(WindowPreset.read(preset).start().cluster().nodes()).isEqualTo(7);
     assertThat(new SettingsFile(settings).load().settings().looks().scale()).isEqualTo(2);
   }
 

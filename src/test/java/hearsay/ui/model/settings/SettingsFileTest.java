@@ -3,6 +3,7 @@ package hearsay.ui.model.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.platform.OperatingSystem;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
@@ -23,7 +24,7 @@ class SettingsFileTest {
               true,
               true,
               new LabSettings.WindowSize(1000, 700),
-              new LabSettings.Nodes(7, Rule.VERSIONED, Topology.RING, 150_000_000, true),
+              new ClusterSettings(7, Rule.VERSIONED, Topology.RING, 150_000_000, 1).withLog(true),
               new GraphViewport(4, 0.25, 0.5)),
           new LabSettings.Looks(true, 1.5, "tr", KeyChoice.DEFAULT.with(KeyCommand.PROJECTOR, "K")),
           new LabSettings.Panes(false, true, 400, 300, 2, Map.of("lost ones", "lost node=n2")),

@@ -20,7 +20,7 @@ class SettingsJsonTest {
             """);
     assertThat(settings.start().level()).isEqualTo(DetailLevel.EXPLORE);
     assertThat(settings.start().isDark()).isTrue();
-    assertThat(settings.start().cluster().count()).isEqualTo(7);
+    assertThat(settings.start().cluster().nodes()).isEqualTo(7);
     assertThat(settings.looks().keys().changed()).isEqualTo(Map.of(KeyCommand.PROJECTOR, "K"));
   }
 

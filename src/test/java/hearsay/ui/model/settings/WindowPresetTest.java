@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.PulsedLab;
@@ -30,7 +31,7 @@ class WindowPresetTest {
                 true,
                 true,
                 LabSettings.DEFAULT.start().size(),
-                new LabSettings.Nodes(7, Rule.VERSIONED, Topology.RING, 150_000_000, true),
+                new ClusterSettings(7, Rule.VERSIONED, Topology.RING, 150_000_000, 1).withLog(true),
                 LabSettings.DEFAULT.start().sight()),
             new LabSettings.Panes(false, true, 344, 264, 2),
             Set.of("healAll", "file"),
@@ -48,7 +49,7 @@ class WindowPresetTest {
 
     var preset = WindowPreset.read(file);
 
-    assertThat(preset.start().cluster().count()).isEqualTo(3);
+    assertThat(preset.start().cluster().nodes()).isEqualTo(3);
     assertThat(preset.start().cluster().topology()).isEqualTo(Topology.MESH);
     assertThat(preset.panes()).isEqualTo(LabSettings.Panes.DEFAULT);
   }

@@ -45,7 +45,7 @@ class CartChoiceTest {
     try (var lab = new PulsedLab(CART)) {
       choose(lab, Rule.VERSIONED);
 
-      assertThat(lab.now().nodes()).hasSize(LabSettings.DEFAULT.start().cluster().count());
+      assertThat(lab.now().nodes()).hasSize(LabSettings.DEFAULT.start().cluster().nodes());
       lab.until(() -> lab.now().environment().discovery() != null);
     }
   }
