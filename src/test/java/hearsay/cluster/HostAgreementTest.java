@@ -30,7 +30,7 @@ class HostAgreementTest {
     var stories = new ArrayList<Path>();
     try (var files = Files.walk(Path.of("assets"))) {
       for (var file : files.filter(it -> it.toString().endsWith(".story")).sorted().toList()) {
-        if (Story.parse(Files.readString(file)).setup().isManual()) {
+        if (Story.parse(Files.readString(file)).opening().isManual()) {
           stories.add(file);
         }
       }
@@ -42,9 +42,8 @@ class HostAgreementTest {
   @MethodSource("manualStories")
   void bundledStoryRunsAlike(Path file) throws Exception {
     var story = Story.parse(Files.readString(file));
-    var rule = story.setup().rule();
-    var settings =
-        story.setup().applyTo(ClusterSettings.of(1).withRule(rule == null ? Rule.PN : rule));
+    var rule = story.rule();
+    var settings = story.setup(ClusterSettings.of(1).withRule(rule == null ? Rule.PN : rule));
 
     assertRunsAlike(settings, story.entries().stream().map(Story.Entry::command).toList());
   }
