@@ -10,6 +10,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +64,9 @@ final class OperationDispatcher {
   CompletableFuture<Map<String, Outcome>> operateConcurrently(
       Map<String, Operation> operations, long timeMillis) {
     var chosen = new LinkedHashMap<Member, Operation>();
-    operations.forEach((node, operation) -> chosen.put(target(node, operation), operation));
+    operations.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(NodeNames.ORDER))
+        .forEach(it -> chosen.put(target(it.getKey(), it.getValue()), it.getValue()));
     Map<String, CompletableFuture<Outcome>> outcomes;
     var deadline = waits.forCluster();
     clock.freeze();

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Topology;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +82,37 @@ class MemoryHostTest {
 
       assertThat(Clusters.value(cluster, "n2")).isOne();
       assertThat(Verdict.of(cluster.journal().latest())).isInstanceOf(Verdict.Converged.class);
+    }
+  }
+
+  // The next two orders must not be those of immutable sets and maps, which vary between JVMs.
+
+  @Test
+  void concurrentUpdatesAreMadeInTheOrderOfTheirNodes() throws IOException {
+    try (var cluster = Cluster.start(Clusters.settings(12).withHost(new MemoryHost()))) {
+      var updates = new HashMap<String, Operation>();
+      cluster.nodes().forEach(node -> updates.put(node, Operation.of(1)));
+
+      cluster.operateConcurrently(Map.copyOf(updates)).join();
+
+      assertThat(Clusters.events(cluster, JournalEvent.OperationClicked.class))
+          .map(JournalEvent.OperationClicked::node)
+          .isEqualTo(cluster.nodes());
+    }
+  }
+
+  @Test
+  void linksAreRemovedInTheOrderOfTheirNodes() throws IOException {
+    try (var cluster =
+        Cluster.start(Clusters.settings(5).withManual(true).withHost(new MemoryHost()))) {
+      cluster.nodes().forEach(cluster.manual()::send);
+
+      cluster.setTopology(Topology.parse("line"));
+
+      assertThat(Clusters.events(cluster, JournalEvent.FrameLost.class))
+          .map(JournalEvent.FrameLost::link)
+          .hasSize(12)
+          .isSortedAccordingTo(NodeNames.LINK_ORDER);
     }
   }
 

@@ -19,6 +19,7 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -129,7 +130,8 @@ public final class LinkControl implements LinkTable {
   /// Replaces the cluster's links and notifies the affected nodes. A link keeps its faults, even if
   /// it is removed and later restored.
   public void rewire(String topology, Set<Link> next) {
-    var removed = difference(links, next);
+    // Sorted, because the order of an immutable set varies between JVMs.
+    var removed = difference(links, next).stream().sorted(NodeNames.LINK_ORDER).toList();
     var added = difference(next, links);
     var events =
         new ArrayList<JournalEvent>(List.of(new JournalEvent.TopologyChanged(topology, next)));
