@@ -1,12 +1,11 @@
 package hearsay.ui.model.history;
 
-import static java.util.stream.Collectors.toSet;
-
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.file.Session;
 import hearsay.journal.steps.StepLog;
+import hearsay.journal.steps.StoryBookmarks;
 import hearsay.journal.steps.TakenStep;
 import hearsay.story.Story;
 import java.util.List;
@@ -251,16 +250,6 @@ public final class Run {
     if (bookmarks.isEmpty() || isProblem) {
       return bookmarks;
     }
-    var names = journal().latest().names();
-    // A recording of an earlier release has IDs in its bookmarks.
-    var written =
-        steps().stream().map(it -> withoutTime(names.in(it.step().toString()))).collect(toSet());
-    return bookmarks.stream()
-        .filter(it -> written.contains(withoutTime(names.in(it.name()))))
-        .toList();
-  }
-
-  private static String withoutTime(String step) {
-    return step.replaceFirst(" ?@-?\\d+", "");
+    return StoryBookmarks.among(bookmarks, steps(), journal().latest().names());
   }
 }

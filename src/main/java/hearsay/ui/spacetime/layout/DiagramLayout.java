@@ -11,6 +11,7 @@ import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.Interval;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
+import hearsay.journal.steps.StoryBookmarks;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState.Highlight;
@@ -27,7 +28,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A single layout pass, which turns the visible part of a [DiagramIndex] into a [DiagramFrame].
@@ -49,10 +49,6 @@ public final class DiagramLayout {
 
   /// The font size in pixels below which crowded labels are dropped instead of shrunk.
   private static final double SMALLEST_LABEL = 12;
-
-  /// The bookmarks that a recorded story has after each step. The events already show the steps.
-  private static final Pattern STORY_STEP =
-      Pattern.compile("(?:[nm][0-9]+|(?<name>\\S+?))[-+>:=]\\S+");
 
   private final DiagramIndex index;
   private final LayoutRequest request;
@@ -519,7 +515,7 @@ public final class DiagramLayout {
     var byPlace = new TreeMap<Double, Flag>();
     request.bookmarks().stream()
         .filter(mark -> mark.position() >= index.begin() && mark.position() <= index.end())
-        .filter(mark -> !index.isManual() || !isStoryStep(mark))
+        .filter(mark -> !repeatsEvent(mark))
         .sorted(Comparator.comparingLong(Bookmark::position))
         .forEach(
             mark -> {
@@ -531,13 +527,12 @@ public final class DiagramLayout {
     return byPlace.values().stream().filter(flag -> isVisible(flag.x())).toList();
   }
 
-  private boolean isStoryStep(Bookmark mark) {
-    var step = STORY_STEP.matcher(mark.name());
-    return step.matches()
-        && (step.group("name") == null
-            || index.lifetimes().nodes().stream()
-                .map(index::title)
-                .anyMatch(step.group("name")::equals));
+  /// In manual mode, the events already show a story's short steps.
+  private boolean repeatsEvent(Bookmark mark) {
+    return index.isManual()
+        && StoryBookmarks.isShortStep(
+            mark.name(),
+            name -> index.lifetimes().nodes().stream().map(index::title).anyMatch(name::equals));
   }
 
   private Flag flag(Bookmark mark) {
