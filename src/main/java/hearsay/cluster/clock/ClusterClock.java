@@ -71,16 +71,19 @@ public final class ClusterClock implements Clock, AutoCloseable {
   @Override
   @SuppressWarnings("ReferenceEquality") // checks whether this very task is now first
   public Timer at(long atNanos, Runnable action) {
+    TaskQueue.Task task;
+    boolean isFirst;
     lock.lock();
     try {
-      var task = tasks.add(atNanos, action);
-      if (tasks.peek() == task) {
-        worker.wake();
-      }
-      return () -> cancel(task);
+      task = tasks.add(atNanos, action);
+      isFirst = tasks.peek() == task;
     } finally {
       lock.unlock();
     }
+    if (isFirst) {
+      worker.wake(); // after unlocking, or the clock thread would wake only to wait for the lock
+    }
+    return () -> cancel(task);
   }
 
   private void cancel(TaskQueue.Task task) {
@@ -187,10 +190,10 @@ public final class ClusterClock implements Clock, AutoCloseable {
       change.run();
       isHolding = isPaused || freezes > 0 || run != null;
       time.setRate(isPaused || freezes > 0 ? 0 : pace.rate());
-      worker.wake();
     } finally {
       lock.unlock();
     }
+    worker.wake();
   }
 
   private void wake() {
