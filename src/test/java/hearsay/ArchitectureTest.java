@@ -109,7 +109,7 @@ class ArchitectureTest {
       "base.contract engine.crdt engine.protocol engine.node engine.fault base.text";
   private static final String LAB =
       "base.contract engine.crdt engine.protocol engine.node engine.fault base.text base.file"
-          + " base.concurrent journal cluster story teach.lesson verify.simulation teach.vote"
+          + " base.concurrent journal cluster story run teach.lesson verify.simulation teach.vote"
           + " teach.classroom teach.practice base.platform";
   private static final String VIEW = LAB + " ui.model ui.draw ui.control";
 
@@ -160,6 +160,8 @@ class ArchitectureTest {
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text"
                 + " engine.net.tls engine.net.http engine.net.transport engine.net.discovery"
                 + " engine.wal engine.runtime engine.server engine.rule journal base"),
+        Room.of(
+            "run", "base engine.crdt engine.rule engine.node engine.fault journal cluster story"),
         Room.of("story", "base engine.crdt engine.rule engine.node engine.fault journal cluster"),
         Room.of(
             "verify.simulation",
@@ -172,12 +174,12 @@ class ArchitectureTest {
         Room.of(
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
-                + " base.concurrent journal cluster story verify.simulation verify.rule"
+                + " base.concurrent journal cluster story run verify.simulation verify.rule"
                 + " engine.node.quorum"),
         Room.of(
             "teach.practice",
             "base engine.crdt engine.rule engine.protocol engine.node journal cluster story"
-                + " teach.lesson"),
+                + " run teach.lesson"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model"),
@@ -236,7 +238,9 @@ class ArchitectureTest {
   @Test
   void noLayerDependsOnAHigherOne() {
     var layers =
-        Stream.of("base", "engine", "journal", "cluster", "story", "verify", "teach", "ui", "cli")
+        Stream.of(
+                "base", "engine", "journal", "cluster", "story", "run", "verify", "teach", "ui",
+                "cli")
             .map(Room::pattern)
             .toList();
     for (int i = 1; i < layers.size(); i++) {
@@ -441,7 +445,9 @@ class ArchitectureTest {
     var name = access.getName();
     return THREAD_STARTING_TYPES.contains(owner)
             && (isConstructor(access) || name.matches("start.*|unstarted|new.*|of.*|commonPool"))
-        || owner.equals("java.util.concurrent.CompletableFuture") && name.endsWith("Async")
+        || owner.equals("java.util.concurrent.CompletableFuture")
+            && name.endsWith("Async")
+            && !access.getTarget().getFullName().endsWith("Executor)")
         || owner.equals("java.util.concurrent.StructuredTaskScope") && name.equals("open")
         || name.matches("parallel(Stream)?") && owner.startsWith("java.util.");
   }

@@ -252,6 +252,22 @@ public final class Journal {
     }
   }
 
+  /// Returns the position just after the last entry recorded at or before a wall-clock time.
+  public long positionAtWall(long wallMillis) {
+    long low = begin();
+    long high = end();
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      var entry = read(middle, 1);
+      if (!entry.isEmpty() && entry.getFirst().wallMillis() <= wallMillis) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
   /// Appends an event and returns its journal position. Once the journal is full, one call in 1,024
   /// may also evict the oldest entries.
   public long append(JournalEvent event) {

@@ -112,7 +112,7 @@ public record Story(
   }
 
   /// Returns the notation of a [#group], with IDs in place of names.
-  String notation(int index) {
+  public String notation(int index) {
     return sources.subList(index, index + group(index).size()).stream()
         .map(Source::toString)
         .collect(Collectors.joining("; "));
@@ -148,6 +148,16 @@ public record Story(
     return error.position() == 0
         ? error
         : error.at(sources.get(error.position() - 1).place(), names());
+  }
+
+  /// Creates the error for the entry at `index`, which the nodes have refused.
+  public StoryException refused(int index, Object reason) {
+    return error(index, "live.refused", reason);
+  }
+
+  /// Creates the error for the entry at `index`, whose gossip has not settled in time.
+  public StoryException unsettled(int index) {
+    return error(index, "live.unsettled");
   }
 
   /// Creates the error for the entry at `index`.

@@ -168,11 +168,11 @@ class NamesEverywhereTest {
   private void present(String story) {
     var model = lab.viewModel();
     assertThat(lab.onFx(() -> model.storyPlayer().open(story))).isEmpty();
-    lab.until(() -> !model.isBusy() && !model.timeline().run().script().isEmpty());
-    while (lab.onFx(() -> !model.timeline().run().script().isEmpty())) {
-      int left = lab.onFx(() -> model.timeline().run().script().size());
+    lab.until(() -> !model.isBusy() && !model.timeline().run().unplayed().isEmpty());
+    while (lab.onFx(() -> !model.timeline().run().unplayed().isEmpty())) {
+      int left = lab.onFx(() -> model.timeline().run().unplayed().size());
       lab.run(model.steps()::next);
-      lab.until(() -> !model.isBusy() && model.timeline().run().script().size() < left);
+      lab.until(() -> !model.isBusy() && model.timeline().run().unplayed().size() < left);
       look(() -> model.verdict().whyShownProperty().set(true));
     }
     look(() -> model.panes().showRightTab(0));

@@ -78,8 +78,11 @@ class ManualDeliveryTest {
   }
 
   private static Cluster replay(Journal journal, ClusterSettings settings) throws IOException {
-    assertThat(Replay.isRepeatable(journal)).isTrue();
-    return Replay.of(journal).start(settings).asCluster();
+    var again = Cluster.start(settings);
+    for (var taken : StepLog.of(journal)) {
+      StepRunner.perform(again, taken.step());
+    }
+    return again;
   }
 
   private static List<String> waiting(Cluster cluster) {

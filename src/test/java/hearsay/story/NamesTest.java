@@ -13,6 +13,7 @@ import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.RunEvents;
+import hearsay.run.StoryRecorder;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package hearsay.story;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Session;
+import hearsay.run.StoryRecorder;
 import hearsay.verify.rule.ModelStory;
 import java.io.IOException;
 

@@ -2,6 +2,7 @@ package hearsay.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
@@ -21,6 +22,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Settling;
+import hearsay.run.StoryRecorder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +54,9 @@ class StoryCopyPropertyTest {
       try (var cluster = Cluster.start(settings(rule, random).withManual(startsManual))) {
         if (!startsManual) {
           take(cluster, new Step.Operate("n1", operation(rule, random)));
-          assertThat(StoryRunner.await(cluster, Settling::isSettled, Duration.ofMinutes(1)))
+          assertThat(
+                  Scheduler.SYSTEM.await(
+                      () -> Settling.isSettled(cluster.journal().latest()), Duration.ofMinutes(1)))
               .isTrue();
           take(cluster, new Step.SetManual(true));
         }

@@ -12,6 +12,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.steps.StepLog;
+import hearsay.run.StoryRecorder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

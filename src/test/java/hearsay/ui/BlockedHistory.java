@@ -16,9 +16,4 @@ public final class BlockedHistory implements History {
   public Optional<String> obstacle() {
     return Optional.of(REASON);
   }
-
-  @Override
-  public boolean continueHere() {
-    return false;
-  }
 }

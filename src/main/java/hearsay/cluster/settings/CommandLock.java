@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 /// Lock that serialises cluster commands. Node and transport callbacks never take this lock, so a
 /// command can safely wait for a callback.
 public final class CommandLock {
-  private final ReentrantLock lock = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock(/* fair= */ true);
   private final Runnable afterEach;
   private boolean isClosed;
 

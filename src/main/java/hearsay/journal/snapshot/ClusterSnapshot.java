@@ -20,6 +20,7 @@ import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.event.Requests;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -393,12 +394,16 @@ public record ClusterSnapshot(
   }
 
   /// Returns the messages that wait for the user, in the order in which they were sent. In
-  /// automatic mode, these are the ones that the user has held.
+  /// automatic mode, these are the ones that the user has held. The receivers of one message are in
+  /// [NodeNames#ORDER], whichever socket was written first.
   public List<InFlightMessage> waiting() {
-    return flights.values().stream()
-        .filter(InFlightMessage::waits)
+    var waiting = flights.values().stream().filter(InFlightMessage::waits).toList();
+    var sent = new HashMap<String, Long>();
+    waiting.forEach(it -> sent.merge(it.name(), it.position(), Math::min));
+    return waiting.stream()
         .sorted(
-            Comparator.comparingLong(InFlightMessage::position)
+            Comparator.comparingLong((InFlightMessage it) -> sent.getOrDefault(it.name(), 0L))
+                .thenComparing(it -> it.link().to(), NodeNames.ORDER)
                 .thenComparingInt(it -> it.frame().copy()))
         .toList();
   }

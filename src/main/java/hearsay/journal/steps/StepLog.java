@@ -18,6 +18,7 @@ public final class StepLog {
   private final List<TakenStep> steps = new ArrayList<>();
   private List<TakenStep> copy = List.of();
   private long position;
+  private int forgotten;
   private boolean mayInfer = true;
 
   public StepLog(Journal journal) {
@@ -40,12 +41,19 @@ public final class StepLog {
     position = end;
     long begin = journal.begin();
     if (!steps.isEmpty() && (!steps.getLast().equals(known) || steps.getFirst().begin() < begin)) {
+      int read = steps.size();
       steps.removeIf(it -> it.begin() < begin);
+      forgotten += read - steps.size();
       // An update on a slow node can end after a later step.
       steps.sort(Comparator.comparingLong(TakenStep::begin));
       copy = List.copyOf(steps);
     }
     return copy;
+  }
+
+  /// Counts the steps that [#steps] has read and left out, because the journal has discarded them.
+  public int forgotten() {
+    return forgotten;
   }
 
   private void read(JournalEntry entry) {

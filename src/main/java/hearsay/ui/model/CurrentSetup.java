@@ -1,13 +1,12 @@
 package hearsay.ui.model;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.ClusterChoice;
 
 /// Reads the window's current setup in the form that settings and presets store.
-record CurrentSetup(Appearance appearance, ClusterChoice choice, PaceControl pace) {
+record CurrentSetup(Appearance appearance, ClusterChoice choice) {
   LabSettings.Start start(LabSettings.WindowSize size) {
     return new LabSettings.Start(
         appearance.levelProperty().get(),
@@ -21,12 +20,11 @@ record CurrentSetup(Appearance appearance, ClusterChoice choice, PaceControl pac
 
   /// No file may start a user's rule, so the latest built-in rule takes its place.
   ClusterSettings nodes() {
-    var shape = choice.shape();
     var setup = choice.builtIn();
-    return ClusterSettings.of(Math.clamp(shape.nodesProperty().get(), 1, shape.maxNodes()))
+    return ClusterSettings.of(setup.nodes())
         .withRule(setup.rule())
-        .withTopology(shape.topologyProperty().get())
-        .withHopNanos(pace.hopNanos())
+        .withTopology(setup.topology())
+        .withHopNanos(setup.hopNanos())
         .withLog(setup.isLogged());
   }
 }

@@ -10,6 +10,7 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -32,7 +33,7 @@ public final class Kiosk {
   private final PartitionOffers partitions;
   private final Captions captions;
   private final BooleanSupplier isBusy;
-  private final Predicate<String> startFresh;
+  private final Consumer<String> startFresh;
   private final List<DemoStep> steps;
   private final ReadOnlyBooleanWrapper unattended = new ReadOnlyBooleanWrapper();
   private boolean needsFreshCluster;
@@ -43,15 +44,14 @@ public final class Kiosk {
 
   /// Starts the demo, which [#onFrame] advances.
   ///
-  /// @param startFresh starts a fresh cluster with a caption, and returns false if it must be tried
-  ///   again later
+  /// @param startFresh starts a fresh cluster with a caption
   Kiosk(
       OperationCommands operations,
       LinkCommands links,
       PartitionOffers partitions,
       Captions captions,
       BooleanSupplier isBusy,
-      Predicate<String> startFresh) {
+      Consumer<String> startFresh) {
     this.operations = operations;
     this.links = links;
     this.partitions = partitions;
@@ -90,7 +90,8 @@ public final class Kiosk {
   void onFrame(ShownMoment showing) {
     nowNanos = showing.wallNanos();
     if (needsFreshCluster) {
-      needsFreshCluster = !startFresh.test(TEXTS.get("kiosk.greeting"));
+      needsFreshCluster = false;
+      startFresh.accept(TEXTS.get("kiosk.greeting"));
     } else if (unattended.get()) {
       play(showing.snapshot());
     } else if (nowNanos - lastInputNanos >= IDLE_TIMEOUT_NANOS) {

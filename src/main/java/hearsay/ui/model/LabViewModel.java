@@ -6,15 +6,19 @@ import hearsay.cluster.Engine;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.RunController;
+import hearsay.run.RunListener.Succession;
+import hearsay.run.Scene;
+import hearsay.run.Script;
 import hearsay.ui.model.command.Amnesia;
 import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.command.History;
 import hearsay.ui.model.command.LessonPermissions;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.PartitionOffers;
-import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
 import hearsay.ui.model.lesson.LessonMessages;
@@ -55,26 +59,31 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
-import hearsay.ui.model.steps.Continuation;
 import hearsay.ui.model.steps.DeliveryMode;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableMap;
+import org.jspecify.annotations.Nullable;
 
 /// The window's root view model, which creates the other view models and updates them from the
 /// journal once per frame. Application thread only; does not need the JavaFX toolkit.
 public final class LabViewModel implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(LabViewModel.class);
 
-  private final RunningCluster running;
+  private final RunController run;
+  private final JournalReader reader;
+
+  /// The cluster that the other side of a comparison shows; null in the main view.
+  private final @Nullable Engine otherSide;
+
   private final Timeline timeline;
   private final CommandGate gate;
   private final SelectionState selection;
@@ -101,7 +110,6 @@ public final class LabViewModel implements AutoCloseable {
   private final Twin twin;
   private final StartChoice start;
   private final DeliveryMode delivery;
-  private final Continuation continuation;
   private final StoryPlayer storyPlayer;
   private final Steps steps;
   private final RuleFiles rules;
@@ -130,18 +138,34 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
   public LabViewModel(Engine cluster, LabSettings settings) {
-    this(new RunningCluster(cluster), settings);
+    this(new RunController(cluster), null, settings);
   }
 
   /// Creates a view model with no running cluster. A cluster started later uses `defaults`.
   public LabViewModel(ClusterSettings defaults, LabSettings settings) {
-    this(new RunningCluster(defaults), settings);
+    this(new RunController(defaults), null, settings);
   }
 
-  LabViewModel(RunningCluster running, LabSettings settings) {
-    this.running = running;
-    timeline = new Timeline(running, captions);
-    gate = new CommandGate(running, captions, permissions);
+  /// Creates the view model of a comparison's other side. Its commands go to the same controller.
+  static LabViewModel ofOtherSide(RunController run, History main, boolean isFresh) {
+    var model = new LabViewModel(run, run.engines().getLast(), LabSettings.DEFAULT);
+    model.gate.setOtherSide();
+    model.gate.follow(main);
+    model.startReading(isFresh);
+    return model;
+  }
+
+  private LabViewModel(RunController run, @Nullable Engine otherSide, LabSettings settings) {
+    this.otherSide = otherSide;
+    this.run = run;
+    reader = new JournalReader(run.settings().host().scheduler());
+    timeline =
+        new Timeline(
+            otherSide == null
+                ? run.script()
+                : new Script(run.script().live().counterpart().orElseThrow()),
+            captions);
+    gate = new CommandGate(run, captions, permissions);
     selection = new SelectionState(timeline::journal, question.openProperty());
     story = new StatusFollower(timeline::journal);
     messages = new MessageFilter(timeline::journal);
@@ -154,52 +178,47 @@ public final class LabViewModel implements AutoCloseable {
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
-    pace = new PaceControl(gate, captions, running.settings().hopNanos(), timeline.speedProperty());
-    twin = new Twin(running, timeline, appearance, selection.treeShownProperty(), positions);
+    pace = new PaceControl(gate, captions, run.settings().hopNanos(), timeline.speedProperty());
+    twin = new Twin(run, timeline, appearance, selection.treeShownProperty(), positions);
     var savedRule = settings.start().cluster().rule();
-    choice =
-        new ClusterChoice(
-            running,
-            twin,
-            twin.launcher(),
-            gate,
-            captions,
-            notices,
-            pace,
-            savedRule,
-            timeline::place);
-    delivery = new DeliveryMode(running, gate, captions);
-    continuation = new Continuation(running, timeline, choice, notices);
-    storyPlayer = new StoryPlayer(running, timeline, choice, gate, continuation, captions);
-    rules = new RuleFiles(running, choice, storyPlayer, captions, notices);
+    choice = new ClusterChoice(run, twin, gate, captions, notices, pace, savedRule);
+    delivery = new DeliveryMode(run, gate, captions);
+    storyPlayer = new StoryPlayer(run, timeline, choice, notices, captions);
+    rules = new RuleFiles(run, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
-    engine = new EngineChoice(running, choice, notices);
-    discovery = new DiscoveryControl(running, gate, captions, notices, appearance.levelProperty());
+    engine = new EngineChoice(run, choice, notices);
+    discovery = new DiscoveryControl(run, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
-    sessions = new Sessions(timeline, choice, twin, shown, captions, notices, activity);
+    sessions =
+        new Sessions(timeline, run, gate.confirmation(), twin, shown, captions, notices, activity);
     externalReports = new ExternalReports(captions);
-    snapshot = new ReadOnlyObjectWrapper<>(running.latest());
-    partitions = new PartitionOffers(snapshot::get, running.settings().seed());
+    snapshot = new ReadOnlyObjectWrapper<>(timeline.journal().latest());
+    partitions = new PartitionOffers(snapshot::get, run.settings().seed());
     captionActions = new CaptionActions(nodes, discovery, positions, timeline);
     notes = new TeacherNotes(settings.notes());
     lessons =
         new Lessons(
-            running,
+            run,
             choice,
             new LessonComparison(timeline, sessions, twin),
             captions,
             notices,
             activity);
     diagram = new ShownDiagram(timeline, appearance, panes, question, lessons.boxes());
-    steps = new Steps(running, timeline, gate, pace, continuation, storyPlayer, lessons, captions);
-    var current = new CurrentSetup(appearance, choice, pace);
+    steps = new Steps(run, timeline, gate, pace, storyPlayer, lessons, captions);
+    var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, captions, notices);
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     loaded = settings;
     var compared = twin.shownProperty().map(LabViewModel::selection);
     inspector = new InspectorOpener(panes, appearance, question, selection, compared);
+    if (otherSide == null) {
+      var display = new RunDisplay(this, run);
+      run.setListener(display);
+      gate.follow(display);
+    }
     followLessons();
     practicePlayback = new PracticePlayback(this);
     announceLessonsAndRules();
@@ -246,12 +265,12 @@ public final class LabViewModel implements AutoCloseable {
     start.stopSaving(); // visitors must not change the owner's settings
     // At this level a touch cuts a link, as the greeting promises.
     appearance.levelProperty().set(DetailLevel.LECTURE);
-    var cluster = new CurrentSetup(appearance, choice, pace).nodes();
-    Predicate<String> startFresh =
+    var cluster = new CurrentSetup(appearance, choice).nodes();
+    Consumer<String> startFresh =
         greeting -> {
           positions.clear();
           verdict.whyShownProperty().set(false);
-          return choice.start(cluster) && choice.reportStart(true, greeting);
+          choice.start(Scene.Kind.USER, cluster, () -> captions.showText(greeting));
         };
     var kiosk = new Kiosk(operations, links, partitions, captions, this::isBusy, startFresh);
     pulses.add(kiosk::onFrame);
@@ -286,11 +305,10 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Whether a command is still running or its result has not been shown yet.
   public boolean isBusy() {
-    return isWorking() || arrivals.isHolding();
-  }
-
-  private boolean isWorking() {
-    return running.isBusy() || rules.isLoading() || lessons.practice().isLoading();
+    return run.isBusy()
+        || rules.isLoading()
+        || lessons.practice().isLoading()
+        || arrivals.isHolding();
   }
 
   public Appearance appearance() {
@@ -435,8 +453,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   public RunCommands run() {
-    return new RunCommands(
-        gate, timeline, choice, lessons, rules, sessions, this::isWorking, this::resetView);
+    return new RunCommands(gate, timeline, choice, lessons, rules, sessions, this::resetView);
   }
 
   public CaptionActions captionActions() {
@@ -445,7 +462,11 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Returns the in-process cluster, which must be running. Used by the guided tour and by tests.
   public Cluster cluster() {
-    return running.cluster().asCluster();
+    return shownCluster().orElseThrow().asCluster();
+  }
+
+  private Optional<Engine> shownCluster() {
+    return otherSide == null ? run.engines().stream().findFirst() : Optional.of(otherSide);
   }
 
   /// Which of the messages that change nothing are drawn in the current frame.
@@ -476,7 +497,7 @@ public final class LabViewModel implements AutoCloseable {
         || rules.hasNews()
         || twin.shownProperty().get() != null
         || !sessions.progressProperty().get().isEmpty()
-        || rate.isDue(realNanos, running.unread(PulseRate.MAX_UNREAD));
+        || rate.isDue(realNanos, reader.unread(timeline.liveRun().journal(), PulseRate.MAX_UNREAD));
   }
 
   /// Records user input, which raises the frame rate.
@@ -503,13 +524,12 @@ public final class LabViewModel implements AutoCloseable {
   public void pulse(long realNanos) {
     collectBackgroundWork();
     practicePlayback.onFrame();
-    steps.beforeFrame();
-    var reading = running.read();
+    var reading = reader.read(timeline.liveRun().journal());
     updateLiveParts(reading, realNanos);
-    var clusterNow = running.find().map(Engine::nowNanos).orElse(0L);
-    long wallNanos = running.settings().host().scheduler().wallNanosAt(realNanos);
+    var clusterNow = shownCluster().map(Engine::nowNanos).orElse(0L);
+    long wallNanos = run.settings().host().scheduler().wallNanosAt(realNanos);
     var showing = timeline.onFrame(reading, clusterNow, wallNanos, realNanos);
-    gate.onFrame(showing.snapshot());
+    gate.onFrame();
     var basis = gate.canAct() ? showing.snapshot() : reading.snapshot();
     choice.onFrame(basis);
     amnesia.onFrame(basis, reading.fresh());
@@ -530,11 +550,10 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void collectBackgroundWork() {
-    if (running.runCallbacks()) {
-      onClusterReplaced();
-    }
-    running.runDeferred();
     sessions.onFrame();
+    if (otherSide == null) {
+      run.poll();
+    }
     engine.onFrame();
     rules.onFrame();
   }
@@ -607,7 +626,7 @@ public final class LabViewModel implements AutoCloseable {
 
   private Audience audience(ShownMoment showing) {
     return new Audience(
-        showing.isLive() && !lessonOwner.lessons.isPlaying() && timeline.run().script().isEmpty(),
+        showing.isLive() && !lessonOwner.lessons.isPlaying() && run.script().upcoming().isEmpty(),
         question.isOpen(),
         question.isStatusHidden(),
         question.isSetupHidden(),
@@ -623,21 +642,30 @@ public final class LabViewModel implements AutoCloseable {
     }
   }
 
-  private void onClusterReplaced() {
-    var isContinued = running.isContinued();
+  /// The entries that a journal starts with are not news if they repeat an earlier run.
+  private void startReading(boolean isFresh) {
+    if (!isFresh) {
+      reader.skip(timeline.liveRun().journal());
+    }
+    reader.makeDue();
+  }
+
+  void onClusterReplaced(Succession succession) {
+    var isContinued = succession == Succession.CONTINUED;
+    startReading(succession == Succession.FRESH);
     operations.clear(isContinued);
     notices.clear();
     story.clusterChanged();
     discovery.clear();
-    choice.clusterChanged();
-    steps.clusterChanged();
+    timeline.clusterChanged();
+    choice.clusterChanged(isContinued);
     selection.clusterChanged(isContinued);
-    twin.clusterChanged(continuation, operations);
+    twin.clusterChanged(new RunDisplay(this, run), operations, succession == Succession.FRESH);
+    rules.clusterChanged();
     externalReports.clusterChanged();
     if (!isContinued) {
       verdict.whyShownProperty().set(false);
-      pace.clusterChanged(running.settings().hopNanos());
-      rules.clusterChanged();
+      pace.clusterChanged(run.settings().hopNanos());
       lessons.clusterChanged();
     }
   }
@@ -658,8 +686,7 @@ public final class LabViewModel implements AutoCloseable {
   public void close() {
     lessons.votes().stop();
     rules.close();
-    twin.close();
-    running.close();
+    run.close();
     sessions.abandonWork();
   }
 }

@@ -3,9 +3,9 @@ package hearsay.ui.model;
 import hearsay.journal.Journal;
 import hearsay.journal.causality.EventDistance;
 import hearsay.journal.spacetime.RunEvents;
+import hearsay.run.Run;
 import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;
-import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.selection.Measure;
@@ -58,9 +58,6 @@ final class PracticePlayback {
     boolean wasLive = timeline.isLive();
     var live = timeline.liveRun();
     var run = Run.ofProblem(handout.session(), handout::title);
-    if (timeline.isRecording() && left.run().hasUnsavedBookmarks()) {
-      run.follow(left); // so that quitting still asks about them
-    }
     var wrong = wrongBoxes(handout.exercise());
     int taken = wrong.isEmpty() ? 0 : run.stepsBefore(wrong.getLast().position() + 1);
     var steps = run.steps();

@@ -2,6 +2,7 @@ package hearsay.ui.model;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import hearsay.run.Callback;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -18,7 +19,6 @@ import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.settings.WindowPreset;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.task.BackgroundWork;
-import hearsay.ui.model.task.PendingCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,6 +176,6 @@ public final class Presets {
   }
 
   private void failed(Throwable failure) {
-    notices.add(Notice.warning(PendingCommand.reason(failure), TEXTS.phrase("preset.as_before")));
+    notices.add(Notice.warning(Callback.reason(failure), TEXTS.phrase("preset.as_before")));
   }
 }

@@ -7,12 +7,10 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.setup.ClusterChoice;
-import java.util.function.BooleanSupplier;
 
 /// The commands that end the current run: starting over, resetting and quitting. Application thread
 /// only.
 ///
-/// @param isBusy whether a command is still running
 /// @param resetView restores the view and layout of the first screen
 public record RunCommands(
     CommandGate gate,
@@ -21,22 +19,31 @@ public record RunCommands(
     Lessons lessons,
     RuleFiles rules,
     Sessions sessions,
-    BooleanSupplier isBusy,
     Runnable resetView) {
   private static final Texts TEXTS = Texts.of(RunCommands.class);
 
-  /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead. A
-  /// practice problem that is being watched goes back to its start.
+  /// Starts a fresh cluster. During a lesson, asks whether to restart the lesson instead. A story,
+  /// or a practice problem that is being watched, goes back to its start.
   public void startOver() {
-    if (timeline.run().isProblem()) {
+    gate.press(this::startOverNow);
+  }
+
+  private void startOverNow() {
+    if (timeline.run().isProblem() || timeline.isStory()) {
       timeline.showStart(timeline.run());
     } else if (lessons.isPlaying()) {
       lessons.askToRestart();
     } else if (lessons.isHidden()) {
+      var before = timeline.liveRun();
       lessons.close();
-      if (!isBusy.getAsBoolean()) { // otherwise the previous setup is starting already
-        choice.startOver();
-      }
+      gate.press(
+          () -> {
+            if (timeline
+                .liveRun()
+                .equals(before)) { // otherwise the previous setup has just started
+              choice.startOver();
+            }
+          });
     } else if (rules.isStopped()) {
       rules.restart();
     } else {
@@ -47,9 +54,12 @@ public record RunCommands(
   /// Returns to the first screen: five PN-counter nodes, without a lesson or a comparison. The
   /// user's preferences stay.
   public void resetAll() {
-    lessons.abandon();
-    resetView.run();
-    choice.startDefault();
+    gate.press(
+        () -> {
+          lessons.abandon();
+          resetView.run();
+          choice.startDefault();
+        });
   }
 
   /// Returns whether the window may close immediately. If the result is false, `quit` runs once

@@ -9,29 +9,23 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
-import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.run.RunController;
 import hearsay.ui.model.command.History;
 import hearsay.ui.model.command.OperationCommands;
-import hearsay.ui.model.command.RunningCluster;
-import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.history.Playback;
-import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.Comparison;
-import hearsay.ui.model.setup.TwinLauncher;
 import hearsay.ui.model.setup.TwinVariant;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
@@ -49,12 +43,11 @@ import org.jspecify.annotations.Nullable;
 /// The comparison view, which shows either a recording or a comparison cluster (the twin). The twin
 /// differs from the main cluster in one setting, and every command goes to both clusters. The twin
 /// has its own [LabViewModel], so the usual views can display it. Application thread only.
-public final class Twin implements Comparison, AutoCloseable {
+public final class Twin implements Comparison {
   private static final TwinVariant.OtherEngine BUILT_IN =
       new TwinVariant.OtherEngine(Capabilities.BUILT_IN.name(), Cluster::start);
 
-  private final RunningCluster running;
-  private final TwinLauncher launcher;
+  private final RunController run;
   private final Timeline timeline;
   private final Appearance appearance;
   private final BooleanProperty treeShown;
@@ -73,26 +66,23 @@ public final class Twin implements Comparison, AutoCloseable {
   private Supplier<String> mainTitle = () -> "";
   private Supplier<String> otherTitle = () -> "";
 
-  private @Nullable RunningCluster other;
-
-  /// The other side's runs since this comparison began.
-  private final Set<Run> ownRuns = Collections.newSetFromMap(new WeakHashMap<>());
+  /// The comparison cluster that is shown; null for a recording.
+  private @Nullable Engine other;
 
   /// Ends the sharing of view settings with the shown view model.
   private Subscription shared = Subscription.EMPTY;
 
   Twin(
-      RunningCluster running,
+      RunController run,
       Timeline timeline,
       Appearance appearance,
       BooleanProperty treeShown,
       ObservableMap<String, double[]> positions) {
-    this.running = running;
+    this.run = run;
     this.timeline = timeline;
     this.appearance = appearance;
     this.treeShown = treeShown;
     this.positions = positions;
-    launcher = new TwinLauncher(running, this);
   }
 
   /// The view model of the compared cluster or recording; null if nothing is being compared.
@@ -102,7 +92,7 @@ public final class Twin implements Comparison, AutoCloseable {
 
   @Override
   public Optional<Engine> engine() {
-    return other == null ? Optional.empty() : other.find();
+    return Optional.ofNullable(other);
   }
 
   @Override
@@ -130,11 +120,11 @@ public final class Twin implements Comparison, AutoCloseable {
 
   /// The variants that the running cluster can be compared with.
   public List<TwinVariant> variants() {
-    if (!running.abilities().supported().contains(Capability.RULES)) {
+    if (!run.abilities().supported().contains(Capability.RULES)) {
       return List.of(TwinVariant.of(BUILT_IN));
     }
-    var settings = TwinVariant.asShown(running.settings(), running.latest());
-    var offers = TwinVariant.offers(settings, running.latest().nodes().size());
+    var settings = run.setup();
+    var offers = TwinVariant.offers(settings, run.basis().nodes().size());
     return Rule.COUNTERS.contains(settings.rule())
         ? Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList()
         : offers;
@@ -145,7 +135,7 @@ public final class Twin implements Comparison, AutoCloseable {
   }
 
   public String label(TwinVariant offer) {
-    return offer.text(running.settings());
+    return offer.text(run.setup());
   }
 
   @Override
@@ -158,53 +148,34 @@ public final class Twin implements Comparison, AutoCloseable {
     return otherTitle.get();
   }
 
-  TwinLauncher launcher() {
-    return launcher;
-  }
-
-  /// Pairs a new main cluster with its comparison cluster. Ends the comparison if no comparison
-  /// cluster was started.
-  void clusterChanged(History history, OperationCommands operations) {
-    var started = launcher.takeStarted();
-    if (started == null) {
-      end();
-      return;
-    }
+  /// Shows the comparison cluster that has started with a new main cluster, if there is one.
+  void clusterChanged(History history, OperationCommands operations, boolean isFresh) {
     detach();
-    var beside = started.engine();
-    var variant = started.variant();
-    var paired = new RunningCluster(beside);
-    var own = running.cluster();
-    var model = new LabViewModel(paired, LabSettings.DEFAULT);
-    running.pair(paired);
-    model.gate().follow(history);
-    ownRuns.add(model.timeline().liveRun());
-    timeline.liveRun().setCounterpart(model.timeline().liveRun());
-    model.operations().shareArmedWith(operations);
-    show(
-        paired,
-        model,
-        () -> variant.name(own, timeline.shown()),
-        () -> variant.name(beside, model.snapshotProperty().get()));
+    if (run.comparison().orElse(null) instanceof TwinVariant variant) {
+      var own = run.engines().getFirst();
+      var beside = run.engines().getLast();
+      var model = LabViewModel.ofOtherSide(run, history, isFresh);
+      model.operations().shareArmedWith(operations);
+      other = beside;
+      show(
+          model,
+          () -> variant.name(own, timeline.shown()),
+          () -> variant.name(beside, model.snapshotProperty().get()));
+    }
   }
 
   @Override
   public void compare(Journal recording, Supplier<String> mainHeading, Supplier<String> name) {
     end();
-    var noCluster = new RunningCluster(running.settings());
-    var model = new LabViewModel(noCluster, LabSettings.DEFAULT);
+    detach();
+    var model = new LabViewModel(run.settings(), LabSettings.DEFAULT);
     model.sessions().showEnd(name, recording, List.of());
-    show(noCluster, model, mainHeading, name);
+    show(model, mainHeading, name);
     isBesidePast = !timeline.isLive();
   }
 
-  private void show(
-      RunningCluster beside,
-      LabViewModel model,
-      Supplier<String> mainHeading,
-      Supplier<String> name) {
+  private void show(LabViewModel model, Supplier<String> mainHeading, Supplier<String> name) {
     model.twin().differing.bind(differing);
-    other = beside;
     mainTitle = mainHeading;
     otherTitle = name;
     var looks = model.appearance();
@@ -254,24 +225,26 @@ public final class Twin implements Comparison, AutoCloseable {
 
   @Override
   public void end() {
-    launcher.cancel();
-    ownRuns.clear();
-    Stream.of(timeline.run(), timeline.liveRun())
-        .flatMap(Run::withEarlier)
-        .forEach(run -> run.setCounterpart(null)); // frees the other side's journals
-    detach();
+    if (other == null) {
+      detach();
+    }
+    run.endComparison();
+  }
+
+  void onClusterEnded() {
+    if (other != null) {
+      detach();
+    }
   }
 
   private void detach() {
     var model = shown.get();
-    if (model != null && other != null) {
-      running.unpair();
+    if (model != null) {
       shown.set(null);
       differing.set(Set.of());
       shared.unsubscribe();
       shared = Subscription.EMPTY;
       Bindings.unbindContentBidirectional(model.positions(), positions);
-      var _ = other.closeAsync();
       other = null;
       otherTitle = () -> ""; // the old supplier would retain the twin and its journal
       isBesidePast = false;
@@ -281,7 +254,7 @@ public final class Twin implements Comparison, AutoCloseable {
   void onFrame(ShownMoment showing, long realNanos) {
     var model = shown.get();
     if (model != null) {
-      var isPaired = ownRuns.contains(timeline.run().counterpart());
+      var isPaired = other != null && timeline.run().counterpart().isPresent();
       visible.set(isPaired || timeline.isLive() || isBesidePast);
       if (isPaired) {
         align(model.timeline(), showing);
@@ -315,35 +288,6 @@ public final class Twin implements Comparison, AutoCloseable {
     };
   }
 
-  /// Stops the comparison cluster without notifying any views. May be called from a shutdown hook.
-  @Override
-  public void close() {
-    var second = other;
-    if (second != null) {
-      second.close();
-    }
-    launcher.close();
-  }
-
-  @Override
-  public Optional<Run.Place> counterpart(Run.Place moment) {
-    var run = moment.run();
-    long wallMillis =
-        run.journal().find(moment.position() - 1).map(JournalEntry::wallMillis).orElse(0L);
-    return counterpart(moment, wallMillis);
-  }
-
-  private Optional<Run.Place> counterpart(Run.Place moment, long wallMillis) {
-    return Optional.ofNullable(moment.run().counterpart())
-        .filter(ownRuns::contains)
-        .map(
-            beside -> {
-              long byTime = new JournalTimes(beside.journal()).positionAt(wallMillis);
-              return new Run.Place(
-                  beside, moment.run().positionIn(beside, moment.position(), byTime));
-            });
-  }
-
   /// Moves the comparison cluster's timeline to the step and the time that the main view shows.
   private void align(Timeline beside, ShownMoment showing) {
     if (showing.isLive()) {
@@ -351,7 +295,8 @@ public final class Twin implements Comparison, AutoCloseable {
       return;
     }
     var place = timeline.place();
-    var to = counterpart(place, showing.wallNanos() / 1_000_000).orElseThrow();
+    var to =
+        place.run().counterpartAt(place.position(), showing.wallNanos() / 1_000_000).orElseThrow();
     beside.speedProperty().set(timeline.speedProperty().get());
     if (timeline.isPlayingStep() || timeline.isStepPaused()) {
       int taken = to.run().stepsBefore(to.position());

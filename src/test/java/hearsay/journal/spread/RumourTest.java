@@ -148,7 +148,7 @@ class RumourTest {
   }
 
   @Test
-  void inARunningClusterEveryNodeHearsFromOneThatHadHeard() throws IOException {
+  void inARunControllerEveryNodeHearsFromOneThatHadHeard() throws IOException {
     var settings = new ClusterSettings(6, Rule.PN, Topology.RING, 0, 7);
     try (var cluster = Cluster.start(settings)) {
       cluster.nodes().forEach(node -> cluster.operate(node, 1).toCompletableFuture().join());

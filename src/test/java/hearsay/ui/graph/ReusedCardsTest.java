@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.run.StoryTiming;
 import hearsay.story.Story;
-import hearsay.story.StoryRunner;
 import hearsay.ui.OnFx;
 import hearsay.ui.draw.SvgScene;
 import hearsay.ui.graph.card.CardPane;
@@ -37,7 +37,7 @@ class ReusedCardsTest {
     var cluster = Cluster.start(story.setup(ClusterSettings.of(1).withRule(rule)));
     var moments = new ArrayList<ShownMoment>();
     for (var entry : story.entries()) {
-      StoryRunner.play(cluster, List.of(entry));
+      new StoryTiming(List.of(cluster)).play(List.of(entry));
       var now = cluster.journal().latest();
       moments.add(new ShownMoment(now, now, List.of(), true, false, now.atNanos(), 0));
     }

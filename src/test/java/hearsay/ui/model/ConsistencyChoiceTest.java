@@ -6,7 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
-import hearsay.ui.model.command.CommandGate;
+import hearsay.run.StepTargets;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.util.Objects;
@@ -55,8 +55,7 @@ class ConsistencyChoiceTest {
     var other = compareWith(TwinVariant.of(Consistency.MAJORITY));
     choose(WRITE_TWO);
 
-    assertThat(lab.caption().text())
-        .isEqualTo(Texts.of(CommandGate.class, "commands").get("sides.setting"));
+    assertThat(lab.caption().text()).isEqualTo(Texts.of(StepTargets.class).get("sides.setting"));
     assertThat(other.cluster().consistency()).isEqualTo(Consistency.MAJORITY);
     assertThat(model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
   }

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import hearsay.cluster.Cluster;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
-import hearsay.teach.lesson.play.HeadlessCluster;
 import hearsay.teach.lesson.play.LessonPlayer;
+import hearsay.teach.lesson.play.LessonStage;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.ui.model.lesson.Course;
@@ -42,8 +42,8 @@ class ContinuedLessonsTest {
   void lastQuestionHasTheSameKeyAfterCatchingUp(String id) throws IOException {
     var lesson = LessonDriver.builtIn(id);
     int page = lastQuestion(lesson);
-    try (var first = new HeadlessCluster(lesson, Cluster::start, HOP_NANOS, 1);
-        var second = new HeadlessCluster(lesson, Cluster::start, HOP_NANOS, 1)) {
+    try (var first = LessonStage.headless(lesson, Cluster::start, HOP_NANOS, 1);
+        var second = LessonStage.headless(lesson, Cluster::start, HOP_NANOS, 1)) {
       var player = new LessonPlayer(lesson, first, System.nanoTime());
       playTo(player, page, Phase.ASKING);
       var continued = new LessonPlayer(lesson, second, System.nanoTime(), player.checkpoint());

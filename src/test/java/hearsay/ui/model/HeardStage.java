@@ -25,7 +25,6 @@ import java.util.function.Consumer;
 
 /// A real cluster on which a lesson is played, and what is heard of its commands.
 final class HeardStage implements LessonCluster, AutoCloseable {
-  /// Long enough for commands that come together to be done before anybody hears of them.
   private static final long HOP_NANOS = 60_000_000L;
 
   /// In a hunt they are the secret, and those of a visitor come when it comes.
@@ -57,9 +56,11 @@ final class HeardStage implements LessonCluster, AutoCloseable {
 
   /// Does all that was asked for.
   void work() {
+    cluster.clock().freeze(); // so that a busy machine delivers nothing between two commands
     while (!asked.isEmpty()) {
       work(asked.remove());
     }
+    cluster.clock().unfreeze();
   }
 
   private void work(Command command) {
@@ -69,6 +70,7 @@ final class HeardStage implements LessonCluster, AutoCloseable {
         var settings = cluster.settings();
         cluster.close();
         cluster = Cluster.start(rule == null ? settings : settings.withRule(rule));
+        cluster.clock().freeze();
         listener.accept(SPEECH.text("event.fresh"));
         return;
       }

@@ -15,7 +15,7 @@ class KioskTest {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   @Test
-  void aloneItPlaysOnTheRunningClusterUntilATouchGivesAFreshOneToAVisitor() throws IOException {
+  void aloneItPlaysOnTheRunControllerUntilATouchGivesAFreshOneToAVisitor() throws IOException {
     try (var lab = new PulsedLab()) {
       var level = lab.model().appearance().levelProperty();
       level.set(DetailLevel.EXPLORE);

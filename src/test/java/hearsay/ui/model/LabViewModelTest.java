@@ -6,11 +6,13 @@ import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.run.RunController;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.settings.DetailLevel;
@@ -226,9 +228,11 @@ class LabViewModelTest {
   @Test
   void restartingWithAnotherRuleKeepsTheNumberOfNodesAndStartsAtZero() {
     viewModel.operations().operate("n1", 1);
+    lab.pulse();
     viewModel.choice().askFor(Rule.VERSIONED);
 
-    assertThat(viewModel.gate().progressProperty().get()).isEqualTo(LAB.text("starting", 3));
+    assertThat(viewModel.gate().progressProperty().get())
+        .isEqualTo(Texts.of(RunController.class).get("starting", 3));
     assertThat(lab.caption().text()).as("not before it did").isEmpty();
     lab.until(() -> viewModel.snapshotProperty().get().rule() == Rule.VERSIONED);
     assertThat(viewModel.gate().progressProperty().get()).isEmpty();
@@ -337,7 +341,7 @@ class LabViewModelTest {
     assertThat(viewModel.choice().shape().topologyProperty().get()).isEqualTo(Topology.MESH);
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     assertThat(viewModel.appearance().projectorProperty().get()).isFalse();
-    assertThat(viewModel.timeline().run().previous()).isPresent();
+    assertThat(viewModel.timeline().script().runs()).hasSize(2);
     viewModel.appearance().levelProperty().set(DetailLevel.EXPLORE);
     assertThat(viewModel.discovery().shownProperty().get()).isFalse();
   }

@@ -15,6 +15,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.run.StepTargets;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// A ring of four beside a star around n1: each has links that the other has not.
 class TwinTest {
-  private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
+  private static final Texts COMMANDS = Texts.of(StepTargets.class);
   private static final Link OF_BOTH = new Link("n1", "n2");
   private static final Link OF_RING = new Link("n2", "n3");
   private static final Link OF_STAR = new Link("n1", "n3");
@@ -186,7 +187,8 @@ class TwinTest {
 
     assertThat(lab.caption().text())
         .isEqualTo(
-            COMMANDS.get("partition.kept", LAB.text("choice.topology", LAB.text("topology.mesh"))));
+            Texts.of(CommandGate.class, "commands")
+                .get("partition.kept", LAB.text("choice.topology", LAB.text("topology.mesh"))));
   }
 
   @Test

@@ -13,7 +13,6 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.model.message.Notice;
-import hearsay.ui.model.steps.Continuation;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +44,7 @@ class WarningsTest {
       lab.pulse();
       assertThat(lab.model().notices().shown())
           .map(Notice::text)
-          .containsExactly(Texts.of(Continuation.class).get("continue.lost", "+1"));
+          .containsExactly(Texts.of(LabViewModel.class).get("continue.lost", "+1"));
     }
   }
 

@@ -92,7 +92,11 @@ class EveryActionTest {
   /// Starts a paused ring in which n1 and n2 are cut off and a majority write waits on n1.
   private Cluster prepare() {
     var ring = new ClusterSettings(5, Rule.PN, Topology.RING, 0, 1);
-    lab.until(() -> lab.viewModel().choice().start(ring));
+    lab.onFx(
+        () -> {
+          lab.viewModel().choice().start(ring);
+          return true;
+        });
     settle();
     var cluster = lab.onFx(lab.viewModel()::cluster);
     cluster.setConsistency(Consistency.MAJORITY);

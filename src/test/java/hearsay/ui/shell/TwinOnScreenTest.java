@@ -19,9 +19,9 @@ import hearsay.journal.event.JournalEvent.FrameHeld;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.StepTargets;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -284,7 +284,7 @@ class TwinOnScreenTest {
 
     lab.run(() -> lab.viewModel().choice().shape().setTopology(Topology.LINE));
 
-    var reason = Texts.of(CommandGate.class, "commands").get("sides.setting");
+    var reason = Texts.of(StepTargets.class).get("sides.setting");
     lab.until(() -> lab.text("#captionText").contains(reason));
     assertThat(lab.text("#twinHere")).isEqualTo(LAB.text("topology.mesh"));
     assertThat(lab.text("#twinThere")).isEqualTo(LAB.text("topology.ring"));

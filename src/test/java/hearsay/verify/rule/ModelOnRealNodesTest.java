@@ -16,11 +16,11 @@ import hearsay.engine.rule.TestRules;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.StoryRecorder;
+import hearsay.run.StoryTiming;
 import hearsay.story.Stories;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
-import hearsay.story.StoryRecorder;
-import hearsay.story.StoryRunner;
 import hearsay.story.StoryWriter;
 import java.util.List;
 import java.util.OptionalInt;
@@ -57,7 +57,7 @@ class ModelOnRealNodesTest {
     var real = story.toStory();
     ModelState<?> pure = ModelState.start(Subject.of(cluster.settings().rule()), story.nodes());
     for (int i = 0; i < story.steps().size(); i++) {
-      StoryRunner.play(cluster, real.group(i));
+      new StoryTiming(List.of(cluster)).play(real.group(i));
       pure = pure.then(story.steps().get(i));
       for (int node = 1; node <= story.nodes(); node++) {
         assertThat(shown(cluster.journal().latest(), node))
@@ -206,10 +206,10 @@ class ModelOnRealNodesTest {
   void storyStopsAtAStepThatTheUserHasMadeImpossible() throws Exception {
     var story = Stories.model("n1+1>m1 m1>n2");
     try (var cluster = start(Rule.PN, story)) {
-      StoryRunner.play(cluster, story.toStory().group(0));
+      new StoryTiming(List.of(cluster)).play(story.toStory().group(0));
       cluster.manual().play(new Step.Drop("m1", "n2"));
 
-      assertThatThrownBy(() -> StoryRunner.play(cluster, story.toStory().group(1)))
+      assertThatThrownBy(() -> new StoryTiming(List.of(cluster)).play(story.toStory().group(1)))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("m1");
     }

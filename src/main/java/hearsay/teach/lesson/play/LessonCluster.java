@@ -6,7 +6,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import org.jspecify.annotations.Nullable;
 
-/// The non-blocking interface to the cluster on which a lesson runs.
+/// The interface to the cluster on which a lesson runs.
 public interface LessonCluster {
   /// Returns the latest snapshot. If [#isIdle] is true, the snapshot reflects all submitted
   /// commands.

@@ -36,7 +36,7 @@ public final class LessonRun {
 
   private final Lesson lesson;
   private final long hopNanos;
-  private final HeadlessCluster cluster;
+  private final LessonStage cluster;
   private final LessonPlayer player;
   private final List<RunReport.QuestionResult> questions = new ArrayList<>();
   private final List<RunReport.Unmet> unmet = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class LessonRun {
   /// reading, so that a stall of the polling thread cannot cause a timeout.
   private long settledNanos;
 
-  private LessonRun(Lesson lesson, long hopNanos, HeadlessCluster cluster) {
+  private LessonRun(Lesson lesson, long hopNanos, LessonStage cluster) {
     this.lesson = lesson;
     this.hopNanos = hopNanos;
     this.cluster = cluster;
@@ -64,7 +64,7 @@ public final class LessonRun {
 
   public static RunReport play(Lesson lesson, ClusterFactory engine, long seed) throws IOException {
     var hopNanos = hopNanos(lesson);
-    try (var cluster = new HeadlessCluster(lesson, engine, hopNanos, seed)) {
+    try (var cluster = LessonStage.headless(lesson, engine, hopNanos, seed)) {
       return new LessonRun(lesson, hopNanos, cluster).play();
     }
   }
@@ -76,9 +76,9 @@ public final class LessonRun {
   public static Journal record(Lesson lesson, long seed, DoubleConsumer progress)
       throws IOException {
     var hopNanos = hopNanos(lesson);
-    try (var cluster = new HeadlessCluster(lesson, Cluster::start, hopNanos, seed)) {
+    try (var cluster = LessonStage.headless(lesson, Cluster::start, hopNanos, seed)) {
       new LessonRun(lesson, hopNanos, cluster).playSteps(progress);
-      return cluster.recorded();
+      return cluster.journal().recordedUntil(cluster.journal().end());
     }
   }
 
@@ -131,12 +131,9 @@ public final class LessonRun {
     }
   }
 
-  /// Whether all commands have finished and all updates have spread. Command completion is checked
-  /// before the snapshot is taken, so that the snapshot reflects the last command.
   private boolean isSettled() {
-    var isIdle = cluster.isIdle();
     player.pulse(System.nanoTime());
-    return isIdle && Expression.SETTLED.holds(player.snapshots());
+    return Expression.SETTLED.holds(player.snapshots());
   }
 
   private List<ReplicaState> replicaStates() {
@@ -196,16 +193,14 @@ public final class LessonRun {
       recordUnmet(player.explainUnmet());
       player.skip();
     } else {
-      var isClusterAlone = cluster.isIdle();
       LockSupport.parkNanos(PULSE_NANOS);
-      waitedNanos += isClusterAlone ? System.nanoTime() - begin : 0;
+      waitedNanos += System.nanoTime() - begin;
     }
   }
 
   private boolean shouldGiveUp() {
     var moments = player.snapshots();
-    var isStill =
-        cluster.isIdle() && (moments.now().isPaused() || Expression.SETTLED.holds(moments));
+    var isStill = moments.now().isPaused() || Expression.SETTLED.holds(moments);
     settledNanos = isStill ? settledNanos + PULSE_NANOS : 0;
     return player.progress().isOverdue() || settledNanos > player.settledTimeoutNanos();
   }

@@ -1,7 +1,6 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.cluster.Cluster;
-import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -16,12 +15,15 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
 import hearsay.journal.verdict.Verdict;
+import hearsay.run.Callback;
+import hearsay.run.RunController;
 import hearsay.teach.lesson.expression.Value;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Repeats a recording's steps on real nodes and sockets, and reports any difference in the final
 /// state. The recording may come from a simulation. This class blocks and is not thread-safe.
@@ -73,8 +75,9 @@ public final class Rerun {
         new ClusterSettings(1, start.rule(), Topology.MESH, start.hopNanos(), start.seed())
             .withLog(start.isLogged())
             .withGossip(beginning.environment().gossip());
-    try (var cluster = Cluster.resume(journal, beginning.position(), settings)) {
-      var taken = takeSteps(cluster, beginning.atNanos());
+    var cluster = Cluster.resume(journal, beginning.position(), settings);
+    try (var run = RunController.headless(cluster)) {
+      var taken = takeSteps(run, cluster, beginning.atNanos());
       var differences = compare(cluster);
       var real = cluster.journal().recordedUntil(cluster.journal().end());
       return new Outcome(
@@ -86,7 +89,7 @@ public final class Rerun {
     }
   }
 
-  private List<DivergencePoint> takeSteps(Cluster cluster, long beginNanos)
+  private List<DivergencePoint> takeSteps(RunController run, Cluster cluster, long beginNanos)
       throws IOException, InterruptedException {
     if (steps.stream().noneMatch(this::cutsNewLinks)) {
       cluster.linkEditor().letNewLinksBridge();
@@ -100,7 +103,9 @@ public final class Rerun {
       waitUntil(cluster, journal.snapshotAt(step.begin()), atNanos - lastNanos);
       lastNanos = atNanos;
       taken.add(new DivergencePoint(step, cluster.journal().end()));
-      StepRunner.perform(cluster, step.step());
+      var failure = new AtomicReference<Throwable>();
+      run.act("", sides -> sides.take(step.step()), new Callback<>(_ -> {}, failure::set));
+      Callback.rethrow(failure.get());
     }
     cluster.time().resume();
     return taken;

@@ -19,13 +19,13 @@ import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.journal.steps.RunStart;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.format.PointInTime;
-import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.settings.DetailLevel;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
@@ -114,7 +114,7 @@ final class PageData {
         new PageClock(
             origin,
             begin,
-            QuickRun.changes(journal, Math.max(first, Playback.start(journal)), last));
+            QuickRun.changes(journal, Math.max(first, RunStart.position(journal)), last));
     frames = new PageMessages(this::nodeIndex, time, entries);
     captions = new PageCaptions(journal, page.putArray("verdicts"), page.putArray("captions"));
   }
@@ -131,7 +131,7 @@ final class PageData {
     sample(shown);
 
     long sampledMillis = time.millis();
-    long start = at == null ? Playback.start(journal) : Math.min(at.positionIn(journal), last);
+    long start = at == null ? RunStart.position(journal) : Math.min(at.positionIn(journal), last);
     var isChanged = false;
     var marks = new ArrayDeque<>(session.bookmarks());
     addBookmarks(marks, first);

@@ -3,6 +3,7 @@ package hearsay.ui.export.picture;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.series.QuickRun;
+import hearsay.journal.steps.RunStart;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelSurface;
@@ -52,7 +53,7 @@ final class AnimationExport {
     this.view = view;
     this.options = options;
     // Skip the empty start, because previews show the first frame.
-    var start = Playback.start(session.journal());
+    var start = RunStart.position(session.journal());
     from = start < options.to() ? Math.max(options.from(), start) : options.from();
     changes = QuickRun.changes(session.journal(), from, options.to());
     millis =

@@ -38,17 +38,19 @@ public final class Amnesia {
   }
 
   public void toggle() {
-    if (on.get() || obstacle.get().isEmpty()) {
-      gate.take(new Step.Amnesia(!on.get()));
-    }
+    gate.press(
+        () -> {
+          var now = gate.latest();
+          boolean isOn = now.environment().isAmnesiac();
+          if (isOn || obstacle(now).isEmpty()) {
+            gate.take(new Step.Amnesia(!isOn));
+          }
+        });
   }
 
   public void onFrame(ClusterSnapshot snapshot, Iterable<JournalEntry> fresh) {
     on.set(snapshot.environment().isAmnesiac());
-    obstacle.set(
-        gate.snapshots().stream().anyMatch(side -> !side.rule().isStateBasedCounter())
-            ? TEXTS.get("amnesia.part0")
-            : obstacle(snapshot));
+    obstacle.set(obstacle(snapshot));
     for (var entry : fresh) {
       if (entry.event() instanceof JournalEvent.AmnesiaChanged(var isOn)) {
         captions.showText(TEXTS.phrase(isOn ? "amnesia.on" : "amnesia.off"));
@@ -56,7 +58,10 @@ public final class Amnesia {
     }
   }
 
-  private static String obstacle(ClusterSnapshot snapshot) {
+  private String obstacle(ClusterSnapshot snapshot) {
+    if (gate.snapshots().stream().anyMatch(side -> !side.rule().isStateBasedCounter())) {
+      return TEXTS.get("amnesia.part0");
+    }
     if (snapshot.environment().isLogged()) {
       return TEXTS.get("amnesia.log");
     }

@@ -7,6 +7,9 @@ import hearsay.cluster.settings.Capability;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.StepText;
+import hearsay.run.Callback;
+import hearsay.run.RunController;
+import hearsay.run.StepTargets;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
@@ -14,13 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
 
 /// The guard through which user commands reach the running cluster. A step in history or in a
 /// recording continues the run from there, and other commands are refused then. A lesson can also
-/// lock individual commands. Application thread only.
+/// lock individual commands. Each is judged when its turn comes. Application thread only.
 public final class CommandGate {
   private static final Texts TEXTS = Texts.of(CommandGate.class);
 
@@ -28,10 +32,12 @@ public final class CommandGate {
   private static final class Shared {
     final ReadOnlyStringWrapper obstacle = new ReadOnlyStringWrapper("");
     final Confirmation confirmation = new Confirmation();
+    final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
     @Nullable History history;
+    boolean isOtherSide;
   }
 
-  private final RunningCluster running;
+  private final RunController run;
   private final Captions captions;
   private final LessonPermissions permissions;
 
@@ -42,17 +48,17 @@ public final class CommandGate {
   private final Shared shared;
 
   /// Creates a gate for commands that lessons never lock, such as pause.
-  public CommandGate(RunningCluster running, Captions captions, LessonPermissions permissions) {
-    this(running, captions, permissions, Set.of(), new Shared());
+  public CommandGate(RunController run, Captions captions, LessonPermissions permissions) {
+    this(run, captions, permissions, Set.of(), new Shared());
   }
 
   private CommandGate(
-      RunningCluster running,
+      RunController run,
       Captions captions,
       LessonPermissions permissions,
       Set<Control> controls,
       Shared shared) {
-    this.running = running;
+    this.run = run;
     this.captions = captions;
     this.permissions = permissions;
     this.controls = controls;
@@ -64,13 +70,29 @@ public final class CommandGate {
     shared.history = history;
   }
 
+  /// Makes this the gate of a comparison's other side.
+  public void setOtherSide() {
+    shared.isOtherSide = true;
+  }
+
+  /// Runs a command that reads the state of the run, once all earlier presses have finished.
+  public void press(Runnable command) {
+    run.submit(command);
+    shared.progress.set(run.progress());
+  }
+
+  /// Runs a command in its turn; see [RunController#submitStep].
+  public void pressStep(Runnable command) {
+    run.submitStep(command);
+  }
+
   boolean can(Capability ability) {
-    return running.abilities().supported().contains(ability);
+    return run.abilities().supported().contains(ability);
   }
 
   /// Returns a gate that allows commands only if the current lesson has unlocked one of `anyOf`.
   public CommandGate requiring(Control... anyOf) {
-    return new CommandGate(running, captions, permissions, Set.of(anyOf), shared);
+    return new CommandGate(run, captions, permissions, Set.of(anyOf), shared);
   }
 
   /// Whether the window shows the running cluster's present.
@@ -98,7 +120,7 @@ public final class CommandGate {
   }
 
   public ReadOnlyStringProperty progressProperty() {
-    return running.progressProperty();
+    return shared.progress.getReadOnlyProperty();
   }
 
   public Confirmation confirmation() {
@@ -109,7 +131,7 @@ public final class CommandGate {
   public boolean isOpen() {
     var reason = obstacle().orElseGet(this::refusal);
     captions.showText(reason);
-    boolean isOpen = reason.isEmpty() && (!isLive() || running.find().isPresent());
+    boolean isOpen = reason.isEmpty();
     if (isOpen) {
       // Continuing to use the cluster declines any pending confirmation.
       confirmation().dismiss();
@@ -122,7 +144,7 @@ public final class CommandGate {
     if (!isOpen()) {
       return false;
     }
-    var isAbsent = !running.isBusy() && latest().node(node).isEmpty();
+    var isAbsent = !run.isBusy() && latest().node(node).isEmpty();
     if (isAbsent) {
       captions.showText(TEXTS.phrase("gate.no_node", node));
     }
@@ -137,9 +159,16 @@ public final class CommandGate {
     return isLive() && isOpen();
   }
 
-  /// Returns whether steps are allowed, and if so makes the moment shown the present.
-  private boolean enter() {
-    return isOpen() && (shared.history == null || shared.history.continueHere());
+  private void ifOpen(Runnable step) {
+    pressStep(
+        () -> {
+          if (isOpen()) {
+            if (shared.history != null) {
+              shared.history.finishStep();
+            }
+            step.run();
+          }
+        });
   }
 
   /// Takes one step. A failure is shown as a caption.
@@ -158,80 +187,91 @@ public final class CommandGate {
   }
 
   /// Submits an action that takes steps. A failure is shown as a caption.
-  public <T> void act(String words, RunningCluster.Action<T> action, Consumer<T> done) {
+  public <T> void act(String words, RunController.Action<T> action, Consumer<T> done) {
     act(words, action, done, captions::showText);
   }
 
   public <T> void act(
-      String words, RunningCluster.Action<T> action, Consumer<T> done, Consumer<String> failed) {
-    if (enter()) {
-      running.act(latest().names().in(words), action, done, failed);
-    }
+      String words, RunController.Action<T> action, Consumer<T> done, Consumer<String> failed) {
+    ifOpen(() -> run.act(latest().names().in(words), action, Callback.of(done, failed)));
   }
 
-  /// Takes an update or a read, which is not queued behind a stuck command.
+  /// Takes an update or a read. A node's refusal appears in the journal.
   void operate(Step step) {
-    if (enter()) {
-      captions.withdrawOutdated();
-      running.operate(step, captions::showText);
-    }
+    ifOpen(
+        () -> {
+          captions.withdrawOutdated();
+          run.update(step, Callback.of(_ -> {}, captions::showText));
+        });
   }
 
-  /// Submits a command that is no step through [RunningCluster#command]. A failure is shown as a
-  /// caption.
-  public <T> void command(String words, RunningCluster.Command<T> command, Consumer<T> done) {
+  /// Something that is no step, for one cluster. It runs on another thread.
+  public interface Command<T> {
+    T run(Engine cluster) throws Exception;
+  }
+
+  /// Submits a command for the main cluster and any comparison cluster. `done` receives the main
+  /// one's result, and a failure is shown as a caption.
+  public <T> void command(String words, Command<T> command, Consumer<T> done) {
     command(words, command, done, captions::showText);
   }
 
   public <T> void command(
-      String words, RunningCluster.Command<T> command, Consumer<T> done, Consumer<String> failed) {
-    if (isOpenNow()) {
-      running.command(words, command, done, failed);
+      String words, Command<T> command, Consumer<T> done, Consumer<String> failed) {
+    pressStep(
+        () -> {
+          if (isOpenNow()) {
+            run.actLive(words, sides -> onEach(sides, command), Callback.of(done, failed));
+          }
+        });
+  }
+
+  private static <T> T onEach(StepTargets sides, Command<T> command) throws Exception {
+    var result = command.run(sides.main());
+    if (sides.all().size() > 1) {
+      var _ = command.run(sides.all().getLast());
     }
+    return result;
   }
 
   /// Submits a command whose result appears only in the journal.
   void command(String words, Consumer<Engine> command) {
-    if (isOpenNow()) {
-      configure(words, command);
-    }
+    pressStep(
+        () -> {
+          if (isOpenNow()) {
+            configure(words, command);
+          }
+        });
   }
 
   /// Changes a setting of the running cluster, if there is one, even while history is shown.
   void configure(String words, Consumer<Engine> change) {
-    if (running.find().isPresent()) {
-      running.command(
-          words,
-          cluster -> {
-            change.accept(cluster);
-            return cluster;
-          },
-          _ -> {},
-          captions::showText);
-    }
+    run.actLive(
+        words,
+        sides -> {
+          sides.all().forEach(change);
+          return sides;
+        },
+        Callback.of(_ -> {}, captions::showText));
   }
 
-  /// Shows a failure that came after its command had returned. Any thread may call this method.
-  void reportLater(Engine source, Throwable failure) {
-    running.reportLater(source, failure, captions::showText);
-  }
-
-  /// The state from which a step would start.
+  /// The state from which a step would start on this gate's side.
   public ClusterSnapshot latest() {
-    return running.basis();
+    return shared.isOtherSide ? run.otherBasis().orElseGet(run::basis) : run.basis();
   }
 
-  /// [#latest] of this cluster and, if there is one, its comparison cluster.
+  /// [#latest] of this side and, during a comparison, of the other.
   public List<ClusterSnapshot> snapshots() {
-    return running.snapshots();
+    var sides = Stream.concat(Stream.of(run.basis()), run.otherBasis().stream()).toList();
+    return shared.isOtherSide ? sides.reversed() : sides;
   }
 
-  public void onFrame(ClusterSnapshot shown) {
+  public void onFrame() {
+    shared.progress.set(run.progress());
     var now = obstacle().orElse("");
     if (!now.equals(shared.obstacle.get())) {
       captions.withdraw(shared.obstacle.get());
       shared.obstacle.set(now);
     }
-    running.setBasis(isLive() || !now.isEmpty() ? null : shown);
   }
 }

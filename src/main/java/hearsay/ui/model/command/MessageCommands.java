@@ -8,6 +8,7 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.Step.Intercept.Action;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.text.StepText;
+import hearsay.run.StepTargets;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
 import java.util.Comparator;
@@ -135,7 +136,7 @@ public final class MessageCommands {
         .filter(it -> !it.waits() && it.link().equals(message.link()))
         .filter(it -> it.message().kind() == message.message().kind())
         .min(Comparator.comparingLong(InFlightMessage::sentAtNanos))
-        .orElseThrow(() -> StepTargets.refusal("sides.moving"))
+        .orElseThrow(() -> new IllegalArgumentException(MESSAGES.get("sides.moving")))
         .frame();
   }
 }

@@ -52,9 +52,12 @@ public final class NodeCommands {
 
   /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.
   public void read(String node) {
-    if (canRead() && gate.requiring(Control.PLUS_MINUS).isOpenFor(node)) {
-      gate.operate(new Step.Read(node));
-    }
+    gate.pressStep(
+        () -> {
+          if (canRead() && gate.requiring(Control.PLUS_MINUS).isOpenFor(node)) {
+            gate.operate(new Step.Read(node));
+          }
+        });
   }
 
   /// Sets by how much a node's clock is fast, or slow if `offsetMillis` is negative.
@@ -99,6 +102,10 @@ public final class NodeCommands {
 
   /// Removes a node, after confirmation if it stores updates that no other node has.
   public void askToRemove(String node) {
+    gate.press(() -> removeOrAsk(node));
+  }
+
+  private void removeOrAsk(String node) {
     var loss = atRisk(node);
     if (loss.isEmpty()) {
       remove(node);
@@ -122,6 +129,10 @@ public final class NodeCommands {
 
   /// Starts an anti-entropy round on a node, or on all running nodes if the name is empty.
   public void runRound(String node) {
+    gate.press(() -> roundOrRefuse(node));
+  }
+
+  private void roundOrRefuse(String node) {
     var rounds = gate.requiring(Control.EVERYTHING);
     if (!rounds.isOpen()) {
       return;

@@ -83,14 +83,22 @@ public final class OperationCommands {
     };
   }
 
+  /// Makes the update of a digit key, which suits the data type that is running by then.
+  public void operateByKey(String node, boolean isReverse) {
+    gate.pressStep(() -> operate(node, keyOperation(isReverse)));
+  }
+
   private Item keyItem() {
     return List.of(Item.values()).get(keyItemIndex);
   }
 
   /// Makes the digit keys add and remove the next item.
   public void nextKeyItem() {
-    keyItemIndex = (keyItemIndex + 1) % Item.values().length;
-    captions.showText(TEXTS.phrase("keys.item", CartNames.item(keyItem())));
+    gate.pressStep(
+        () -> {
+          keyItemIndex = (keyItemIndex + 1) % Item.values().length;
+          captions.showText(TEXTS.phrase("keys.item", CartNames.item(keyItem())));
+        });
   }
 
   /// Increments a counter, or decrements it if `amount` is negative.
@@ -99,17 +107,23 @@ public final class OperationCommands {
   }
 
   public void operate(String node, Operation update) {
-    refusals.remove(node);
-    if (gate.isOpenFor(node)) {
-      gate.operate(new Step.Operate(node, update));
-    }
+    gate.pressStep(
+        () -> {
+          refusals.remove(node);
+          if (gate.isOpenFor(node)) {
+            gate.operate(new Step.Operate(node, update));
+          }
+        });
   }
 
   /// Queues an update, or removes it if it is already queued.
   public void arm(String node, Operation update) {
-    if (gate.isOpenFor(node) && isAllowed(update)) {
-      armed.toggle(node, update);
-    }
+    gate.pressStep(
+        () -> {
+          if (gate.isOpenFor(node) && isAllowed(update)) {
+            armed.toggle(node, update);
+          }
+        });
   }
 
   public void arm(String node, int amount) {
@@ -119,9 +133,12 @@ public final class OperationCommands {
   /// Queues an update on every running local node. If that update is already queued on all of them,
   /// clears the queue instead.
   public void armAll(Operation update) {
-    if (gate.isOpen() && isAllowed(update)) {
-      armed.toggleAll(gate.latest(), update);
-    }
+    gate.press(
+        () -> {
+          if (gate.isOpen() && isAllowed(update)) {
+            armed.toggleAll(gate.latest(), update);
+          }
+        });
   }
 
   public void armAll(int amount) {
@@ -136,11 +153,15 @@ public final class OperationCommands {
   }
 
   public void disarm() {
-    armed.clear();
+    gate.pressStep(armed::clear);
   }
 
   /// Applies all queued updates before any message is delivered.
   public void fireArmed() {
+    gate.pressStep(this::fire);
+  }
+
+  private void fire() {
     if (!gate.isOpen()) {
       return;
     }
@@ -154,6 +175,10 @@ public final class OperationCommands {
   /// Applies the queued updates concurrently. If fewer than two are queued, first queues updates on
   /// the running nodes at the two ends of `nodes`: increments, or adds of different items.
   public void updateConcurrently(List<String> nodes) {
+    gate.press(() -> fireAtEnds(nodes));
+  }
+
+  private void fireAtEnds(List<String> nodes) {
     if (!gate.isOpen()) {
       return;
     }

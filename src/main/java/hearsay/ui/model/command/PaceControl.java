@@ -11,12 +11,14 @@ import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.SimpleDoubleProperty;
+import org.jspecify.annotations.Nullable;
 
 /// View model of the message delay slider and the pause button. Application thread only.
 public final class PaceControl {
@@ -28,6 +30,10 @@ public final class PaceControl {
   private final LocalizedProperty text = new LocalizedProperty();
   private final ReadOnlyBooleanWrapper paused = new ReadOnlyBooleanWrapper();
   private final DoubleProperty replaySpeed;
+
+  /// Why a time step has ended early. The clock thread sets it.
+  private final AtomicReference<@Nullable ClusterTimeout> stepTimeout = new AtomicReference<>();
+
   private long hopNanos;
   private long shownNanos = -1;
 
@@ -100,7 +106,7 @@ public final class PaceControl {
           boolean hasRun = false;
           for (var side : sides.all()) {
             var time = side.asCluster().time();
-            Consumer<ClusterTimeout> report = timeout -> gate.reportLater(side, timeout);
+            Consumer<ClusterTimeout> report = stepTimeout::set;
             hasRun = sides.all().size() > 1 ? time.step(together, report) : time.step(report);
           }
           return hasRun;
@@ -117,12 +123,18 @@ public final class PaceControl {
       pacesReplays = false;
       replaySpeed.set(1);
     }
-    hopNanos = present;
-    show(present);
+    if (!gate.can(Capability.TIME)) {
+      hopNanos = present;
+    }
+    show(hopNanos);
   }
 
   public void onFrame(ClusterSnapshot snapshot) {
     paused.set(snapshot.isPaused());
+    var timeout = stepTimeout.getAndSet(null);
+    if (timeout != null) {
+      captions.showText(String.valueOf(timeout.getMessage()));
+    }
   }
 
   /// Shows the message delay at which the displayed time runs.
@@ -160,7 +172,8 @@ public final class PaceControl {
     }
   }
 
-  private void change(long wanted) {
+  /// Sets the delay, even to a value between two positions of the slider.
+  public void change(long wanted) {
     pacesReplays |= recordedNanos > 0;
     if (wanted != hopNanos) {
       hopNanos = wanted;

@@ -11,18 +11,7 @@ public record JournalTimes(Journal journal) {
 
   /// Returns the position just after the last entry recorded at or before a wall-clock time.
   public long positionAt(long wallMillis) {
-    long low = journal.begin();
-    long high = journal.end();
-    while (low < high) {
-      long middle = (low + high) >>> 1;
-      var entry = journal.read(middle, 1);
-      if (!entry.isEmpty() && entry.getFirst().wallMillis() <= wallMillis) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return journal.positionAtWall(wallMillis);
   }
 
   /// Returns a message for the user if the journal has discarded its entries for the given time.

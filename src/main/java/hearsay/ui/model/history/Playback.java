@@ -21,9 +21,6 @@ public final class Playback {
   /// playback down instead of freezing the window.
   private static final int MAX_ENTRIES_PER_PULSE = 2_000;
 
-  /// Nodes that start within this time of the first journal entry count as initial nodes.
-  private static final long START_MILLIS = 1_000;
-
   /// Playback time per change at the speed [#ONE_BY_ONE].
   private static final double CHANGE_NANOS = 1.2e9;
 
@@ -54,31 +51,6 @@ public final class Playback {
 
   ClusterSnapshot snapshot() {
     return snapshot;
-  }
-
-  /// The journal position after the initial nodes are started and linked, but before any update.
-  public static long start(Journal journal) {
-    var first = journal.read(journal.begin(), MAX_ENTRIES_PER_PULSE);
-    return first.stream()
-        .takeWhile(entry -> entry.wallMillis() - first.getFirst().wallMillis() < START_MILLIS)
-        .takeWhile(entry -> !isAction(entry.event()))
-        .filter(entry -> isStartupEvent(entry.event()))
-        .mapToLong(entry -> entry.position() + 1)
-        .max()
-        .orElse(journal.begin());
-  }
-
-  private static boolean isAction(JournalEvent event) {
-    return event instanceof JournalEvent.Moved
-        || event instanceof JournalEvent.Stepped
-        || event instanceof JournalEvent.OperationClicked
-        || event instanceof JournalEvent.NodeCrashed;
-  }
-
-  private static boolean isStartupEvent(JournalEvent event) {
-    return event instanceof JournalEvent.NodeStarted
-        || event instanceof JournalEvent.LinkEvent
-        || event instanceof JournalEvent.DeliveryChanged;
   }
 
   void seek(Journal journal, long position) {

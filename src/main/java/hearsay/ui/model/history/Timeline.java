@@ -2,13 +2,13 @@ package hearsay.ui.model.history;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.cluster.Engine;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.command.RunningCluster;
+import hearsay.run.Run;
+import hearsay.run.Script;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.JournalReader;
@@ -38,7 +38,7 @@ public final class Timeline {
   /// Maximum number of journal entries replayed after a seek to restore fade animations.
   public static final int MAX_FADE_ENTRIES = 2_000;
 
-  private final RunningCluster running;
+  private final Script script;
   private final Captions captions;
   private final ReadOnlyBooleanWrapper live = new ReadOnlyBooleanWrapper(true);
   private final ReadOnlyBooleanWrapper playing = new ReadOnlyBooleanWrapper();
@@ -49,9 +49,6 @@ public final class Timeline {
   private final Bookmarks bookmarkModel;
 
   private final Playback playback = new Playback();
-
-  /// The running cluster's run, or an empty one.
-  private Run liveRun;
 
   private final ReadOnlyObjectWrapper<Run> run = new ReadOnlyObjectWrapper<>();
 
@@ -78,13 +75,12 @@ public final class Timeline {
 
   private long lastRealNanos;
 
-  public Timeline(RunningCluster running, Captions captions) {
-    this.running = running;
+  public Timeline(Script script, Captions captions) {
+    this.script = script;
     this.captions = captions;
     bookmarkModel = new Bookmarks(captions);
-    live.set(running.find().isPresent());
-    liveRun = Run.of(running.find().map(Engine::journal).orElseGet(() -> new Journal(() -> 0)));
-    run.set(liveRun);
+    live.set(script.isLive());
+    run.set(script.live());
     bookmarkModel.all().subscribe(() -> run.get().setBookmarks(bookmarkModel.all()));
   }
 
@@ -98,14 +94,30 @@ public final class Timeline {
   }
 
   public Run liveRun() {
-    return liveRun;
+    return script.live();
   }
 
   /// The displayed moment. A step that is being played counts as over.
   public Run.Place place() {
-    long shownPosition =
-        live.get() ? Long.MAX_VALUE : step == null ? position.get() : step.target();
-    return new Run.Place(run(), Math.min(shownPosition, journal().end()));
+    return script.place();
+  }
+
+  public Script script() {
+    return script;
+  }
+
+  /// Tells the script where scrubbing or playback has led.
+  private void moveScript() {
+    script.moveTo(run(), live.get() ? Script.END : step == null ? position.get() : step.target());
+  }
+
+  /// Shows the place to which the script has moved.
+  public void follow() {
+    if (script.isLive()) {
+      showNow();
+    } else {
+      show(script.place());
+    }
   }
 
   /// Returns the displayed run's journal, which is empty if there is no cluster and no recording.
@@ -198,6 +210,7 @@ public final class Timeline {
     live.set(false);
     position.set(Math.clamp(to, source.begin(), source.end()));
     isJumping = true;
+    moveScript();
   }
 
   public Playback playback() {
@@ -230,6 +243,7 @@ public final class Timeline {
     if (!other.equals(run())) {
       var marks = other.bookmarks();
       storyBookmarks = other.storyBookmarks();
+      script.moveTo(other, Script.END);
       run.set(other);
       bookmarkModel.setAll(marks);
     }
@@ -252,6 +266,7 @@ public final class Timeline {
   private void play(StepPlayback next) {
     step = next;
     pausedStep = null;
+    moveScript();
     playing.set(true);
   }
 
@@ -292,7 +307,7 @@ public final class Timeline {
 
   /// Shows the end of the displayed run, which for the running cluster is the live view.
   public void toEnd() {
-    if (!run().equals(liveRun)) {
+    if (!run().equals(liveRun())) {
       show(new Run.Place(run(), journal().end()));
     } else if (!live.get()) {
       lastViewedPosition = position.get();
@@ -328,6 +343,7 @@ public final class Timeline {
   public void stopPlaying() {
     pausedStep = null;
     step = null;
+    moveScript();
     playing.set(false);
   }
 
@@ -343,7 +359,7 @@ public final class Timeline {
 
   /// Returns to the live view, or jumps to the end of a recording.
   public void backToLive() {
-    if (isRecording() || run().equals(liveRun)) {
+    if (isRecording() || run().equals(liveRun())) {
       toEnd();
     } else {
       showNow();
@@ -369,7 +385,7 @@ public final class Timeline {
   /// Switches between the live view and the past state that the user last viewed, provided that the
   /// journal still contains that state.
   public void toggleLive() {
-    if (!run().equals(liveRun)) {
+    if (!run().equals(liveRun())) {
       return;
     }
     if (!live.get()) {
@@ -390,19 +406,19 @@ public final class Timeline {
   }
 
   /// Shows the run of a cluster that has just started.
-  public void setLiveRun(Run next) {
-    liveRun = next;
+  public void clusterChanged() {
     lastViewedPosition = 0;
     showNow();
     isStill = true;
   }
 
-  /// Shows the running cluster's present, and so closes a recording.
+  /// Shows the running cluster's present.
   public void showNow() {
-    switchTo(liveRun);
+    switchTo(liveRun());
     stopPlaying();
-    live.set(running.find().isPresent());
+    live.set(journal().end() > 0);
     position.set(journal().end());
+    moveScript();
     isJumping = true;
   }
 
@@ -424,6 +440,10 @@ public final class Timeline {
     isStill = false;
     lastRealNanos = realNanos;
     position.set(shown.position());
+    if (!live.get() && step == null) {
+      moveScript();
+      run().remember(shown);
+    }
     bookmarkModel.onFrame(
         live.get() ? -1 : position.get(), playing.get(), realNanos, storyBookmarks);
     return showing;
@@ -482,7 +502,7 @@ public final class Timeline {
   private ShownMoment jumped(ClusterSnapshot snapshot, boolean isNow, long cluster, long wall) {
     var to = snapshot.position();
     // Time stops at the end of a recording, so fade animations there would never finish.
-    var isEnd = !run().equals(liveRun) && to == journal().end();
+    var isEnd = !run().equals(liveRun()) && to == journal().end();
     var from = isStill || isEnd ? to : Math.max(journal().begin(), to - MAX_FADE_ENTRIES);
     var since = wall / 1_000_000 - FADE_MILLIS;
     var fading =

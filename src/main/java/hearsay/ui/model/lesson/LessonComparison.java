@@ -134,7 +134,7 @@ public final class LessonComparison {
   void follow(Progress progress) {
     leave();
     if (timeline.isRecording()) {
-      sessions.close();
+      timeline.showNow();
     }
     var pages = journals(progress, timeline.journal());
     if (progress.isPast()) {

@@ -1,12 +1,13 @@
 package hearsay.ui.model.lesson;
 
 import hearsay.base.text.Texts;
+import hearsay.run.Callback;
+import hearsay.run.RunController;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.task.BackgroundWork;
-import hearsay.ui.model.task.PendingCommand;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -21,13 +22,15 @@ final class LessonLoader {
   private static final Texts TEXTS = Texts.of(LessonLoader.class);
 
   private final BackgroundWork reading = new BackgroundWork();
+  private final RunController run;
   private final Consumer<Notice> onError;
   private volatile LongSupplier seeds = System::nanoTime;
 
   /// The seed with which each lesson was last loaded, by lesson ID.
   private final Map<String, Long> usedSeeds = new HashMap<>();
 
-  LessonLoader(Consumer<Notice> onError) {
+  LessonLoader(RunController run, Consumer<Notice> onError) {
+    this.run = run;
     this.onError = onError;
   }
 
@@ -86,6 +89,7 @@ final class LessonLoader {
                       () -> refuse(read.problems()));
         },
         this::failed);
+    reading.keepOrder(run);
   }
 
   private void refuse(List<Problem> problems) {
@@ -98,7 +102,7 @@ final class LessonLoader {
   private void failed(Throwable failure) {
     onError.accept(
         Notice.warning(
-            TEXTS.phrase("lessons.failed", PendingCommand.reason(failure)),
+            TEXTS.phrase("lessons.failed", Callback.reason(failure)),
             TEXTS.phrase("lessons.remedy")));
   }
 

@@ -6,16 +6,18 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.RunController;
+import hearsay.run.Scene;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.grade.LessonHash;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.LessonPlayer;
+import hearsay.teach.lesson.play.LessonStage;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.teach.lesson.vote.VoteOptions;
-import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
@@ -64,7 +66,8 @@ public final class Lessons {
   /// an accidental double press from skipping it.
   public static final long REVEAL_HOLD_NANOS = 1_000_000_000L;
 
-  private final RunningCluster running;
+  private final RunController run;
+  private final ClusterChoice choice;
   private final LessonComparison comparison;
   private final Captions captions;
   private final UserActivity activity;
@@ -99,20 +102,21 @@ public final class Lessons {
   private @Nullable Lesson lesson;
 
   public Lessons(
-      RunningCluster running,
+      RunController run,
       ClusterChoice choice,
       LessonComparison comparison,
       Captions captions,
       Notices notices,
       UserActivity activity) {
     this.activity = activity;
-    this.running = running;
+    this.run = run;
     this.comparison = comparison;
     this.captions = captions;
-    loader = new LessonLoader(notices::add);
+    loader = new LessonLoader(run, notices::add);
     confirmation = choice.confirmation();
-    stage = new LessonStage(running, choice, captions);
-    previous = new PreviousSetup(running, choice, notices);
+    stage = new LessonStage(run, this::onReset);
+    this.choice = choice;
+    previous = new PreviousSetup(run, choice, captions);
     practice = new Practice(activity);
     boxes = new LessonBoxes(stage::journal, this::commit);
   }
@@ -186,7 +190,7 @@ public final class Lessons {
 
   /// Whether the engine supports lessons. Lessons require an adjustable message delay.
   public boolean areOffered() {
-    return running.abilities().supported().contains(Capability.TIME);
+    return run.abilities().supported().contains(Capability.TIME);
   }
 
   public ClassVotes votes() {
@@ -276,10 +280,13 @@ public final class Lessons {
           then.run();
         };
     if (unsaved(wanted.id()).isEmpty()) {
-      discard.run();
+      run.submit(discard);
     } else {
       practice.close(); // it would cover the prompt
-      confirmation.ask(TEXTS.phrase("lesson.discard"), TEXTS.phrase("lesson.again.yes"), discard);
+      confirmation.ask(
+          TEXTS.phrase("lesson.discard"),
+          TEXTS.phrase("lesson.again.yes"),
+          () -> run.submit(discard));
     }
   }
 
@@ -329,6 +336,7 @@ public final class Lessons {
       choose();
     } else if (stage.isInvalidatedFor(requireNonNull(lesson), player.progress())) {
       start(lesson, handIn.seed());
+      run.submit(() -> captions.showText(TEXTS.phrase("lesson.meddled")));
     } else {
       isHidden = false;
       show(player);
@@ -338,7 +346,7 @@ public final class Lessons {
   /// Ends the current lesson and shows the lesson chooser.
   public void choose() {
     if (!areOffered()) {
-      captions.showText(TEXTS.phrase("lessons.elsewhere", running.abilities().name()));
+      captions.showText(TEXTS.phrase("lessons.elsewhere", run.abilities().name()));
       return;
     }
     leave(new View.Choice(List.of()));
@@ -422,22 +430,37 @@ public final class Lessons {
 
   /// Like [#start(Lesson)], for a variant that the caller has loaded with `seed`.
   public void start(Lesson wanted, long seed) {
-    begin(unsaved(wanted.id()).orElse(wanted));
-    handIn.setSeed(seed);
+    run.submit(
+        () -> {
+          begin(unsaved(wanted.id()).orElse(wanted));
+          handIn.setSeed(seed);
+        });
   }
 
   private void begin(Lesson wanted) {
     practice.close();
     previous.save();
     leave(new View.Starting(wanted));
-    stage.start(wanted);
+    choice.start(
+        Scene.Kind.LESSON,
+        wanted.setup().withManual(wanted.startsManual()),
+        () -> {
+          if (view.get() instanceof View.Starting) { // otherwise the user has closed the pane
+            play(wanted);
+          }
+        });
+  }
+
+  private void onReset() {
+    stage.forgetFailure();
+    captions.showText(TEXTS.phrase("lesson.replaying"));
   }
 
   /// Starts a lesson on the running cluster, which must already have the lesson's setup.
   public void play(Lesson wanted) {
     lesson = wanted;
     previous.saveDefaultIfAbsent();
-    stage.onLessonStarted();
+    stage.markUnwatched();
     var kept = handIn.find(wanted.id()).orElse(null);
     if (kept != null) {
       handIn.forget(wanted.id());
@@ -449,20 +472,14 @@ public final class Lessons {
     show(player);
   }
 
-  /// Starts the lesson that was waiting for the new cluster, if any. A running lesson ends unless
-  /// it requested the new cluster.
+  /// Ends a running lesson, unless it has asked for the new cluster.
   public void clusterChanged() {
-    var wasAsked = stage.clusterChanged();
-    if (view.get() instanceof View.Starting(var wanted) && stage.isReadyFor(wanted)) {
-      stage.announce();
-      play(wanted);
-    } else if (player != null && !wasAsked) {
+    if (player != null && run.script().live().scene().kind() != Scene.Kind.LESSON) {
       abandon(); // the user has chosen another setup
     }
   }
 
   public void onFrame(long realNanos) {
-    previous.onFrame();
     loader.onFrame();
     votes.onFrame();
     practice.onFrame();
@@ -472,7 +489,7 @@ public final class Lessons {
     }
     var present = player;
     // The old cluster still has the move that is being taken back, which must not reach the goal.
-    if (present != null && !running.isContinuing()) {
+    if (present != null && !run.isStarting()) {
       var pagesLeft = present.progress().pagesCompleted();
       if (!isHeld(present.progress())) {
         unheldNanos = realNanos;
@@ -506,6 +523,7 @@ public final class Lessons {
     if (!next.equals(view.get())) {
       if (draftPage != next.progress().shownPage()) {
         draftPage = next.progress().shownPage();
+        stage.forgetFailure();
         answer.clear();
       }
       boxes.follow(next);

@@ -3,8 +3,9 @@ package hearsay.ui.model.lesson;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.ui.model.command.RunningCluster;
-import hearsay.ui.model.message.Notices;
+import hearsay.run.RunController;
+import hearsay.run.Scene;
+import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.ClusterChoice;
 import org.jspecify.annotations.Nullable;
@@ -13,73 +14,52 @@ import org.jspecify.annotations.Nullable;
 final class PreviousSetup {
   private static final Texts TEXTS = Texts.of(PreviousSetup.class);
 
-  private enum State {
-    KEPT,
-    /// The settings will be restored as soon as no cluster command is running.
-    DUE,
-    STARTING
-  }
-
-  private final RunningCluster running;
+  private final RunController run;
   private final ClusterChoice choice;
-  private final Notices notices;
+  private final Captions captions;
   private @Nullable ClusterSettings saved;
-  private State state = State.KEPT;
 
-  PreviousSetup(RunningCluster running, ClusterChoice choice, Notices notices) {
-    this.running = running;
+  PreviousSetup(RunController run, ClusterChoice choice, Captions captions) {
+    this.run = run;
     this.choice = choice;
-    this.notices = notices;
+    this.captions = captions;
   }
 
   /// Saves the current cluster settings, unless another lesson chose them. The lesson ends the
   /// runner of a custom rule, and only the user may start one, so a built-in rule takes its place.
   void save() {
-    state = State.KEPT;
-    if (saved == null) {
-      saved = choice.settings(choice.builtIn());
-    }
+    run.submit(() -> saved = saved == null ? choice.builtIn().withManual(false) : saved);
   }
 
   /// Saves the default settings if no cluster ran before the lesson.
   void saveDefaultIfAbsent() {
     if (saved == null) {
-      saved = LabSettings.DEFAULT.start().cluster().withSeed(running.settings().seed());
+      saved = LabSettings.DEFAULT.start().cluster().withSeed(run.settings().seed());
     }
   }
 
   void restore() {
-    if (saved != null && state == State.KEPT) {
-      state = State.DUE;
-      onFrame();
-    }
+    run.submit(
+        () -> {
+          var wanted = saved;
+          saved = null;
+          if (wanted != null && !(isCurrent(wanted) && isHealthy())) {
+            choice.start(
+                Scene.Kind.USER, wanted, () -> captions.showText(TEXTS.phrase("lesson.restored")));
+          }
+        });
   }
 
   void forget() {
     saved = null;
-    state = State.KEPT;
   }
 
-  void onFrame() {
-    if (saved == null || state == State.KEPT || running.isBusy()) {
-      return;
-    }
-    var current = choice.settings(choice.current());
-    var wanted =
-        saved
-            .withDiscovery(choice.discoveryFor(saved.rule()))
-            .withListenConfig(current.listenConfig());
-    if (state == State.STARTING || (wanted.equals(current) && isHealthy())) {
-      forget();
-    } else {
-      state = State.STARTING;
-      choice.reportStart(
-          running.replace(wanted, notices::failedToStart), TEXTS.get("lesson.restored"));
-    }
+  private boolean isCurrent(ClusterSettings wanted) {
+    return choice.prepare(wanted).withHopNanos(wanted.hopNanos()).equals(choice.setup());
   }
 
   private boolean isHealthy() {
-    var now = running.latest();
+    var now = run.latest();
     return !now.isPaused()
         && !now.isManual()
         && now.down().isEmpty()

@@ -1,6 +1,6 @@
 package hearsay.ui.model.pulse;
 
-import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.concurrent.Scheduler;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.event.JournalEntry;
@@ -11,9 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// An incremental, rate-limited reader of the running cluster's journal. Application thread only.
-public final class JournalReader implements AutoCloseable {
-  public static final Reading NOTHING = new Reading(ClusterSnapshot.EMPTY, List.of(), false);
-
+public final class JournalReader {
   /// The maximum number of journal entries read per frame. A burst of entries therefore delays the
   /// display instead of freezing the window.
   private static final int MAX_ENTRIES_PER_PULSE = 20_000;
@@ -21,7 +19,7 @@ public final class JournalReader implements AutoCloseable {
   private final EntryCollector collector = new EntryCollector();
   private final JournalCursor cursor = new JournalCursor(MAX_ENTRIES_PER_PULSE, collector);
   private final ReadingRate rate = new ReadingRate();
-  private final SerialExecutor foldExecutor = new SerialExecutor("hearsay-fold");
+  private final Scheduler scheduler;
   private ClusterSnapshot lastRead = ClusterSnapshot.EMPTY;
 
   /// The next snapshot of a large cluster, computed in the background; null until requested.
@@ -54,17 +52,21 @@ public final class JournalReader implements AutoCloseable {
     }
   }
 
+  public JournalReader(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
   /// Reads new journal entries if the rate limit allows. If `journal` differs from the instance
   /// last read, reading restarts from the beginning.
   public Reading read(Journal journal) {
-    if (!rate.isDue(System.nanoTime())) {
+    if (!rate.isDue(scheduler.nanoTime())) {
       return collector.drain(lastRead);
     }
     if (!rate.isThrottled()) {
       advance(journal, Long.MAX_VALUE);
     } else if (nextSnapshot == null) {
       // Fold in the background, so that the animation continues.
-      nextSnapshot = foldExecutor.submit(journal::latest);
+      nextSnapshot = CompletableFuture.supplyAsync(journal::latest, scheduler);
     } else if (nextSnapshot.isDone()) {
       advance(journal, nextSnapshot.join().position());
     }
@@ -99,10 +101,5 @@ public final class JournalReader implements AutoCloseable {
   /// Lets the next read bypass the rate limit.
   public void makeDue() {
     rate.makeDue();
-  }
-
-  @Override
-  public void close() {
-    foldExecutor.close();
   }
 }

@@ -5,7 +5,9 @@ import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault;
 import hearsay.journal.event.Topology;
-import hearsay.ui.model.command.RunningCluster;
+import hearsay.run.Callback;
+import hearsay.run.RunController;
+import hearsay.run.Scene;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
@@ -34,7 +36,7 @@ public final class RuleFiles implements AutoCloseable {
   /// The fewest nodes for a story, so that healing the links afterwards shows some merges.
   private static final int MIN_STORY_NODES = 3;
 
-  private final RunningCluster running;
+  private final RunController run;
   private final ClusterChoice choice;
   private final StoryPlayer player;
   private final Captions captions;
@@ -44,7 +46,7 @@ public final class RuleFiles implements AutoCloseable {
 
   // A rule passes through these three stages. Whichever holds it must close it.
   private volatile @Nullable Loading loading;
-  private volatile @Nullable Starting starting;
+  private volatile @Nullable LoadedRule starting;
   private volatile @Nullable Open open;
 
   /// The user's own size and topology, while a story's cluster has replaced them.
@@ -53,8 +55,6 @@ public final class RuleFiles implements AutoCloseable {
   private record Loading(
       RuleSource source, CompletableFuture<LoadedRule> result, Consumer<LoadedRule> then) {}
 
-  private record Starting(LoadedRule loaded, Runnable then) {}
-
   private record Open(LoadedRule loaded, RuleWatch watch) {}
 
   private record Shape(int nodes, Topology topology) {}
@@ -62,12 +62,12 @@ public final class RuleFiles implements AutoCloseable {
   private record Detour(Shape own, Shape story) {}
 
   public RuleFiles(
-      RunningCluster running,
+      RunController run,
       ClusterChoice choice,
       StoryPlayer player,
       Captions captions,
       Notices notices) {
-    this.running = running;
+    this.run = run;
     this.choice = choice;
     this.player = player;
     this.captions = captions;
@@ -127,12 +127,30 @@ public final class RuleFiles implements AutoCloseable {
   }
 
   private void load(RuleSource source, Consumer<LoadedRule> then) {
+    choice.ifReplaceable(() -> loadNow(source, then));
+  }
+
+  private void loadNow(RuleSource source, Consumer<LoadedRule> then) {
     cancelLoading();
-    choice.dismissConfirmation();
     notices.withdrawRefusal();
     captions.showText(TEXTS.phrase("loading", new ProcessNames.Verbatim(source.name())));
     try (var thread = new SerialExecutor("hearsay-rule-load")) {
-      loading = new Loading(source, thread.submit(() -> LoadedRule.load(source)), then);
+      var pending = new Loading(source, thread.submit(() -> LoadedRule.load(source)), then);
+      loading = pending;
+      Runnable finish = () -> run.submit(() -> onLoaded(pending));
+      run.await(pending.result(), new Callback<>(_ -> finish.run(), _ -> finish.run()));
+    }
+  }
+
+  private void onLoaded(Loading pending) {
+    if (pending.equals(loading)) {
+      loading = null;
+      captions.withdraw(TEXTS.get("loading", pending.source().name()));
+      if (pending.result().isCompletedExceptionally()) {
+        refuse(pending);
+      } else {
+        pending.then().accept(pending.result().resultNow());
+      }
     }
   }
 
@@ -146,7 +164,7 @@ public final class RuleFiles implements AutoCloseable {
 
   private void startFresh(LoadedRule loaded) {
     var type = loaded.rule().rule().type();
-    var isSameType = type.equals(running.settings().rule().type());
+    var isSameType = type.equals(run.settings().rule().type());
     var shape =
         isSameType
             ? ownShape()
@@ -173,22 +191,27 @@ public final class RuleFiles implements AutoCloseable {
   }
 
   private Shape ownShape() {
-    var shape = choice.shape();
-    var now = new Shape(shape.nodesProperty().get(), shape.topologyProperty().get());
+    var now = new Shape(run.setup().nodes(), run.setup().topology());
     return detour != null && detour.story().equals(now) ? detour.own() : now;
   }
 
   private void start(LoadedRule loaded, Shape shape, Runnable then) {
-    Runnable failed =
-        () -> {
-          starting = null;
-          loaded.closeAsync();
-        };
-    if (choice.start(loaded.rule(), shape.nodes(), shape.topology(), failed)) {
-      starting = new Starting(loaded, then);
-    } else {
-      loaded.closeAsync();
-    }
+    var setup = run.setup().withRule(loaded.rule()).withTopology(shape.topology());
+    starting = loaded;
+    run.begin(
+        Scene.of(setup.withNodes(Math.min(shape.nodes(), setup.rule().maxNodes()))),
+        Callback.of(
+            _ -> {
+              starting = null;
+              detour = null;
+              adopt(loaded);
+              then.run();
+            },
+            reason -> {
+              starting = null;
+              loaded.closeAsync();
+              notices.failedToStart(reason);
+            }));
   }
 
   /// Takes over the rule that the running cluster was started with, and starts watching its file.
@@ -217,17 +240,9 @@ public final class RuleFiles implements AutoCloseable {
   /// Closes the runner that the new cluster does not use. A rule that is still loading is dropped,
   /// because the user has chosen another cluster since.
   public void clusterChanged() {
-    var arrived = starting;
     var before = open;
-    starting = null;
-    if (arrived != null) {
-      detour = null;
-      adopt(arrived.loaded());
-      arrived.then().run();
-      return;
-    }
     cancelLoading();
-    if (before != null && !running.settings().rule().isCustom()) {
+    if (before != null && !run.settings().rule().isCustom()) {
       open = null;
       detour = null;
       before.watch().close();
@@ -251,16 +266,6 @@ public final class RuleFiles implements AutoCloseable {
   }
 
   public void onFrame() {
-    var pending = loading;
-    if (pending != null && pending.result().isDone()) {
-      loading = null;
-      captions.withdraw(TEXTS.get("loading", pending.source().name()));
-      if (pending.result().isCompletedExceptionally()) {
-        refuse(pending);
-      } else {
-        pending.then().accept(pending.result().resultNow());
-      }
-    }
     if (hasNews()) {
       status.set(currentStatus());
     }
@@ -301,7 +306,7 @@ public final class RuleFiles implements AutoCloseable {
     cancelLoading();
     var arriving = starting;
     if (arriving != null) {
-      arriving.loaded().close();
+      arriving.close();
     }
     var current = open;
     if (current != null) {

@@ -8,11 +8,12 @@ import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
+import hearsay.run.Run;
+import hearsay.run.RunController;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.lesson.record.LessonRecorder;
-import hearsay.ui.model.history.Run;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
@@ -20,7 +21,6 @@ import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.UserActivity;
-import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.Comparison;
 import hearsay.ui.model.task.BackgroundWork;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class Sessions {
   public static final String FILE_PATTERN = "*" + SessionFile.EXTENSION;
 
   private final Timeline timeline;
-  private final ClusterChoice choice;
+  private final RunController controller;
   private final Confirmation confirmation;
   private final Comparison twin;
   private final Captions captions;
@@ -61,7 +61,8 @@ public final class Sessions {
 
   public Sessions(
       Timeline timeline,
-      ClusterChoice choice,
+      RunController controller,
+      Confirmation confirmation,
       Comparison twin,
       ShownSession shown,
       Captions captions,
@@ -69,8 +70,8 @@ public final class Sessions {
       UserActivity activity) {
     this.activity = activity;
     this.timeline = timeline;
-    this.choice = choice;
-    confirmation = choice.confirmation();
+    this.controller = controller;
+    this.confirmation = confirmation;
     this.twin = twin;
     this.shown = shown;
     this.captions = captions;
@@ -80,7 +81,7 @@ public final class Sessions {
   }
 
   private Stream<Run> reachableRuns() {
-    return Stream.of(timeline.run(), timeline.liveRun()).flatMap(Run::withEarlier);
+    return timeline.script().runs().stream();
   }
 
   /// Offers to show each run whose unsaved bookmarks would otherwise be lost without a word.
@@ -205,10 +206,20 @@ public final class Sessions {
 
   /// Reads a file in the background. A failure becomes a notice.
   public void open(Path file, BackgroundWork.Task reading) {
-    begin(
-        TEXTS.get("session.opening", name(file)),
-        reading,
-        TEXTS.get("session.unopened", name(file)),
+    controller.submit(
+        () -> {
+          if (begin(
+              TEXTS.get("session.opening", name(file)),
+              reading,
+              cause -> notices.add(unopened(file, cause)))) {
+            work.keepOrder(controller);
+          }
+        });
+  }
+
+  public static Notice unopened(Path file, Throwable cause) {
+    return Notice.warning(
+        TEXTS.get("session.unopened", name(file)) + ": " + BackgroundWork.reason(cause),
         TEXTS.get("session.unopened.remedy"));
   }
 
@@ -229,13 +240,8 @@ public final class Sessions {
 
   public void show(Session session, String name) {
     Supplier<String> title = () -> ShownSession.title(name, session.savedMillis());
-    var run = Run.of(session, title);
-    var left = timeline.place();
-    if (!left.run().steps().isEmpty() || left.run().hasUnsavedBookmarks()) {
-      run.follow(left);
-    }
-    timeline.open(run);
-    shown.ensureTimelineVisible();
+    controller.open(Run.of(session, title));
+    controller.submit(shown::ensureTimelineVisible);
     if (!session.warnings().isEmpty()) {
       notices.add(Notice.info(session.warnings(), ""));
     }
@@ -244,25 +250,26 @@ public final class Sessions {
   /// Closes the recording and returns to the running cluster, starting one if necessary. Asks first
   /// if that would lose bookmarks.
   public void close() {
-    var kept = timeline.liveRun().withEarlier().toList();
-    if (timeline
-        .run()
-        .withEarlier()
-        .anyMatch(it -> it.hasUnsavedBookmarks() && !kept.contains(it))) {
-      confirmation.ask(
-          TEXTS.phrase("session.unkept"), TEXTS.phrase("session.unkept.yes"), this::closeNow);
-    } else {
-      closeNow();
-    }
+    controller.submit(
+        () -> {
+          if (closing().stream().anyMatch(Run::hasUnsavedBookmarks)) {
+            confirmation.ask(
+                TEXTS.phrase("session.unkept"), TEXTS.phrase("session.unkept.yes"), this::closeNow);
+          } else {
+            closeNow();
+          }
+        });
   }
 
   private void closeNow() {
     confirmation.dismiss();
-    reachable = timeline.liveRun().withEarlier().toList(); // the user has given up the others
-    timeline.showNow();
-    if (!timeline.isLive()) {
-      choice.startFirst();
-    }
+    var givenUp = closing();
+    reachable = reachable.stream().filter(it -> !givenUp.contains(it)).toList();
+    controller.closeRecordings();
+  }
+
+  private List<Run> closing() {
+    return timeline.script().openRecordings();
   }
 
   /// Whether quitting now would lose bookmarks.
@@ -285,8 +292,7 @@ public final class Sessions {
           var journal = task.make(progress);
           return () -> done.accept(journal);
         },
-        failure,
-        TEXTS.get("session.lesson.remedy"));
+        errorReporter(failure, TEXTS.get("session.lesson.remedy")));
   }
 
   /// Opens a recording at its end, keeping the current layout.
@@ -339,12 +345,14 @@ public final class Sessions {
     work.onFrame();
   }
 
-  private void begin(String message, BackgroundWork.Task task, String failure, String remedy) {
-    if (work.begin(message, task, errorReporter(failure, remedy))) {
-      choice.dismissConfirmation(); // a pending confirmation refers to the previous view
+  private boolean begin(String message, BackgroundWork.Task task, Consumer<Throwable> failed) {
+    boolean isBegun = work.begin(message, task, failed);
+    if (isBegun) {
+      confirmation.dismiss(); // it refers to the previous view
     } else {
       captions.showText(TEXTS.phrase("session.busy"));
     }
+    return isBegun;
   }
 
   /// Queues a file write. The write is accepted even while another task is running, so that the

@@ -12,10 +12,10 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.run.RunController;
+import hearsay.run.StepTargets;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.RunningCluster;
-import hearsay.ui.model.command.StepTargets;
 import hearsay.ui.model.command.UpdatesAtRisk;
 import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.message.Captions;
@@ -50,7 +50,7 @@ public final class ClusterShape {
   /// How long a resize waits for its announcement to be drawn. A hidden window draws nothing.
   private static final long MAX_WAIT_MILLIS = 500;
 
-  private final RunningCluster running;
+  private final RunController run;
   private final CommandGate gate;
   private final CommandGate sizeGate;
   private final Captions captions;
@@ -63,14 +63,14 @@ public final class ClusterShape {
 
   private Map<String, NodeSnapshot> counted = Map.of();
 
-  ClusterShape(RunningCluster running, CommandGate gate, Captions captions, Notices notices) {
-    this.running = running;
+  ClusterShape(RunController run, CommandGate gate, Captions captions, Notices notices) {
+    this.run = run;
     this.gate = gate.requiring(Control.EVERYTHING);
     sizeGate = gate.requiring(Control.NODES);
     this.captions = captions;
     this.notices = notices;
-    topology = new ReadOnlyObjectWrapper<>(running.settings().topology());
-    nodes = new ReadOnlyIntegerWrapper(running.settings().nodes());
+    topology = new ReadOnlyObjectWrapper<>(run.settings().topology());
+    nodes = new ReadOnlyIntegerWrapper(run.settings().nodes());
   }
 
   public ReadOnlyObjectProperty<Topology> topologyProperty() {
@@ -83,7 +83,11 @@ public final class ClusterShape {
   }
 
   public void setTopology(Topology wanted) {
-    if (wanted == topology.get()) {
+    gate.press(() -> rewire(wanted));
+  }
+
+  private void rewire(Topology wanted) {
+    if (wanted == run.setup().topology()) {
       return;
     }
     gate.act(
@@ -150,8 +154,12 @@ public final class ClusterShape {
   }
 
   public void addOne() {
+    gate.press(this::addIfRoom);
+  }
+
+  private void addIfRoom() {
     var max = maxNodes();
-    if (nodes.get() >= max && !running.isBusy()) {
+    if (ownNodes().size() >= max) {
       captions.showText(TEXTS.phrase("nodes.most", "" + max));
     } else {
       resize(TEXTS.get("nodes.adding"), present -> Math.min(present + 1, max), same -> same);
@@ -161,7 +169,7 @@ public final class ClusterShape {
   /// Sets the node count, from 1 to [#maxNodes]. The newest nodes are removed first.
   public void setNodes(int wanted) {
     require(wanted >= 1 && wanted <= maxNodes(), "the node count must suit the data type");
-    confirmIfLossy(wanted, () -> change(wanted));
+    gate.press(() -> confirmIfLossy(wanted, () -> change(wanted)));
   }
 
   private void confirmIfLossy(int wanted, Runnable change) {
@@ -275,15 +283,11 @@ public final class ClusterShape {
   void onFrame(ClusterSnapshot snapshot) {
     announced.countDown();
     if (!snapshot.topology().equals(topology.get().text())) {
-      ShownSetup.of(snapshot).knownTopology().ifPresent(topology::set);
+      Topology.find(snapshot.topology()).ifPresent(topology::set);
     }
     if (snapshot.nodes() != counted) {
       counted = snapshot.nodes();
       nodes.set((int) counted.values().stream().filter(node -> !node.isExternal()).count());
     }
-  }
-
-  void clusterChanged() {
-    topology.set(running.settings().topology());
   }
 }

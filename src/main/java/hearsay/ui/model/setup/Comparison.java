@@ -3,7 +3,6 @@ package hearsay.ui.model.setup;
 import hearsay.cluster.Engine;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.model.history.Run;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -28,10 +27,6 @@ public interface Comparison {
   /// Shows a recording's final state beside the main view. `here` supplies the heading of the main
   /// view, and `there` supplies the heading of the recording.
   void compare(Journal recording, Supplier<String> here, Supplier<String> there);
-
-  /// Returns where the other side stood at a moment of a run; empty if that run was not part of
-  /// this comparison.
-  Optional<Run.Place> counterpart(Run.Place moment);
 
   /// Closes the comparison view. The main cluster keeps running.
   void end();

@@ -3,8 +3,8 @@ package hearsay.ui.model.setup;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
+import hearsay.run.RunController;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.message.Captions;
 
@@ -12,27 +12,29 @@ import hearsay.ui.model.message.Captions;
 public final class ConsistencyChoice {
   private static final Texts CONSISTENCY = Texts.of(ConsistencyChoice.class, "consistency");
 
-  private final RunningCluster running;
+  private final RunController run;
   private final CommandGate gate;
   private final Captions captions;
 
-  ConsistencyChoice(RunningCluster running, CommandGate gate, Captions captions) {
-    this.running = running;
+  ConsistencyChoice(RunController run, CommandGate gate, Captions captions) {
+    this.run = run;
     this.gate = gate;
     this.captions = captions;
   }
 
   public Consistency current() {
-    return running.basis().position() > 0
-        ? running.basis().consistency()
-        : running.settings().consistency();
+    return run.setup().consistency();
   }
 
   /// Sets the level of later requests.
   public void set(Consistency wanted) {
+    gate.pressStep(() -> change(wanted));
+  }
+
+  private void change(Consistency wanted) {
     if (!wanted.isEventual()
         && gate.isLive()
-        && !running.engines().stream().allMatch(each -> each.settings().supportsQuorums())) {
+        && !run.engines().stream().allMatch(each -> each.settings().supportsQuorums())) {
       captions.showText(CONSISTENCY.get("unsupported"));
       return;
     }

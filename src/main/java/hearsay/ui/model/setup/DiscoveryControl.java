@@ -8,9 +8,9 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
+import hearsay.run.RunController;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class DiscoveryControl {
   private static final Texts TEXTS = Texts.of(DiscoveryControl.class);
 
-  private final RunningCluster running;
+  private final RunController run;
   private final CommandGate gate;
   private final Captions captions;
   private final Notices notices;
@@ -49,12 +49,12 @@ public final class DiscoveryControl {
   private @Nullable Notice unreachableNotice;
 
   public DiscoveryControl(
-      RunningCluster running,
+      RunController run,
       CommandGate gate,
       Captions captions,
       Notices notices,
       ReadOnlyObjectProperty<DetailLevel> level) {
-    this.running = running;
+    this.run = run;
     this.gate = gate.requiring(Control.EVERYTHING);
     this.captions = captions;
     this.notices = notices;
@@ -97,7 +97,11 @@ public final class DiscoveryControl {
 
   /// Stops or starts the discovery server in the background, unless the server is external.
   public void toggleDiscovery() {
-    var found = running.latest().environment().discovery();
+    gate.press(this::stopOrStart);
+  }
+
+  private void stopOrStart() {
+    var found = run.latest().environment().discovery();
     if (found == null) {
       captions.showText(TEXTS.phrase("discovery.none"));
     } else if (!found.isEmbedded()) {
@@ -129,7 +133,7 @@ public final class DiscoveryControl {
         });
   }
 
-  private void change(String words, RunningCluster.Command<Engine> change) {
+  private void change(String words, CommandGate.Command<Engine> change) {
     if (gate.isOpen()) {
       isUserRequested = true;
       gate.command(words, change, cluster -> {}, this::failed);
@@ -216,6 +220,6 @@ public final class DiscoveryControl {
   }
 
   private Optional<DiscoverySnapshot> discovery() {
-    return Optional.ofNullable(running.latest().environment().discovery());
+    return Optional.ofNullable(run.latest().environment().discovery());
   }
 }

@@ -6,7 +6,9 @@ import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.EngineOption;
-import hearsay.ui.model.command.RunningCluster;
+import hearsay.run.Callback;
+import hearsay.run.RunController;
+import hearsay.run.Scene;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import java.util.LinkedHashMap;
@@ -21,16 +23,16 @@ import javafx.beans.value.ObservableValue;
 public final class EngineChoice {
   private static final Texts TEXTS = Texts.of(EngineChoice.class);
 
-  private final RunningCluster running;
+  private final RunController run;
   private final ClusterChoice choice;
   private final Notices notices;
   private final ReadOnlyObjectWrapper<Capabilities> abilities;
 
-  public EngineChoice(RunningCluster running, ClusterChoice choice, Notices notices) {
+  public EngineChoice(RunController run, ClusterChoice choice, Notices notices) {
     this.notices = notices;
-    this.running = running;
+    this.run = run;
     this.choice = choice;
-    abilities = new ReadOnlyObjectWrapper<>(running.abilities());
+    abilities = new ReadOnlyObjectWrapper<>(run.abilities());
   }
 
   /// The features that the main cluster supports. During a comparison, only the features that both
@@ -63,13 +65,15 @@ public final class EngineChoice {
 
   /// Starts the first cluster in the background, so that the window can open immediately.
   public void begin(ClusterFactory engine, ClusterSettings settings) {
-    running.replace(
+    run.begin(
+        Scene.of(settings),
         engine,
-        settings,
-        reason ->
-            notices.add(
-                Notice.warning(
-                    TEXTS.phrase("engine.failed", reason), TEXTS.phrase("engine.remedy"))));
+        Callback.of(
+            _ -> {},
+            reason ->
+                notices.add(
+                    Notice.warning(
+                        TEXTS.phrase("engine.failed", reason), TEXTS.phrase("engine.remedy")))));
   }
 
   /// Asks whether to start over with the engine option `tuning` set to `value`.
@@ -91,15 +95,15 @@ public final class EngineChoice {
   }
 
   private void askFor(Map<String, String> chosen) {
-    var starter = running.cluster().withOptions(chosen);
     choice.askToEndRun(
         () ->
-            choice.reportStart(
-                running.replace(starter, choice.settings(choice.current()), notices::failedToStart),
-                ""));
+            run.begin(
+                Scene.of(run.setup()),
+                run.engines().getFirst().withOptions(chosen),
+                Callback.of(_ -> {}, notices::failedToStart)));
   }
 
   public void onFrame() {
-    abilities.set(running.abilities());
+    abilities.set(run.abilities());
   }
 }

@@ -3,12 +3,9 @@ package hearsay.ui.model.setup;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
-import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import java.util.Arrays;
-import java.util.Optional;
 
-/// The setup of the displayed cluster, whether live, past or recorded.
+/// What the toolbar says about the displayed cluster, whether live, past or recorded.
 ///
 /// @param topology the name stored in the journal
 /// @param nodes the number of local nodes, including crashed ones
@@ -38,11 +35,5 @@ public record ShownSetup(
   /// The display name of the injected bug, if any, or else of the rule.
   public String ruleName() {
     return bug == InjectedBug.NONE ? ClusterChoice.name(rule, fileName) : InjectedBugText.name(bug);
-  }
-
-  Optional<Topology> knownTopology() {
-    return Arrays.stream(Topology.values())
-        .filter(known -> known.text().equals(topology))
-        .findFirst();
   }
 }

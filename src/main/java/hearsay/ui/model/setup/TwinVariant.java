@@ -13,10 +13,12 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.Variant;
 import hearsay.ui.model.format.ConsistencyText;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 public record TwinVariant(
     Function<ClusterSettings, String> aspect,
     UnaryOperator<ClusterSettings> change,
-    @Nullable OtherEngine engine) {
+    @Nullable OtherEngine engine)
+    implements Variant {
   private static final Texts TEXTS = Texts.of(TwinVariant.class);
 
   public record OtherEngine(String name, ClusterFactory starter) {}
@@ -70,7 +73,8 @@ public record TwinVariant(
 
   /// Whether a main cluster with these settings can be compared with this variant. The two must
   /// differ, and a rule of another family must not have the size or a bug as a second difference.
-  boolean suits(ClusterSettings settings) {
+  @Override
+  public boolean suits(ClusterSettings settings) {
     var other = change.apply(settings);
     return (engine != null || !other.equals(settings))
         && (other.rule().family() == settings.rule().family()
@@ -78,13 +82,15 @@ public record TwinVariant(
   }
 
   /// Returns the settings of the comparison cluster, which never has a discovery server.
-  ClusterSettings otherSettings(ClusterSettings main) {
+  @Override
+  public ClusterSettings otherSettings(ClusterSettings main) {
     return change.apply(main).withDiscovery(new DiscoveryChoice.None());
   }
 
   /// Adjusts the main cluster's settings so that the compared clusters differ in one respect only.
   /// Features that the comparison cluster lacks are turned off. The write-ahead log is turned on or
   /// off as the comparison cluster's injected bug requires.
+  @Override
   public ClusterSettings mainSettings(ClusterSettings wanted) {
     var other = change.apply(wanted);
     if (engine != null) {
@@ -101,18 +107,17 @@ public record TwinVariant(
         : own;
   }
 
+  @Override
+  public Optional<ClusterFactory> otherEngine() {
+    return Optional.ofNullable(engine).map(OtherEngine::starter);
+  }
+
   /// Returns the heading of one of the compared clusters. The heading uses the topology and the
   /// consistency level in `shown`, which may differ from the initial ones.
   public String name(Engine cluster, ClusterSnapshot shown) {
     return engine == null
-        ? aspect.apply(asShown(cluster.settings(), shown))
+        ? aspect.apply(cluster.settings().at(shown))
         : cluster.capabilities().name();
-  }
-
-  public static ClusterSettings asShown(ClusterSettings started, ClusterSnapshot now) {
-    return started
-        .withTopology(ShownSetup.of(now).knownTopology().orElse(started.topology()))
-        .withConsistency(now.consistency());
   }
 
   /// Creates a variant that runs another engine, using only settings that every engine supports.
@@ -123,7 +128,8 @@ public record TwinVariant(
   /// Reduces the settings to those that every engine supports.
   static ClusterSettings plain(ClusterSettings settings) {
     return new ClusterSettings(settings.nodes(), Rule.PN, Topology.MESH, 0, settings.seed())
-        .withLog(settings.isLogged());
+        .withLog(settings.isLogged())
+        .withHost(settings.host());
   }
 
   public static TwinVariant of(Rule rule) {

@@ -4,9 +4,9 @@ import static hearsay.cluster.settings.ClusterSettings.MAX_MANUAL_NODES;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Step;
+import hearsay.run.RunController;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.RunningCluster;
 import hearsay.ui.model.message.Captions;
 
 /// The switch between automatic and manual delivery, which also applies to a comparison cluster.
@@ -14,12 +14,12 @@ import hearsay.ui.model.message.Captions;
 public final class DeliveryMode {
   private static final Texts TEXTS = Texts.of(DeliveryMode.class);
 
-  private final RunningCluster running;
+  private final RunController run;
   private final CommandGate gate;
   private final Captions captions;
 
-  public DeliveryMode(RunningCluster running, CommandGate gate, Captions captions) {
-    this.running = running;
+  public DeliveryMode(RunController run, CommandGate gate, Captions captions) {
+    this.run = run;
     this.gate = gate.requiring(Control.EVERYTHING);
     this.captions = captions;
   }
@@ -31,8 +31,9 @@ public final class DeliveryMode {
 
   /// Returns why the switch cannot be used, or an empty text if it can.
   public String refusal() {
-    if (!gate.obstacleProperty().get().isEmpty()) {
-      return gate.obstacleProperty().get();
+    var obstacle = run.obstacle();
+    if (obstacle.isPresent()) {
+      return obstacle.get();
     }
     if (!isSupported()) {
       return TEXTS.get("mode.engine");
@@ -43,18 +44,21 @@ public final class DeliveryMode {
   }
 
   private boolean isSupported() {
-    return running.engines().stream().allMatch(it -> it.capabilities().isBuiltIn());
+    return run.engines().stream().allMatch(it -> it.capabilities().isBuiltIn());
   }
 
   public void toggle() {
-    setManual(!isManual());
+    gate.press(() -> setManual(!isManual()));
   }
 
   public void setManual(boolean isManual) {
-    if (refusal().isEmpty()) {
-      gate.take(new Step.SetManual(isManual));
-    } else {
-      captions.showText(refusal());
-    }
+    gate.press(
+        () -> {
+          if (refusal().isEmpty()) {
+            gate.take(new Step.SetManual(isManual));
+          } else {
+            captions.showText(refusal());
+          }
+        });
   }
 }

@@ -3,6 +3,9 @@ package hearsay.ui.model.task;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.SessionException;
+import hearsay.run.Callback;
+import hearsay.run.RunController;
+import hearsay.story.StoryException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Deque;
@@ -34,6 +37,10 @@ public final class BackgroundWork {
     final String label;
     final Consumer<Throwable> failed;
     final CompletableFuture<Runnable> result;
+
+    /// For a file that is being opened, this passes the result to the waiting press.
+    @Nullable CompletableFuture<Runnable> opened;
+
     volatile boolean isWriting;
     volatile double progress;
     volatile boolean isCancelled;
@@ -50,6 +57,19 @@ public final class BackgroundWork {
       }
       var percent = Math.round(100 * progress);
       return percent == 0 ? label + " …" : TEXTS.get("progress", label, percent);
+    }
+
+    void deliver(Runnable outcome) {
+      if (opened == null) {
+        outcome.run();
+      } else {
+        opened.complete(outcome);
+      }
+    }
+
+    void cancel() {
+      isCancelled = true;
+      deliver(() -> {});
     }
 
     private void report(double done) {
@@ -82,6 +102,13 @@ public final class BackgroundWork {
     return true;
   }
 
+  /// Makes the latest task a press, so that later presses see its result.
+  public void keepOrder(RunController run) {
+    var job = jobs.getLast();
+    job.opened = new CompletableFuture<>();
+    run.await(job.opened, new Callback<>(Runnable::run, job.failed));
+  }
+
   /// Queues a file write. The queue cannot grow large, because the user starts each write by hand.
   public void write(String what, Task task, Consumer<Throwable> failed) {
     add(what, task, failed);
@@ -109,7 +136,7 @@ public final class BackgroundWork {
   /// cancels all tasks.
   public void cancel() {
     var isStuck = quit != null && jobs.getFirst().isCancelled;
-    jobs.stream().limit(isStuck ? jobs.size() : 1).forEach(job -> job.isCancelled = true);
+    jobs.stream().limit(isStuck ? jobs.size() : 1).forEach(Job::cancel);
     quit = null;
   }
 
@@ -138,9 +165,9 @@ public final class BackgroundWork {
     }
     if (current.result.isCompletedExceptionally()) {
       quit = null;
-      current.failed.accept(current.result.exceptionNow());
+      current.deliver(() -> current.failed.accept(current.result.exceptionNow()));
     } else {
-      current.result.resultNow().run();
+      current.deliver(current.result.resultNow());
     }
     var waiting = quit;
     if (waiting != null && !deferQuit(waiting)) {
@@ -152,6 +179,7 @@ public final class BackgroundWork {
   public static String reason(Throwable cause) {
     return switch (cause) {
       case NoSuchFileException missing -> TEXTS.get("session.missing", missing.getFile());
+      case StoryException wrong -> String.valueOf(wrong.getMessage());
       case SessionException broken -> String.valueOf(broken.getMessage());
       case IllegalArgumentException badName -> String.valueOf(badName.getMessage());
       case IOException trouble when trouble.getMessage() != null -> trouble.getMessage();

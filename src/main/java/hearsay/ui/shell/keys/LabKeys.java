@@ -371,7 +371,7 @@ public final class LabKeys {
     if (event.isShiftDown()
         || viewModel.lessons().answer().isAskedFor(Form.CHOICE)
         || !answer(scene, digit)) {
-      viewModel.operations().operate("n" + digit, update(event));
+      viewModel.operations().operateByKey("n" + digit, event.isShiftDown());
     }
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.run.RunController;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -50,8 +51,7 @@ class UpdateOrderTest {
   void updateThatOvertakesAStuckCommandSaysSo() {
     pulseUntil(() -> value().equals(BigInteger.ONE) && !lab.caption().text().isEmpty());
 
-    assertThat(lab.caption().text())
-        .isEqualTo(Texts.of(RunningCluster.class, "commands").get("overtook"));
+    assertThat(lab.caption().text()).isEqualTo(Texts.of(RunController.class).get("queue.overtook"));
   }
 
   /// Unlike [PulsedLab#until], this does not wait for the command.

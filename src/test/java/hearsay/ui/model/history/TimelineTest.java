@@ -14,11 +14,12 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
+import hearsay.run.Run;
+import hearsay.run.RunController;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
-import hearsay.ui.model.steps.Steps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -312,7 +313,8 @@ class TimelineTest {
     lab.model().operations().operate("n2", 1);
 
     var name = lab.model().engine().abilitiesProperty().get().name();
-    assertThat(lab.caption().text()).isEqualTo(Texts.of(Steps.class).get("continue.engine", name));
+    assertThat(lab.caption().text())
+        .isEqualTo(Texts.of(RunController.class).get("continue.engine", name));
   }
 
   @Test

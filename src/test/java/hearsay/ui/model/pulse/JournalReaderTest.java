@@ -3,6 +3,7 @@ package hearsay.ui.model.pulse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
@@ -25,22 +26,21 @@ class JournalReaderTest {
     var journal = new Journal(() -> 0);
     var read = new ArrayList<JournalEntry>();
 
-    try (var reader = new JournalReader()) {
-      await()
-          .pollInSameThread()
-          .pollInterval(Duration.ofMillis(1))
-          .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                for (var i = 0; i < 7 && toCome.hasNext(); i++) {
-                  journal.append(toCome.next().event());
-                }
-                var reading = reader.read(journal);
-                read.addAll(reading.fresh());
-                assertThat(reading.snapshot().position()).isEqualTo(read.size());
-                return read.size() == story.entries().size();
-              });
-    }
+    var reader = new JournalReader(Scheduler.SYSTEM);
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(1))
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              for (var i = 0; i < 7 && toCome.hasNext(); i++) {
+                journal.append(toCome.next().event());
+              }
+              var reading = reader.read(journal);
+              read.addAll(reading.fresh());
+              assertThat(reading.snapshot().position()).isEqualTo(read.size());
+              return read.size() == story.entries().size();
+            });
 
     assertThat(read).isEqualTo(journal.read(0, Integer.MAX_VALUE));
   }

@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.StepTargets;
 import hearsay.story.StoryException;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
@@ -148,8 +149,7 @@ class DeliveryOrderChoiceTest {
     assertThat(lab.value("n3")).isEqualTo(1);
     assertThat(atN3(other())).isEqualTo("2, 0 buffered");
     assertThat(lab.now().waiting()).isEmpty();
-    assertThat(lab.caption().text())
-        .isEqualTo(Texts.of(MessageCommands.class, "commands").get("sides.state"));
+    assertThat(lab.caption().text()).isEqualTo(Texts.of(StepTargets.class).get("sides.state"));
   }
 
   @Test

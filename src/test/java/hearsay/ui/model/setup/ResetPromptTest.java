@@ -57,8 +57,9 @@ class ResetPromptTest {
       lab.model().choice().askFor(TwinVariant.of(Rule.OR_SET));
       assertThat(question(lab)).isEmpty();
       lab.until(lab.model().twin()::isRunning);
-      assertThat(lab.now().node("n1").orElseThrow().clockOffsetMillis()).isZero();
+      assertThat(lab.now().node("n1").orElseThrow().clockOffsetMillis()).isEqualTo(10_000);
 
+      lab.model().steps().back();
       lab.model().steps().back();
       settle(lab);
       assertThat(lab.now().node("n1").orElseThrow().clockOffsetMillis()).isEqualTo(10_000);

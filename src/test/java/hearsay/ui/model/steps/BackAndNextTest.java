@@ -10,7 +10,8 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.steps.StepLog;
-import hearsay.ui.model.command.StepTargets;
+import hearsay.run.RunController;
+import hearsay.run.StepTargets;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -303,7 +304,8 @@ class BackAndNextTest {
     user.next();
     assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("next.none"));
     user.back();
-    assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("back.none"));
+    assertThat(user.lab.caption().content())
+        .isEqualTo(Texts.of(RunController.class).phrase("back.none"));
     switchManual(true);
     user.next();
     assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("next.manual"));
@@ -327,7 +329,7 @@ class BackAndNextTest {
 
     assertThat(user.pictures()).isEqualTo(before);
     assertThat(user.model.twin().shownProperty().get().captions().currentProperty().get().text())
-        .isEqualTo(Texts.of(StepTargets.class, "commands").get("sides.message", "m2", "n1"));
+        .isEqualTo(Texts.of(StepTargets.class).get("sides.message", "m2", "n1"));
     assertThat(user.sides())
         .allSatisfy(
             side ->

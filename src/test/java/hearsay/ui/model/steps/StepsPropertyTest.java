@@ -2,7 +2,9 @@ package hearsay.ui.model.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.Host;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
@@ -29,7 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Drives the window's model with random actions, Back and Next in every mode.
+/// Drives the window's model with random actions, Back and Next in every mode. The first seed runs
+/// on real threads and sockets, and the others in memory.
 @Tag("long")
 class StepsPropertyTest {
   private static final int PRESSES = 24;
@@ -69,6 +72,8 @@ class StepsPropertyTest {
 
   @TempDir Path folder;
 
+  private Host host = Host.SYSTEM;
+
   static Stream<Arguments> modesAndSeeds() {
     return Stream.of(Mode.values())
         .flatMap(
@@ -78,6 +83,7 @@ class StepsPropertyTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("modesAndSeeds")
   void backAndNextAgreeWithARunOfTheStepsThatRemain(Mode mode, int seed) throws IOException {
+    host = seed == 1 ? Host.SYSTEM : new MemoryHost(seed);
     var random = new Random(31L * seed + mode.name().hashCode());
     try (var user = start(mode)) {
       List<Action> line = prepare(mode, user, random);
@@ -118,7 +124,7 @@ class StepsPropertyTest {
     }
   }
 
-  private static void checkAgainstPlainRun(Mode mode, Presenter user, List<Action> actions)
+  private void checkAgainstPlainRun(Mode mode, Presenter user, List<Action> actions)
       throws IOException {
     try (var plain = start(mode)) {
       actions.forEach(action -> plain.act(action.run()));
@@ -127,9 +133,10 @@ class StepsPropertyTest {
     }
   }
 
-  private static void checkCopy(Presenter user) throws IOException {
+  private void checkCopy(Presenter user) throws IOException {
     var story = user.copy();
-    try (var audience = new Presenter(5, Rule.VERSIONED)) {
+    try (var audience =
+        new Presenter(ClusterSettings.of(5).withRule(Rule.VERSIONED).withHost(host))) {
       audience.open(story);
       while (audience.list().taken() < audience.list().steps().size()) {
         int before = audience.list().taken();
@@ -143,10 +150,12 @@ class StepsPropertyTest {
     }
   }
 
-  private static Presenter start(Mode mode) throws IOException {
+  private Presenter start(Mode mode) throws IOException {
     var user =
         new Presenter(
-            new ClusterSettings(3, mode.rule, Topology.MESH, 0, 1).withManual(mode.isManual));
+            new ClusterSettings(3, mode.rule, Topology.MESH, 0, 1)
+                .withManual(mode.isManual)
+                .withHost(host));
     switch (mode) {
       case MANUAL_QUORUMS -> user.act(it -> it.choice().consistency().set(Consistency.MAJORITY));
       case COMPARISON -> user.act(it -> it.choice().askFor(TwinVariant.of(Consistency.MAJORITY)));

@@ -12,10 +12,10 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.StepTargets;
 import hearsay.story.StoryException;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
-import hearsay.ui.model.command.StepTargets;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
@@ -141,9 +141,7 @@ class StepsTest {
     model.operations().operate("n1", new Operation.Remove(Item.MILK));
     settle();
     assertThat(lab.caption().text())
-        .isEqualTo(
-            Texts.of(StepTargets.class, "commands")
-                .get("sides.item", "n1", CartNames.item(Item.MILK)));
+        .isEqualTo(Texts.of(StepTargets.class).get("sides.item", "n1", CartNames.item(Item.MILK)));
     twin().operations().operate("n2", new Operation.Add(Item.BREAD));
     settle();
     assertThat(waiting(now())).isEqualTo(waiting(twinNow())).hasSize(1);

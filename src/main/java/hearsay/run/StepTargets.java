@@ -1,4 +1,4 @@
-package hearsay.ui.model.command;
+package hearsay.run;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
@@ -27,9 +27,9 @@ import java.util.function.Function;
 
 /// The clusters that take a step: the main one, and during a comparison a second one. A step means
 /// the same on both, or is refused with the reason, so both journals list the same steps. Its
-/// methods block, so they belong on a command thread.
+/// methods block, so they belong in a [RunController.Action].
 public final class StepTargets {
-  private static final Texts TEXTS = Texts.of(StepTargets.class, "commands");
+  private static final Texts TEXTS = Texts.of(StepTargets.class);
 
   private final List<Engine> engines;
 
@@ -50,7 +50,7 @@ public final class StepTargets {
     return main().journal().latest();
   }
 
-  String nextMessageName() {
+  public String nextMessageName() {
     alignMessageNames();
     return "m" + main().asCluster().manual().nextMessageNumber();
   }
@@ -63,7 +63,7 @@ public final class StepTargets {
   }
 
   /// Takes a step that depends on each side's links or messages.
-  void takeEach(Function<Engine, Step> stepOf) throws IOException {
+  public void takeEach(Function<Engine, Step> stepOf) throws IOException {
     var _ = start(engines.stream().map(stepOf).toList()).join();
   }
 
@@ -167,7 +167,7 @@ public final class StepTargets {
     }
   }
 
-  static IllegalArgumentException refusal(String key, Object... arguments) {
+  private static IllegalArgumentException refusal(String key, Object... arguments) {
     return new IllegalArgumentException(TEXTS.get(key, arguments));
   }
 
@@ -188,7 +188,7 @@ public final class StepTargets {
     }
   }
 
-  private static Optional<Step> stepSince(Engine side, long begin) {
+  static Optional<Step> stepSince(Engine side, long begin) {
     for (var entry : side.journal().read(begin, Integer.MAX_VALUE)) {
       if (entry.event() instanceof JournalEvent.Stepped(var step, long from) && from >= begin) {
         return Optional.of(step);

@@ -1,0 +1,39 @@
+package hearsay.journal.steps;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
+
+/// Where a run is first worth showing.
+public final class RunStart {
+  /// Nodes that start within this time of the first journal entry count as initial nodes.
+  private static final long START_MILLIS = 1_000;
+
+  private static final int MAX_ENTRIES = 2_000;
+
+  private RunStart() {}
+
+  /// The journal position after the initial nodes are started and linked, but before any update.
+  public static long position(Journal journal) {
+    var first = journal.read(journal.begin(), MAX_ENTRIES);
+    return first.stream()
+        .takeWhile(entry -> entry.wallMillis() - first.getFirst().wallMillis() < START_MILLIS)
+        .takeWhile(entry -> !isAction(entry.event()))
+        .filter(entry -> isStartupEvent(entry.event()))
+        .mapToLong(entry -> entry.position() + 1)
+        .max()
+        .orElse(journal.begin());
+  }
+
+  private static boolean isAction(JournalEvent event) {
+    return event instanceof JournalEvent.Moved
+        || event instanceof JournalEvent.Stepped
+        || event instanceof JournalEvent.OperationClicked
+        || event instanceof JournalEvent.NodeCrashed;
+  }
+
+  private static boolean isStartupEvent(JournalEvent event) {
+    return event instanceof JournalEvent.NodeStarted
+        || event instanceof JournalEvent.LinkEvent
+        || event instanceof JournalEvent.DeliveryChanged;
+  }
+}

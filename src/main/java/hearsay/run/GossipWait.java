@@ -1,0 +1,107 @@
+package hearsay.run;
+
+import hearsay.cluster.Cluster;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.verdict.Settling;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/// Waits for the consequences of a story's steps. All steps share one allowance for slow gossip.
+/// Not thread-safe.
+final class GossipWait {
+  static final Duration HURRY_LIMIT = Duration.ofSeconds(10);
+
+  /// How long gossip normally takes at most, apart from [#USUAL_HOPS] message delays.
+  private static final Duration USUAL_WAIT = Duration.ofMillis(300);
+
+  private static final int USUAL_HOPS = 15;
+
+  /// The message delays for which redundant messages follow the last change.
+  private static final int TRAILING_HOPS = 2;
+
+  /// The total time that a story may wait beyond what is usual.
+  private static final Duration EXTRA_WAIT = Duration.ofSeconds(15);
+
+  /// The real time between two skips, in which the nodes can react.
+  private static final Duration SKIP_INTERVAL = Duration.ofMillis(5);
+
+  /// The least cluster time that one skip covers, which is one anti-entropy interval.
+  private static final long SKIP_NANOS = 200_000_000L;
+
+  private final long hopNanos;
+  private long leftNanos = EXTRA_WAIT.toNanos();
+
+  GossipWait(long hopNanos) {
+    this.hopNanos = hopNanos;
+  }
+
+  /// Returns whether the condition came true in time.
+  static boolean await(Cluster cluster, Predicate<ClusterSnapshot> condition, Duration limit) {
+    return cluster
+        .settings()
+        .host()
+        .scheduler()
+        .await(() -> condition.test(cluster.journal().latest()), limit);
+  }
+
+  /// Lets gossip that the user is watching finish at full speed. It gives up if that takes long, as
+  /// it may on a link that loses almost everything.
+  static void hurry(Cluster cluster) {
+    var before = cluster.journal().latest();
+    if (Settling.isSettled(before)) {
+      return;
+    }
+    var time = cluster.time();
+    time.setHopNanos(Math.min(before.hopNanos(), cluster.clock().hopClusterNanos()));
+    time.resume();
+    await(cluster, Settling::isSettled, HURRY_LIMIT);
+    time.setHopNanos(before.hopNanos());
+    if (before.isPaused()) {
+      time.pause();
+    }
+  }
+
+  /// Waits until gossip that nobody is watching has settled, or a rule has failed. Returns false if
+  /// that takes too long.
+  boolean settle(Cluster cluster) {
+    Predicate<ClusterSnapshot> isOver =
+        now -> Settling.isSettled(now) || !now.ruleFaults().isEmpty();
+    if (await(cluster, isOver, USUAL_WAIT.plusNanos(USUAL_HOPS * hopNanos))) {
+      // Otherwise the next step could lose redundant messages, whose crosses clutter a diagram.
+      await(
+          cluster,
+          now -> now.flights().size() == now.waiting().size(),
+          Duration.ofNanos(TRAILING_HOPS * hopNanos));
+      return true;
+    }
+    var scheduler = cluster.settings().host().scheduler();
+    long endNanos = scheduler.nanoTime() + leftNanos;
+    while (!await(cluster, isOver, SKIP_INTERVAL)) {
+      leftNanos = endNanos - scheduler.nanoTime();
+      if (leftNanos < 0 || Thread.currentThread().isInterrupted()) {
+        return false;
+      }
+      skip(cluster);
+    }
+    return true;
+  }
+
+  /// Skips cluster time while gossip waits for a slow or lossy link, or a request for its timeout.
+  /// It never hastens the timeout of a request that could be answered.
+  private static void skip(Cluster cluster) {
+    var now = cluster.journal().latest();
+    boolean canBeAnswered =
+        now.requests().waiting().stream()
+            .anyMatch(it -> !now.withoutQuorum(it.required()).contains(it.node()));
+    if (!canBeAnswered) {
+      long nextNanos =
+          now.flights().values().stream()
+              .filter(it -> !it.waits() && now.wouldChangeReceiver(it))
+              .mapToLong(InFlightMessage::dueNanos)
+              .min()
+              .orElse(0);
+      cluster.clock().advanceTo(Math.max(nextNanos, cluster.nowNanos() + SKIP_NANOS));
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package hearsay.run;
+
+import hearsay.base.text.ProcessNames;
+import hearsay.base.text.Texts;
+import hearsay.cluster.Cluster;
+import hearsay.cluster.ClusterFactory;
+import hearsay.cluster.Engine;
+import hearsay.cluster.OpenFiles;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.run.RunListener.Failure;
+import hearsay.run.RunListener.Succession;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The two ways to a new cluster: starting a scene from its setup, and continuing a run from one of
+/// its moments. Its methods belong in a press.
+final class Launcher {
+  private static final Texts TEXTS = Texts.of(Launcher.class);
+
+  private final Script script;
+  private final LiveClusters clusters;
+  private final Supplier<RunListener> listener;
+  private @Nullable Variant variant;
+
+  /// A scene to start.
+  ///
+  /// @param replay the scene, and the steps that are played before it is shown
+  /// @param variant the comparison, or null for none
+  /// @param arrange gives the new run its place in the script, if it needs a special one
+  record Launch(
+      Slot slot,
+      Replay replay,
+      ClusterFactory engine,
+      @Nullable Variant variant,
+      Consumer<Run> arrange) {}
+
+  Launcher(Script script, LiveClusters clusters, Supplier<RunListener> listener) {
+    this.script = script;
+    this.clusters = clusters;
+    this.listener = listener;
+  }
+
+  @Nullable Variant variant() {
+    return variant;
+  }
+
+  /// Whether both sides would differ as intended, with the same kind of rule as now.
+  boolean keepsComparison(ClusterSettings setup) {
+    var before = clusters.settings().rule();
+    return variant != null
+        && setup.rule().family() == before.family()
+        && setup.rule().isCustom() == before.isCustom()
+        && variant.suits(setup);
+  }
+
+  void endComparison() {
+    if (variant != null) {
+      setVariant(null);
+      clusters.endComparison();
+      listener.get().comparisonEnded();
+    }
+  }
+
+  private void setVariant(@Nullable Variant next) {
+    if (!Objects.equals(next, variant)) {
+      variant = next;
+      script.runs().forEach(run -> run.setCounterpart(null));
+    }
+  }
+
+  /// Describes the start of a scene with the present engine and comparison.
+  Launch launch(Slot slot, Replay replay, Consumer<Run> arrange) {
+    var kept = keepsComparison(replay.scene().setup()) ? variant : null;
+    return new Launch(slot, replay, clusters.factory(), kept, arrange);
+  }
+
+  /// Starts a scene that was set up earlier, in today's surroundings.
+  void startAgain(Launch launch, Runnable then) {
+    var setup = launch.replay().scene().setup();
+    var now = clusters.settings();
+    var code = now.custom();
+    if (setup.rule().isCustom()) {
+      // Only the user may start a rule's program.
+      if (code == null || code.rule() != setup.rule() || !code.name().equals(setup.ruleName())) {
+        listener
+            .get()
+            .say(
+                TEXTS.phrase(
+                    "scene.rule", new ProcessNames.Verbatim(String.valueOf(setup.ruleName()))));
+        return;
+      }
+      setup = setup.withRule(code);
+    }
+    start(launch, setup.withSurroundingsOf(now.withSeed(setup.seed())), reporting(then));
+  }
+
+  Callback<Run> reporting(Runnable then) {
+    return new Callback<>(_ -> then.run(), cause -> listener.get().failed(Failure.START, cause));
+  }
+
+  void start(Launch launch, Callback<Run> callback) {
+    start(launch, launch.replay().scene().setup(), callback);
+  }
+
+  private void start(Launch launch, ClusterSettings wanted, Callback<Run> callback) {
+    var setup = listener.get().prepare(wanted);
+    var compared = launch.variant();
+    var steps = launch.replay().steps();
+    var refusal = new CompletableFuture<Exception>();
+    clusters.replace(
+        steps.isEmpty() ? Job.Kind.ANNOUNCED : Job.Kind.ALONE,
+        TEXTS.get(
+            !steps.isEmpty() ? "starting.again" : compared == null ? "starting" : "starting.two",
+            setup.nodes()),
+        setup.nodes() + steps.size(),
+        started -> {
+          if (compared == null) {
+            started.add(launch.engine().start(setup));
+          } else {
+            var own = compared.mainSettings(setup);
+            var other = compared.otherSettings(setup);
+            OpenFiles.checkTogether(own, other);
+            started.add(compared.otherEngine().orElse(launch.engine()).start(other));
+            started.addFirst(launch.engine().start(own));
+          }
+          if (!steps.isEmpty()) {
+            new StoryTiming(started).playAll(steps).ifPresent(refusal::complete);
+          }
+        },
+        new Callback<>(
+            engines -> {
+              callback.done().accept(onStarted(launch, engines));
+              if (refusal.isDone()) {
+                listener.get().failed(Failure.STEP, refusal.join());
+              }
+            },
+            callback.failed()));
+  }
+
+  private Run onStarted(Launch launch, List<Engine> engines) {
+    var journal = engines.getFirst().journal();
+    var replay = launch.replay();
+    var run = script.live().startedOver(launch.slot(), replay.scene(), journal);
+    run.setPlanned(Math.min(replay.planned(), run.taken()));
+    run.hurried = StoryTiming.isManual(replay.scene().setup(), replay.steps()) ? 0 : run.planned();
+    setVariant(launch.variant());
+    run.setCounterpart(variant == null ? null : Run.of(engines.getLast().journal()));
+    launch.arrange().accept(run);
+    script.setLive(run);
+    listener.get().started(run.taken() == 0 ? Succession.FRESH : Succession.REPLAYED);
+    return run;
+  }
+
+  /// Continues a run on new nodes, on both sides if it belongs to the comparison.
+  ///
+  /// @param change may alter the gossip settings
+  /// @param isReplacing whether *Back* must be able to return to what followed `from`
+  void resume(
+      Run.Place from, UnaryOperator<ClusterSettings> change, boolean isReplacing, Runnable then) {
+    var moment = from.snapshot();
+    var setup = listener.get().prepare(change.apply(clusters.settings().at(moment)));
+    var beside = from.run().counterpartAt(from.position());
+    var other = beside.isEmpty() ? setup : Objects.requireNonNull(variant).otherSettings(setup);
+    clusters.replace(
+        Job.Kind.ALONE,
+        TEXTS.get("continuing"),
+        setup.nodes(),
+        started -> {
+          if (beside.isPresent()) {
+            OpenFiles.checkTogether(setup, other);
+            started.add(resume(beside.get(), other));
+          }
+          started.addFirst(resume(from, setup));
+        },
+        new Callback<>(
+            engines -> {
+              var run = continued(from, engines.getFirst());
+              setVariant(beside.isPresent() ? variant : null);
+              beside.ifPresent(it -> run.setCounterpart(continued(it, engines.getLast())));
+              if (isReplacing) {
+                script.replace(from, run);
+              }
+              script.setLive(run);
+              listener.get().started(Succession.CONTINUED);
+              listener.get().continuedFrom(moment);
+              then.run();
+            },
+            cause -> listener.get().failed(Failure.CONTINUATION, cause)));
+  }
+
+  private static Cluster resume(Run.Place from, ClusterSettings setup) throws IOException {
+    return Cluster.resume(from.run().journal(), from.position(), setup);
+  }
+
+  private static Run continued(Run.Place from, Engine cluster) {
+    return from.run().continued(cluster.journal(), from.position());
+  }
+
+  /// Returns why no step can be taken at the place shown; empty if one can.
+  Optional<String> obstacle() {
+    return script.isLive()
+        ? Optional.empty()
+        : pastObstacle().or(() -> Cluster.obstacle(script.place().snapshot(), clusters.settings()));
+  }
+
+  /// Returns why no cluster can start from any earlier moment.
+  Optional<String> pastObstacle() {
+    return listener
+        .get()
+        .pastLock()
+        .or(
+            () ->
+                Optional.of(clusters.abilities())
+                    .filter(it -> !it.isBuiltIn())
+                    .map(it -> TEXTS.get("continue.engine", it.name())));
+  }
+
+  /// Makes the place shown the present, and then runs `then`. Otherwise it says why it cannot.
+  void continueHere(boolean isReplacing, Runnable then) {
+    var obstacle = obstacle();
+    if (obstacle.isPresent()) {
+      listener.get().refuse(obstacle.get());
+    } else if (script.isLive()) {
+      then.run();
+    } else {
+      var shown = script.place();
+      // The timeline can stop in the middle of a step.
+      var from = shown.run().between(shown.taken(), shown.position());
+      resume(from, same -> same, isReplacing && script.hasMore(from), then);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package hearsay.run;
+
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Settling;
+import hearsay.story.Story;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// A moment of a scene, as the steps that lead to it. It needs no journal.
+///
+/// @param planned how many of the scene's steps come first
+/// @param improvised the user's steps that follow them
+record Replay(Scene scene, int planned, List<Story.Entry> improvised) {
+  Replay {
+    improvised = List.copyOf(improvised);
+  }
+
+  static Replay startOf(Scene scene) {
+    return new Replay(scene, 0, List.of());
+  }
+
+  /// Returns the moment after `taken` steps of a run. Outside a story, the steps of the run become
+  /// the plan, and the result is empty if no story could hold them.
+  static Optional<Replay> of(Run run, int taken) {
+    var scene = run.scene();
+    if (scene.isStory()) {
+      int planned = Math.min(taken, run.planned());
+      var own =
+          planned < taken && fitsStory(run)
+              ? entries(run).subList(planned, taken)
+              : List.<Story.Entry>of();
+      return Optional.of(new Replay(scene, planned, own));
+    }
+    if (!fitsStory(run)) {
+      return Optional.empty();
+    }
+    var setup = scene.setup().at(run.before(0).snapshot());
+    var steps = Stream.concat(entries(run).stream(), run.unplayed().stream()).toList();
+    return Optional.of(new Replay(new Scene(Scene.Kind.USER, setup, steps), taken, List.of()));
+  }
+
+  private static boolean fitsStory(Run run) {
+    var journal = run.journal();
+    var end = journal.latest();
+    return journal.begin() == 0
+        && journal.end() > 0
+        && !journal.isFork()
+        && !end.isTraced()
+        && !end.hasSeenExternal()
+        && run.scene().setup().at(end).rule() == end.rule()
+        && run.steps().size() <= Story.MAX_STEPS
+        && end.nodes().size() + removedNodes(run) <= Story.MAX_NODES;
+  }
+
+  private static int removedNodes(Run run) {
+    return run.steps().stream()
+        .mapToInt(it -> it.step() instanceof Step.Leave(var nodes) ? nodes.size() : 0)
+        .sum();
+  }
+
+  /// As in a copied story, a step is concurrent if the gossip before it had not settled.
+  private static List<Story.Entry> entries(Run run) {
+    var entries = new ArrayList<Story.Entry>();
+    var before = ClusterSnapshot.EMPTY;
+    for (var taken : run.steps()) {
+      before = run.journal().snapshotAt(taken.begin(), before);
+      entries.add(
+          taken.step() instanceof Step.Intercept(var action, var link, _)
+              ? new Story.Entry(new Step.Intercept(action, link, null), true, taken.name())
+              : new Story.Entry(taken.step(), !Settling.isSettled(before), taken.name()));
+    }
+    return entries;
+  }
+
+  List<Story.Entry> steps() {
+    return Stream.concat(scene.steps().stream().limit(planned), improvised.stream()).toList();
+  }
+
+  Replay withRule(Rule rule) {
+    return with(scene.setup().withRule(rule), _ -> true);
+  }
+
+  /// Prepares a comparison of the setups `own` and `other`. A setting in which they differ keeps
+  /// its value from the start, because a step that changed it would make both sides the same.
+  Replay comparing(ClusterSettings own, ClusterSettings other) {
+    var replay = this;
+    if (own.topology() != other.topology()) {
+      replay =
+          with(
+              scene.setup().withTopology(own.topology()),
+              it -> !(it.command() instanceof Step.Rewire));
+    }
+    if (!own.consistency().equals(other.consistency()) || !other.supportsQuorums()) {
+      replay =
+          replay.with(
+              replay.scene.setup().withConsistency(own.consistency()),
+              it -> !(it.command() instanceof Step.SetConsistency));
+    }
+    return replay;
+  }
+
+  private Replay with(ClusterSettings setup, Predicate<Story.Entry> isKept) {
+    return new Replay(
+        new Scene(scene.kind(), setup, scene.steps().stream().filter(isKept).toList()),
+        (int) scene.steps().stream().limit(planned).filter(isKept).count(),
+        improvised.stream().filter(isKept).toList());
+  }
+}

@@ -1,0 +1,298 @@
+package hearsay.run;
+
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.Bookmark;
+import hearsay.journal.Journal;
+import hearsay.journal.RowOrder;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.file.Session;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.steps.RunStart;
+import hearsay.journal.steps.StepLog;
+import hearsay.journal.steps.StoryBookmarks;
+import hearsay.journal.steps.TakenStep;
+import hearsay.story.Story;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// One playing of a [Scene], or a recording: a journal, and how much of it was planned. The planned
+/// steps come first, and any further ones are improvised. Steps are counted from the start of the
+/// scene, even after the journal has discarded some. Not thread-safe.
+public final class Run {
+  /// A journal position in a run.
+  public record Place(Run run, long position) {
+    /// Counts the steps that began before this place.
+    public int taken() {
+      return run.stepsBefore(position) + run.forgotten();
+    }
+
+    public ClusterSnapshot snapshot() {
+      return run.snapshotAt(position);
+    }
+  }
+
+  /// Where the user has put the nodes, while another layout is shown. A recording has its own, and
+  /// a new cluster shares that of its predecessor.
+  public static final class Layout {
+    public Map<String, Session.Position> places = Map.of();
+  }
+
+  final Slot slot;
+
+  /// The runs whose later steps an action has replaced, by the number of steps before that action.
+  final NavigableMap<Integer, Run> replaced = new TreeMap<>();
+
+  /// The number of steps after which the user began the next scene; -1 if they have not.
+  int exit = -1;
+
+  /// How many steps were played without the message delay, so that the journal cannot show them.
+  int hurried;
+
+  private final Scene scene;
+  private final Journal journal;
+  private final StepLog log;
+  private final @Nullable Supplier<String> title;
+  private final Layout layout;
+  private int planned;
+
+  /// The steps that were already discarded when this run's journal was copied from another.
+  private int inherited;
+
+  private ClusterSnapshot lastSnapshot = ClusterSnapshot.EMPTY;
+  private List<Bookmark> bookmarks = List.of();
+  private List<Bookmark> savedBookmarks = List.of();
+  private @Nullable Run counterpart;
+  private RowOrder rows = RowOrder.DEFAULT;
+  private boolean isProblem;
+
+  private Run(
+      Slot slot, Scene scene, Journal journal, @Nullable Supplier<String> title, Layout layout) {
+    this.slot = slot;
+    this.scene = scene;
+    this.journal = journal;
+    this.log = new StepLog(journal);
+    this.title = title;
+    this.layout = layout;
+  }
+
+  public static Run of(Journal journal) {
+    return of(ClusterSettings.of(1), journal, null);
+  }
+
+  static Run of(ClusterSettings setup, Journal journal, @Nullable Supplier<String> title) {
+    var scene = Scene.of(setup);
+    return new Run(new Slot(scene), scene, journal, title, new Layout());
+  }
+
+  public static Run of(Session recording, Supplier<String> title) {
+    var run = of(ClusterSettings.of(1), recording.journal(), title);
+    run.layout.places = recording.layout();
+    run.rows = recording.rows();
+    run.bookmarks = recording.bookmarks();
+    run.savedBookmarks = recording.bookmarks();
+    return run;
+  }
+
+  public static Run ofProblem(Session recording, Supplier<String> title) {
+    var run = of(recording, title);
+    run.isProblem = true;
+    return run;
+  }
+
+  /// Whether this is the run of a practice problem, whose later events would give answers away.
+  public boolean isProblem() {
+    return isProblem;
+  }
+
+  /// Returns a new run with this one's layout.
+  Run startedOver(Slot where, Scene next, Journal fresh) {
+    return new Run(where, next, fresh, null, layout);
+  }
+
+  /// Returns the run of a journal that repeats this one's up to `position`.
+  Run continued(Journal continuation, long position) {
+    int taken = new Place(this, position).taken();
+    var next = new Run(slot, scene, continuation, null, layout);
+    next.inherited = taken - new Place(next, position).taken();
+    next.planned = Math.min(planned, taken);
+    next.hurried = Math.min(hurried, taken);
+    next.exit = exit;
+    next.bookmarks = bookmarks.stream().filter(it -> it.position() <= position).toList();
+    next.savedBookmarks = savedBookmarks;
+    next.rows = rows;
+    next.replaced.putAll(replaced.headMap(taken, false));
+    return next;
+  }
+
+  /// Returns this run as it was before its first improvised step.
+  Run withoutImprovised() {
+    long end = before(planned).position();
+    var plain = continued(journal.recordedUntil(end), end);
+    plain.counterpart = counterpart;
+    plain.exit = -1;
+    return plain;
+  }
+
+  public Scene scene() {
+    return scene;
+  }
+
+  public Journal journal() {
+    return journal;
+  }
+
+  /// The steps that the journal still has.
+  public List<TakenStep> steps() {
+    return log.steps();
+  }
+
+  int forgotten() {
+    return inherited + log.forgotten();
+  }
+
+  /// Counts all steps.
+  int taken() {
+    return steps().size() + forgotten();
+  }
+
+  /// Counts the scene's steps that have been played, or are being played.
+  int planned() {
+    return planned;
+  }
+
+  /// Notes that the first `count` steps are those of the scene.
+  void setPlanned(int count) {
+    planned = count;
+  }
+
+  public boolean isImprovised() {
+    return taken() > planned;
+  }
+
+  /// The scene's steps that are still to come. An improvised step sets them aside.
+  public List<Story.Entry> unplayed() {
+    int taken = taken();
+    return taken > planned ? List.of() : scene.steps().subList(taken, scene.steps().size());
+  }
+
+  /// Counts those of [#steps] that began before a position.
+  public int stepsBefore(long position) {
+    var steps = steps();
+    int count = steps.size();
+    while (count > 0 && steps.get(count - 1).begin() >= position) {
+      count--;
+    }
+    return count;
+  }
+
+  /// Returns the last moment at which no more than `taken` steps have begun.
+  Place before(int taken) {
+    var steps = steps();
+    int index = Math.max(0, taken - forgotten());
+    return new Place(this, index < steps.size() ? steps.get(index).begin() : journal.end());
+  }
+
+  /// Returns the position closest to `wanted` at which `taken` steps are over and no other has
+  /// begun. If steps on slow nodes overlap, the later one has not begun.
+  Place between(int taken, long wanted) {
+    var steps = steps();
+    int index = Math.clamp(taken - forgotten(), 0, steps.size());
+    long earliest = index == 0 ? start() : steps.get(index - 1).end();
+    return new Place(this, Math.min(Math.max(wanted, earliest), before(taken).position()));
+  }
+
+  /// The position after the nodes have started, and before the first step.
+  public long start() {
+    return Math.min(RunStart.position(journal), before(0).position());
+  }
+
+  private ClusterSnapshot snapshotAt(long position) {
+    if (lastSnapshot.position() != position) {
+      lastSnapshot = journal.snapshotAt(position, lastSnapshot);
+    }
+    return lastSnapshot;
+  }
+
+  /// Keeps a snapshot of this run's journal, so that [Place#snapshot] need not compute it again.
+  public void remember(ClusterSnapshot snapshot) {
+    lastSnapshot = snapshot;
+  }
+
+  /// The run on the other side of the comparison, which has the same steps.
+  public Optional<Run> counterpart() {
+    return Optional.ofNullable(counterpart);
+  }
+
+  void setCounterpart(@Nullable Run other) {
+    counterpart = other;
+  }
+
+  /// Returns where the other side has taken as many steps as this run at `position`. Between two
+  /// steps, it is as close as possible to a wall-clock time.
+  public Optional<Place> counterpartAt(long position, long wallMillis) {
+    int taken = new Place(this, position).taken();
+    return counterpart()
+        .map(
+            other ->
+                position >= before(taken).position()
+                    ? other.before(taken)
+                    : other.between(taken, other.journal.positionAtWall(wallMillis)));
+  }
+
+  Optional<Place> counterpartAt(long position) {
+    return counterpartAt(
+        position, journal.find(position - 1).map(JournalEntry::wallMillis).orElse(0L));
+  }
+
+  public RowOrder rows() {
+    return rows;
+  }
+
+  /// The name of a recording; empty for a run of this window.
+  public Optional<Supplier<String>> title() {
+    return Optional.ofNullable(title);
+  }
+
+  public Layout layout() {
+    return layout;
+  }
+
+  public List<Bookmark> bookmarks() {
+    return bookmarks;
+  }
+
+  public void setBookmarks(List<Bookmark> marks) {
+    bookmarks = List.copyOf(marks);
+  }
+
+  public void markSaved(List<Bookmark> marks) {
+    savedBookmarks = List.copyOf(marks);
+  }
+
+  public boolean hasUnsavedBookmarks() {
+    return !unsavedBookmarks().isEmpty();
+  }
+
+  public List<Bookmark> unsavedBookmarks() {
+    return bookmarks.stream().filter(it -> !savedBookmarks.contains(it)).toList();
+  }
+
+  /// Whether there is nothing in this run to return to.
+  boolean isBlank() {
+    return steps().isEmpty() && !scene.isStory() && unplayed().isEmpty() && !hasUnsavedBookmarks();
+  }
+
+  /// Returns the bookmarks that a recorded story has after its steps, named as the story wrote
+  /// them.
+  public List<Bookmark> storyBookmarks() {
+    if (bookmarks.isEmpty() || isProblem) {
+      return bookmarks;
+    }
+    return StoryBookmarks.among(bookmarks, steps(), journal().latest().names());
+  }
+}

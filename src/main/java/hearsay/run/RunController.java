@@ -1,0 +1,399 @@
+package hearsay.run;
+
+import hearsay.base.text.Detail;
+import hearsay.base.text.Texts;
+import hearsay.cluster.ClusterFactory;
+import hearsay.cluster.Engine;
+import hearsay.cluster.settings.Capabilities;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Journal;
+import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.story.Story;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// The one owner of a run. The window, stories, lessons, comparisons and reruns all submit to it,
+/// and every press happens once, in the order in which it was made.
+///
+/// Each command is a press of [RunQueue]. A caller whose command depends on the state of the run
+/// reads that state inside [#submit], where all earlier presses have finished.
+///
+/// A controller is confined to one thread, which must call [#poll]. No method blocks except
+/// [#close], unless the controller is [#headless].
+public final class RunController implements AutoCloseable {
+  private static final Texts TEXTS = Texts.of(RunController.class);
+
+  private final boolean isHeadless;
+  private final RunQueue queue;
+  private final Script script;
+  private final LiveClusters clusters;
+  private final Launcher launcher;
+  private final Navigator navigator;
+  private RunListener listener = new RunListener() {};
+
+  /// Takes steps, or changes a setting. It runs on another thread, and may block.
+  public interface Action<T> {
+    T run(StepTargets sides) throws Exception;
+  }
+
+  private RunController(List<Engine> running, ClusterSettings setup, boolean isHeadless) {
+    this.isHeadless = isHeadless;
+    Executor executor = isHeadless ? Runnable::run : setup.host().scheduler();
+    queue =
+        new RunQueue(
+            executor, setup.host().scheduler()::nanoTime, message -> listener.say(message));
+    clusters = new LiveClusters(running, setup, queue, executor);
+    var journal = running.isEmpty() ? new Journal(() -> 0) : running.getFirst().journal();
+    script = new Script(Run.of(setup, journal, null));
+    launcher = new Launcher(script, clusters, () -> listener);
+    navigator = new Navigator(script, clusters, launcher, queue, () -> listener);
+  }
+
+  /// Takes over a running cluster, and becomes responsible for closing it.
+  public RunController(Engine cluster) {
+    this(List.of(cluster), cluster.settings(), false);
+  }
+
+  /// Creates a controller without a cluster, whose [#setup] is `defaults` until one starts.
+  public RunController(ClusterSettings defaults) {
+    this(List.of(), defaults, false);
+  }
+
+  /// Creates a controller that works on its caller's thread. Each press is over when it returns.
+  public static RunController headless(Engine cluster) {
+    return new RunController(List.of(cluster), cluster.settings(), true);
+  }
+
+  public static RunController headless(ClusterSettings defaults) {
+    return new RunController(List.of(), defaults, true);
+  }
+
+  public void setListener(RunListener next) {
+    listener = next;
+  }
+
+  // The state
+
+  public Script script() {
+    return script;
+  }
+
+  /// The running cluster, if there is one, and then that of a comparison.
+  public List<Engine> engines() {
+    return clusters.engines();
+  }
+
+  /// The features that all running clusters support.
+  public Capabilities abilities() {
+    return clusters.abilities();
+  }
+
+  /// The settings with which the main cluster started, or the defaults.
+  public ClusterSettings settings() {
+    return clusters.settings();
+  }
+
+  /// The setup that the steps up to the [#basis] have led to.
+  public ClusterSettings setup() {
+    return settings().at(basis());
+  }
+
+  /// The main cluster's present state, which is empty if none is running.
+  public ClusterSnapshot latest() {
+    return script.live().journal().latest();
+  }
+
+  /// The state from which a step would start: the one shown, unless it has an [#obstacle].
+  public ClusterSnapshot basis() {
+    return isInPast() ? script.place().snapshot() : latest();
+  }
+
+  /// The [#basis] of a comparison's other side.
+  public Optional<ClusterSnapshot> otherBasis() {
+    var place = script.place();
+    return isInPast()
+        ? place.run().counterpartAt(place.position()).map(Run.Place::snapshot)
+        : script.live().counterpart().map(other -> other.journal().latest());
+  }
+
+  private boolean isInPast() {
+    return !script.isLive() && obstacle().isEmpty();
+  }
+
+  /// Returns why no step can be taken at the place shown; empty if one can.
+  public Optional<String> obstacle() {
+    return launcher.obstacle();
+  }
+
+  public Optional<Variant> comparison() {
+    return Optional.ofNullable(launcher.variant());
+  }
+
+  /// Whether a scene with this setup would end the comparison.
+  public boolean endsComparison(ClusterSettings setup) {
+    return comparison().isPresent() && !launcher.keepsComparison(setup);
+  }
+
+  /// Whether any press is unfinished.
+  public boolean isBusy() {
+    return queue.isBusy();
+  }
+
+  public boolean isStarting() {
+    return clusters.isStarting();
+  }
+
+  /// The label of a slow press; empty if there is none.
+  public String progress() {
+    return queue.progress();
+  }
+
+  // The order
+
+  /// Runs the callbacks of finished presses, and the presses whose turn has come.
+  public void poll() {
+    queue.poll();
+  }
+
+  /// Runs `press` once all earlier presses have finished, which may be at once. The commands that
+  /// it issues come before all later presses.
+  public void submit(Runnable press) {
+    queue.submit(press);
+    finishIfHeadless();
+  }
+
+  /// Like [#submit], but earlier steps may still be in progress. The press must therefore leave
+  /// reading the cluster to its [Action].
+  public void submitStep(Runnable press) {
+    queue.submitStep(press);
+    finishIfHeadless();
+  }
+
+  private void finishIfHeadless() {
+    if (isHeadless) {
+      poll();
+    }
+  }
+
+  /// Makes later presses wait for something that is being loaded, such as a file.
+  public <T> void await(CompletableFuture<T> loading, Callback<T> callback) {
+    submit(
+        () ->
+            queue.start(
+                new Job<>(
+                    Job.Kind.ALONE, "", () -> LiveClusters.STEP_LIMIT, () -> loading, callback)));
+  }
+
+  // Steps
+
+  /// Takes steps at the place shown. In the past, the run first continues from there on new nodes.
+  ///
+  /// @param label the [#progress] text
+  public <T> void act(String label, Action<T> action, Callback<T> callback) {
+    actHere(label, sides -> CompletableFuture.completedFuture(action.run(sides)), callback);
+  }
+
+  /// Takes an update or a read. Later steps do not wait for a slow node's answer, but *Back* does.
+  public void update(Step step, Callback<Optional<Detail>> callback) {
+    actHere("", sides -> sides.start(step), callback);
+  }
+
+  private <T> void actHere(
+      String label, Action<CompletableFuture<T>> action, Callback<T> callback) {
+    submitStep(
+        () -> {
+          if (script.isLive()) {
+            script.live().exit = -1;
+            start(Job.Kind.STEP, label, action, callback);
+          } else {
+            submit(
+                () ->
+                    launcher.continueHere(
+                        /* isReplacing= */ true,
+                        () -> {
+                          var run = script.live();
+                          run.exit = -1;
+                          start(
+                              Job.Kind.ALONE,
+                              label,
+                              action,
+                              callback.after(() -> navigator.returnIfRefused(run)));
+                        }));
+          }
+        });
+  }
+
+  /// Runs an action on the running clusters, if there are any, whatever place is shown.
+  public <T> void actLive(String label, Action<T> action, Callback<T> callback) {
+    submitStep(
+        () -> {
+          if (!engines().isEmpty()) {
+            start(
+                Job.Kind.STEP,
+                label,
+                sides -> CompletableFuture.completedFuture(action.run(sides)),
+                callback);
+          }
+        });
+  }
+
+  private <T> void start(
+      Job.Kind kind, String label, Action<CompletableFuture<T>> action, Callback<T> callback) {
+    var sides = new StepTargets(engines());
+    queue.start(new Job<>(kind, label, clusters::patience, () -> action.run(sides), callback));
+  }
+
+  /// Shows the moment before the latest step, or else the end of the previous scene.
+  public void back() {
+    submit(navigator::back);
+  }
+
+  /// Plays the next step or begins the next scene. If there is neither, it runs `atEnd`.
+  public void next(Runnable atEnd) {
+    submit(
+        () -> {
+          if (!navigator.next()) {
+            atEnd.run();
+          }
+        });
+  }
+
+  /// Continues the live run on new nodes from a position, and forgets what followed it.
+  ///
+  /// @param change may alter the gossip settings
+  public void continueFrom(long position, UnaryOperator<ClusterSettings> change, Runnable done) {
+    submit(
+        () -> {
+          var run = script.live();
+          var from = new Run.Place(run, Math.min(position, run.journal().end()));
+          launcher.resume(from, change, /* isReplacing= */ false, done);
+        });
+  }
+
+  // Scenes
+
+  /// Begins a scene after the place shown. A comparison goes on if it suits the setup.
+  public void begin(Scene scene, Callback<Run> callback) {
+    submit(
+        () ->
+            launcher.start(
+                launcher.launch(new Slot(scene), Replay.startOf(scene), _ -> {}), callback));
+  }
+
+  /// Begins a scene on another engine, without a comparison.
+  public void begin(Scene scene, ClusterFactory engine, Callback<Run> callback) {
+    submit(
+        () ->
+            launcher.start(
+                new Launcher.Launch(new Slot(scene), Replay.startOf(scene), engine, null, _ -> {}),
+                callback));
+  }
+
+  /// Adds the scenes of a story after the place shown, and begins the first.
+  ///
+  /// @param base see [Story#setup]
+  public void open(Story story, ClusterSettings base, Callback<Run> callback) {
+    var scenes = Scene.of(story, base);
+    var first = new Slot(scenes.getFirst());
+    Consumer<Run> arrange = run -> script.open(run, scenes.subList(1, scenes.size()));
+    submit(() -> launcher.start(launcher.launch(first, first.replay, arrange), callback));
+  }
+
+  /// Adds a recording after the place shown, and shows it. The cluster keeps running.
+  public void open(Run recording) {
+    submit(
+        () -> {
+          script.open(recording, List.of());
+          script.moveTo(recording, recording.start());
+          listener.opened(recording);
+        });
+  }
+
+  /// Returns from the open recordings to the running cluster, starting one if necessary.
+  public void closeRecordings() {
+    submit(
+        () -> {
+          script.closeRecordings();
+          listener.moved();
+          if (engines().isEmpty()) {
+            begin(Scene.of(settings()), launcher.reporting(() -> {}));
+          }
+        });
+  }
+
+  /// Rewinds the scene of a story. Anywhere else, it begins a scene with the current setup.
+  public void startOver() {
+    submit(
+        () -> {
+          var run = script.place().run();
+          var scene = run.scene();
+          if (scene.isStory() && !scene.steps().isEmpty()) {
+            // Improvised steps keep their scene, so that Back can return to them.
+            var slot = run.isImprovised() ? new Slot(scene) : run.slot;
+            launcher.startAgain(
+                launcher.launch(slot, Replay.startOf(scene), _ -> {}),
+                () -> listener.say(TEXTS.phrase("scene.rewound")));
+          } else {
+            begin(Scene.of(setup()), launcher.reporting(() -> {}));
+          }
+        });
+  }
+
+  /// Plays the steps up to the place shown under another rule, or runs `otherwise` if it cannot.
+  public void replayUnder(Rule rule, Runnable otherwise) {
+    submit(
+        () ->
+            replay()
+                .map(it -> it.withRule(rule))
+                .ifPresentOrElse(
+                    it ->
+                        launcher.startAgain(
+                            launcher.launch(new Slot(it.scene()), it, _ -> {}), () -> {}),
+                    otherwise));
+  }
+
+  /// Begins a comparison. Both sides play the steps up to the place shown, and *Next* plays the
+  /// rest. If no story could hold those steps, both start over.
+  public void compare(Variant variant) {
+    submit(
+        () -> {
+          var setup = setup();
+          var replay =
+              replay()
+                  .filter(_ -> variant.otherEngine().isEmpty())
+                  .map(it -> it.comparing(setup, variant.otherSettings(setup)))
+                  .filter(
+                      it ->
+                          it.scene().setup().rule() == setup.rule()
+                              && variant.suits(it.scene().setup()))
+                  .orElse(Replay.startOf(Scene.of(setup)));
+          var suited = variant.suits(replay.scene().setup()) ? variant : null;
+          launcher.startAgain(
+              new Launcher.Launch(
+                  new Slot(replay.scene()), replay, clusters.factory(), suited, _ -> {}),
+              () -> {});
+        });
+  }
+
+  private Optional<Replay> replay() {
+    var place = script.place();
+    return abilities().isBuiltIn() ? Replay.of(place.run(), place.taken()) : Optional.empty();
+  }
+
+  /// Stops the other side of a comparison. The main cluster keeps running.
+  public void endComparison() {
+    submit(launcher::endComparison);
+  }
+
+  /// Closes all clusters, including any that are starting. Any thread may call this method.
+  @Override
+  public void close() {
+    clusters.close();
+  }
+}

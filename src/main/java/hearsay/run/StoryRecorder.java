@@ -1,0 +1,127 @@
+package hearsay.run;
+
+import hearsay.base.text.ProcessNames;
+import hearsay.cluster.ClusterTimeout;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Bookmark;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.StoredText;
+import hearsay.journal.event.Topology;
+import hearsay.journal.file.Session;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Presses *Next* through a whole story without a window, as fast as its gossip settles.
+public final class StoryRecorder implements AutoCloseable {
+  /// A message delay that is long enough to see in playback, and short enough to wait for.
+  public static final ClusterSettings WATCHABLE =
+      new ClusterSettings(1, Rule.PN, Topology.MESH, 200_000_000L, 1);
+
+  private final Story story;
+  private final RunController run;
+  private final GossipWait gossip;
+  private final List<Bookmark> bookmarks = new ArrayList<>();
+  private @Nullable Throwable failure;
+  private int played;
+
+  /// Starts the story's cluster.
+  ///
+  /// @param base supplies the rule and the message delay
+  public StoryRecorder(Story story, ClusterSettings base) throws IOException, StoryException {
+    story.check(base.rule());
+    this.story = story;
+    gossip = new GossipWait(base.hopNanos());
+    run = RunController.headless(base);
+    run.setListener(
+        new RunListener() {
+          @Override
+          public void failed(Failure what, Throwable cause) {
+            failure = cause;
+          }
+        });
+    long hopNanos = Math.max(base.hopNanos(), StoryTiming.minHopNanos(story.entries()));
+    run.open(story, base.withHopNanos(hopNanos), new Callback<>(_ -> {}, cause -> failure = cause));
+    Callback.rethrow(failure);
+  }
+
+  /// Plays a story and returns its [#session]. If a custom rule fails, the recording ends there.
+  public static Session record(Story story, ClusterSettings base)
+      throws IOException, StoryException {
+    try (var recorder = new StoryRecorder(story, base)) {
+      try {
+        recorder.play();
+      } catch (StoryException refused) {
+        if (!recorder.hasRuleFailed()) {
+          throw refused;
+        }
+      }
+      return recorder.session();
+    }
+  }
+
+  /// Plays all entries.
+  ///
+  /// @throws StoryException if a step is refused, a custom rule fails, or gossip does not settle in
+  ///   time
+  public void play() throws IOException, StoryException {
+    while (played < story.entries().size()) {
+      var group = story.group(played);
+      try {
+        play(group);
+      } finally {
+        var name = story.names().in(story.notation(played));
+        if (!(group.getFirst().command() instanceof Command.StartOver)) {
+          bookmarks.add(Bookmark.of(run.latest().position(), name));
+        }
+      }
+      played += group.size();
+    }
+  }
+
+  private void play(List<Story.Entry> group) throws IOException, StoryException {
+    int before = run.script().live().taken();
+    run.next(() -> {});
+    if (group.getFirst().command() instanceof Command.StartOver) {
+      Callback.rethrow(failure);
+      bookmarks.clear();
+      return;
+    }
+    try {
+      Callback.rethrow(failure);
+    } catch (IllegalArgumentException | ClusterTimeout refused) {
+      int index = played + Math.min(run.script().live().taken() - before, group.size() - 1);
+      throw story.refused(index, String.valueOf(refused.getMessage()));
+    }
+    int last = played + group.size() - 1;
+    if (!gossip.settle(run.engines().getFirst().asCluster())) {
+      throw story.unsettled(last);
+    }
+    var fault = run.latest().ruleFaults().values().stream().findFirst();
+    if (fault.isPresent()) {
+      var reason = StoredText.translate(fault.get());
+      throw story.refused(last, new ProcessNames.Verbatim(reason));
+    }
+  }
+
+  public boolean hasRuleFailed() {
+    return !run.latest().ruleFaults().isEmpty();
+  }
+
+  /// Returns the recording since the latest `start over`, with a bookmark after each step.
+  public Session session() {
+    var live = run.script().live().journal();
+    var journal = live.recordedUntil(live.end());
+    return new Session(journal, bookmarks, Map.of(), System.currentTimeMillis());
+  }
+
+  @Override
+  public void close() {
+    run.close();
+  }
+}

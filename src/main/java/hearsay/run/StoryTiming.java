@@ -1,0 +1,180 @@
+package hearsay.run;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.ClusterTimeout;
+import hearsay.cluster.Engine;
+import hearsay.cluster.StepRunner;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.StoredText;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.verdict.Settling;
+import hearsay.story.Story;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+
+/// Gives the steps of a story their timing: concurrent ones with no delivery between them, and
+/// others after the gossip has settled. Its methods block. Not thread-safe.
+public final class StoryTiming {
+  /// How long a message may take to cross its socket.
+  private static final Duration SOCKET_LIMIT = Duration.ofMillis(500);
+
+  /// How long a message may take to be sent in answer to others, in addition to the hops.
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
+
+  /// The hops within which anti-entropy sends a message on a quiet link.
+  private static final int HOPS = 10;
+
+  /// The least message delay at which a step can catch a moving message.
+  private static final long MIN_INTERCEPT_HOP_NANOS = 20_000_000L;
+
+  /// How long ago replayed steps seem, in real time, so that no card marks them as recent.
+  private static final long AGE_NANOS = 5_000_000_000L;
+
+  private final StepTargets sides;
+  private final List<Cluster> clusters;
+
+  public StoryTiming(List<Engine> engines) {
+    sides = new StepTargets(engines);
+    clusters = engines.stream().map(Engine::asCluster).toList();
+  }
+
+  /// The shortest message delay at which these steps can be played.
+  static long minHopNanos(List<Story.Entry> steps) {
+    return steps.stream().anyMatch(it -> it.command() instanceof Step.Intercept)
+        ? MIN_INTERCEPT_HOP_NANOS
+        : 0;
+  }
+
+  /// Whether no message with an update moves by itself during these steps.
+  static boolean isManual(ClusterSettings setup, List<Story.Entry> steps) {
+    var commands = steps.stream().map(Story.Entry::command).toList();
+    return !commands.contains(new Step.SetManual(false))
+        && (setup.isManual()
+            || commands.stream()
+                .takeWhile(it -> !(it instanceof Step.SetManual))
+                .allMatch(it -> it.updates().isEmpty()));
+  }
+
+  /// Plays steps on fresh clusters without the message delay. Returns why it stopped early, if so.
+  Optional<Exception> playAll(List<Story.Entry> steps) {
+    boolean isHurried = !isManual(sides.main().settings(), steps);
+    long hopNanos = minHopNanos(steps);
+    if (isHurried) {
+      clusters.forEach(it -> it.time().setHopNanos(hopNanos));
+    }
+    var gossip = new GossipWait(hopNanos);
+    try {
+      for (var rest = steps; !rest.isEmpty(); ) {
+        var group = Story.firstGroup(rest);
+        rest = rest.subList(group.size(), rest.size());
+        play(group);
+        clusters.forEach(gossip::settle);
+      }
+      return Optional.empty();
+    } catch (IOException
+        | IllegalArgumentException
+        | ClusterTimeout
+        | CompletionException refused) {
+      return Optional.of(refused);
+    } finally {
+      for (var cluster : clusters) {
+        if (isHurried) {
+          cluster.time().setHopNanos(cluster.settings().hopNanos());
+        }
+        var clock = cluster.clock();
+        clock.advanceTo(clock.nowNanos() + (long) (AGE_NANOS * clock.pace().rate()));
+      }
+    }
+  }
+
+  /// Lets the gossip of the previous step finish at full speed, because the next step is due.
+  void hurry() {
+    clusters.forEach(GossipWait::hurry);
+  }
+
+  /// How long [#hurry] and [#play] may wait for messages. This method does not block.
+  Duration longestWait(List<Story.Entry> group) {
+    long intercepts = group.stream().filter(it -> it.command() instanceof Step.Intercept).count();
+    var total = Duration.ZERO;
+    for (var cluster : clusters) {
+      total = total.plus(answerLimit(cluster).multipliedBy(intercepts));
+      total =
+          Settling.isSettled(cluster.journal().latest())
+              ? total
+              : total.plus(GossipWait.HURRY_LIMIT);
+    }
+    return total;
+  }
+
+  /// Plays a [Story#group] of steps, with no delivery between them. It blocks until they are in the
+  /// journal, and does not wait for gossip.
+  ///
+  /// @throws IllegalArgumentException if a step is refused, with a message for the user
+  /// @throws IOException if a port or write-ahead log cannot be opened
+  public void play(List<Story.Entry> group) throws IOException {
+    boolean isSingle = group.size() == 1 && !(group.getFirst().command() instanceof Step.Intercept);
+    var frozen = isSingle ? List.<Cluster>of() : clusters;
+    frozen.forEach(cluster -> cluster.clock().freeze());
+    try {
+      for (var entry : group) {
+        play((Step) entry.command(), entry.name());
+      }
+    } finally {
+      frozen.forEach(cluster -> cluster.clock().unfreeze());
+    }
+  }
+
+  private void play(Step step, String name) throws IOException {
+    if (step instanceof Step.Intercept it) {
+      clusters.forEach(cluster -> awaitMessage(cluster, it.link()));
+    }
+    var begins = clusters.stream().map(it -> it.journal().end()).toList();
+    var refusal = sides.take(step);
+    // Concurrent updates go on if only some of their nodes refuse, as they do in the window.
+    if (refusal.isPresent()
+        && !(step instanceof Step.Together
+            && StepTargets.stepSince(sides.main(), begins.getFirst()).isPresent())) {
+      throw new IllegalArgumentException(StoredText.translate(refusal.get()));
+    }
+    for (int i = 0; i < clusters.size(); i++) {
+      StepRunner.name(clusters.get(i), step, begins.get(i), name);
+    }
+  }
+
+  /// Waits for a message on a link. Time runs only if the steps so far have not sent one.
+  private static void awaitMessage(Cluster cluster, Link link) {
+    Predicate<ClusterSnapshot> hasMessage =
+        now ->
+            now.flights().values().stream()
+                .anyMatch(it -> it.link().equals(link) && !it.waits() && isHeld(cluster, it));
+    if (!GossipWait.await(cluster, hasMessage, SOCKET_LIMIT)) {
+      cluster.clock().unfreeze();
+      try {
+        GossipWait.await(cluster, hasMessage, answerLimit(cluster));
+      } finally {
+        cluster.clock().freeze();
+      }
+    }
+  }
+
+  private static Duration answerLimit(Cluster cluster) {
+    return ANSWER_LIMIT.plusNanos(HOPS * cluster.clock().pace().hopNanos());
+  }
+
+  /// Whether the message has crossed its socket, and only its delay remains.
+  private static boolean isHeld(Cluster cluster, InFlightMessage flight) {
+    return cluster.journal().read(flight.position(), Integer.MAX_VALUE).stream()
+        .anyMatch(
+            entry ->
+                entry.event() instanceof JournalEvent.FrameHeld it
+                    && it.frame().equals(flight.frame()));
+  }
+}

@@ -1,0 +1,106 @@
+package hearsay.ui.model;
+
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.Callback;
+import hearsay.run.Run;
+import hearsay.run.RunController;
+import hearsay.run.RunListener;
+import hearsay.ui.model.command.History;
+import hearsay.ui.model.command.UpdatesAtRisk;
+import hearsay.ui.model.message.Notice;
+import java.util.Optional;
+
+/// Shows in the window what the [RunController] does. Application thread only.
+record RunDisplay(LabViewModel lab, RunController run) implements RunListener, History {
+  private static final Texts TEXTS = Texts.of(RunDisplay.class);
+
+  @Override
+  public boolean isLive() {
+    return lab.timeline().isLive();
+  }
+
+  @Override
+  public Optional<String> obstacle() {
+    return run.obstacle();
+  }
+
+  @Override
+  public void finishStep() {
+    lab.timeline().finishStep();
+  }
+
+  @Override
+  public ClusterSettings prepare(ClusterSettings setup) {
+    return lab.choice().prepare(setup);
+  }
+
+  @Override
+  public Optional<String> pastLock() {
+    return lab.lessons().isPlaying() || lab.lessons().isHidden()
+        ? Optional.of(
+            TEXTS.get(lab.timeline().isRecording() ? "continue.watch" : "continue.lesson"))
+        : Optional.empty();
+  }
+
+  @Override
+  public void started(Succession succession) {
+    lab.onClusterReplaced(succession);
+  }
+
+  @Override
+  public void continuedFrom(ClusterSnapshot moment) {
+    UpdatesAtRisk.inFlight(moment)
+        .map(
+            lost ->
+                Notice.info(
+                    TEXTS.phrase("continue.lost", lost), TEXTS.phrase("continue.lost.remedy")))
+        .ifPresent(lab.notices()::add);
+  }
+
+  @Override
+  public void comparisonEnded() {
+    lab.twin().onClusterEnded();
+  }
+
+  @Override
+  public void opened(Run recording) {
+    lab.timeline().open(recording);
+  }
+
+  @Override
+  public void moved() {
+    lab.timeline().follow();
+  }
+
+  @Override
+  public void passed(int index) {
+    lab.timeline().playStep(index);
+  }
+
+  @Override
+  public void say(Phrase message) {
+    lab.captions().showText(message);
+  }
+
+  @Override
+  public void refuse(String obstacle) {
+    lab.captions().showText(obstacle);
+  }
+
+  @Override
+  public void failed(Failure what, Throwable cause) {
+    var reason = Callback.reason(cause);
+    switch (what) {
+      case START -> lab.notices().failedToStart(reason);
+      case CONTINUATION ->
+          lab.notices()
+              .refuse(
+                  Notice.warning(
+                      TEXTS.phrase("continue.failed", reason), TEXTS.phrase("continue.remedy")));
+      case STEP -> say(TEXTS.phrase("story.stopped", reason));
+    }
+  }
+}
