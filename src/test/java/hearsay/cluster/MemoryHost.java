@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// Runs clusters on the thread that creates this host, in virtual time and without sockets. Pass it
 /// to [ClusterSettings#withHost]. Time passes only while the test waits on [#scheduler].
 public final class MemoryHost implements Host {
-  private final Scheduler scheduler = new VirtualScheduler();
+  private final VirtualScheduler scheduler = new VirtualScheduler();
   private final SplittableRandom random;
   private final MemoryNetwork network;
 
@@ -32,6 +32,11 @@ public final class MemoryHost implements Host {
   @Override
   public Scheduler scheduler() {
     return scheduler;
+  }
+
+  /// See [VirtualScheduler#deferSpawnedTasks].
+  public void deferSpawnedTasks(boolean isDeferred) {
+    scheduler.deferSpawnedTasks(isDeferred);
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -26,6 +27,7 @@ public final class VirtualScheduler implements Scheduler {
   private final TreeSet<Task> tasks =
       new TreeSet<>(Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::number));
   private long lastNumber;
+  private Executor spawner = Runnable::run;
 
   /// Starts far from 0, as real time does. Threads that write files may read it.
   private volatile long nowNanos = Duration.ofDays(1).toNanos();
@@ -50,7 +52,13 @@ public final class VirtualScheduler implements Scheduler {
   @Override
   public void spawn(Runnable task) {
     requireOwner();
-    task.run();
+    spawner.execute(task);
+  }
+
+  /// Sets whether [#spawn] queues its tasks, as if new threads were slow to start. Turn this off
+  /// before closing a cluster, which blocks until its tasks have run.
+  public void deferSpawnedTasks(boolean isDeferred) {
+    spawner = isDeferred ? this : Runnable::run;
   }
 
   @Override
