@@ -26,12 +26,12 @@ final class LiveClusters {
   static final Duration STEP_LIMIT = Duration.ofSeconds(5);
 
   /// The limit while an earlier step is stuck, because this one probably waits for the same thing.
-  static final Duration STUCK_LIMIT = Duration.ofMillis(500);
+  private static final Duration STUCK_LIMIT = Duration.ofMillis(500);
 
-  static final Duration PER_NODE = Duration.ofMillis(50);
+  private static final Duration PER_NODE = Duration.ofMillis(50);
 
   /// A start may take this many times as long as a step.
-  static final int START_FACTOR = 6;
+  private static final int START_FACTOR = 6;
 
   /// More than enough to stop 100 nodes.
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
@@ -82,10 +82,8 @@ final class LiveClusters {
   Duration patience() {
     int nodes =
         engines.stream().mapToInt(it -> it instanceof Cluster own ? own.nodes().size() : 0).sum();
-    var limit =
-        abilities().isBuiltIn()
-            ? STEP_LIMIT
-            : STEP_LIMIT.multipliedBy(START_FACTOR); // a step may start a process
+    // A step of another engine may start a process.
+    var limit = STEP_LIMIT.multipliedBy(abilities().isBuiltIn() ? 1 : START_FACTOR);
     return (queue.hasStuckJob() ? STUCK_LIMIT : limit).plus(PER_NODE.multipliedBy(nodes));
   }
 

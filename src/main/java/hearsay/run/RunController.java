@@ -394,6 +394,7 @@ public final class RunController implements AutoCloseable {
   /// Closes all clusters, including any that are starting. Any thread may call this method.
   @Override
   public void close() {
+    queue.close();
     clusters.close();
   }
 }

@@ -38,6 +38,8 @@ final class RunQueue {
   /// What the running press or callback has submitted; null outside of one.
   private @Nullable List<Press> parts;
 
+  private volatile boolean isClosed;
+
   private record Press(Runnable action, boolean isStep) {}
 
   RunQueue(Executor executor, LongSupplier nanoTime, Consumer<Phrase> say) {
@@ -75,7 +77,7 @@ final class RunQueue {
   }
 
   private void runDuePresses() {
-    while (!waiting.isEmpty() && isDue(waiting.element())) {
+    while (!isClosed && !waiting.isEmpty() && isDue(waiting.element())) {
       runWithParts(waiting.remove().action());
     }
   }
@@ -100,8 +102,8 @@ final class RunQueue {
 
   /// Runs the callbacks of finished jobs, and the presses whose turn has come.
   void poll() {
-    if (parts != null) {
-      return; // a press is running, and must end first
+    if (isClosed || parts != null) {
+      return; // a running press must end first
     }
     boolean isOvertaking = leaveStuckJob();
     for (boolean hasFinished = true; hasFinished; runDuePresses()) {
@@ -145,8 +147,13 @@ final class RunQueue {
     leftBehind.clear();
   }
 
+  /// Runs no further press or callback. Any thread may call this method.
+  void close() {
+    isClosed = true;
+  }
+
   boolean isBusy() {
-    return !jobs.isEmpty() || !waiting.isEmpty();
+    return !isClosed && !(jobs.isEmpty() && waiting.isEmpty());
   }
 
   /// The label of the oldest job if it is slow; otherwise empty.

@@ -94,6 +94,15 @@ class RunControllerTest {
   }
 
   @Test
+  void noClusterStartsAfterClosing() {
+    run.close();
+
+    run.begin(Scene.of(base), noting());
+
+    assertThat(run.engines()).isEmpty();
+  }
+
+  @Test
   void theBasisIsTheStateAtThePlaceShown() throws StoryException {
     run.open(Story.parse("n1+1 n2+2 n1>n2"), base, noting());
     next(3);

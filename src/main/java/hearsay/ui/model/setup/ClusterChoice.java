@@ -195,8 +195,8 @@ public final class ClusterChoice {
           } else {
             confirmation()
                 .ask(
-                    COMMANDS.phrase("run.end"),
-                    COMMANDS.phrase("run.end.yes"),
+                    () -> COMMANDS.get("run.end"),
+                    () -> COMMANDS.get("run.end.yes"),
                     () -> gate.press(replace));
           }
         });
