@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 /// The threads and the real time of a run. Hearsay always uses [#SYSTEM], and a test may pass in
 /// one thread with virtual time. Thread-safe.
 public interface Scheduler extends Executor {
+  @SuppressWarnings("ClassInitializationDeadlock") // nothing else uses SystemScheduler
   Scheduler SYSTEM = new SystemScheduler();
 
   /// Returns monotonic time, measured from an arbitrary origin.
