@@ -186,7 +186,7 @@ public final class LabViewModel implements AutoCloseable {
     storyPlayer = new StoryPlayer(run, timeline, choice, notices, captions);
     rules = new RuleFiles(run, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
-    engine = new EngineChoice(run, choice, notices);
+    engine = new EngineChoice(run, otherSide, choice, notices);
     discovery = new DiscoveryControl(run, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());

@@ -108,6 +108,9 @@ class EveryActionTest {
   }
 
   private boolean isRestoredByBack() {
+    if (lab.onFx(lab.viewModel().twin()::isRunning)) {
+      lab.run(lab.viewModel().steps()::back); // a comparison has played the update again
+    }
     lab.run(lab.viewModel().steps()::back);
     settle();
     var shown = lab.onFx(lab.viewModel().timeline()::shown);

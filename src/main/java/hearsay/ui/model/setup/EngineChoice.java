@@ -2,6 +2,7 @@ package hearsay.ui.model.setup;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.ClusterFactory;
+import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
 import hearsay.cluster.settings.ClusterSettings;
@@ -18,21 +19,26 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
+import org.jspecify.annotations.Nullable;
 
 /// The running engine's supported features and tuning options. Application thread only.
 public final class EngineChoice {
   private static final Texts TEXTS = Texts.of(EngineChoice.class);
 
   private final RunController run;
+  private final @Nullable Engine otherSide;
   private final ClusterChoice choice;
   private final Notices notices;
   private final ReadOnlyObjectWrapper<Capabilities> abilities;
 
-  public EngineChoice(RunController run, ClusterChoice choice, Notices notices) {
+  /// Creates the model of the main view, or of the comparison cluster `otherSide`.
+  public EngineChoice(
+      RunController run, @Nullable Engine otherSide, ClusterChoice choice, Notices notices) {
+    this.otherSide = otherSide;
     this.notices = notices;
     this.run = run;
     this.choice = choice;
-    abilities = new ReadOnlyObjectWrapper<>(run.abilities());
+    abilities = new ReadOnlyObjectWrapper<>(currentAbilities());
   }
 
   /// The features that the main cluster supports. During a comparison, only the features that both
@@ -103,7 +109,13 @@ public final class EngineChoice {
                 Callback.of(_ -> {}, notices::failedToStart)));
   }
 
+  private Capabilities currentAbilities() {
+    return otherSide == null
+        ? run.abilities()
+        : otherSide.capabilities().intersect(run.abilities());
+  }
+
   public void onFrame() {
-    abilities.set(run.abilities());
+    abilities.set(currentAbilities());
   }
 }
