@@ -64,7 +64,7 @@ final class KeptRuns {
               .findFirst()
               .orElseThrow();
       ofScenes.remove(oldest.slot);
-      if (!keepSteps(oldest)) {
+      if (!oldest.slot.keepStepsOf(oldest)) {
         slots.remove(oldest.slot);
       }
     }
@@ -75,13 +75,5 @@ final class KeptRuns {
       replaced.remove(replaced.getFirst().slot.equals(shown.slot) ? 1 : 0);
     }
     runs.forEach(run -> run.replaced.values().retainAll(replaced));
-  }
-
-  private static boolean keepSteps(Run run) {
-    int taken = run.exit < 0 ? run.taken() : Math.min(run.exit, run.taken());
-    var replay = run.title().isEmpty() ? Replay.of(run, taken) : Optional.<Replay>empty();
-    replay.ifPresent(it -> run.slot.replay = it);
-    run.slot.isLeft = run.exit >= 0;
-    return replay.isPresent();
   }
 }

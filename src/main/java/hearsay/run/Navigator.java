@@ -2,6 +2,7 @@ package hearsay.run;
 
 import hearsay.base.text.Texts;
 import hearsay.story.Story;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -33,9 +34,9 @@ record Navigator(
     }
   }
 
-  /// Shows an earlier scene where it was left. If its run is gone, its steps are played again.
+  /// Shows an earlier scene where it was left.
   private void returnTo(Slot slot) {
-    var run = script.runOf(slot).orElse(null);
+    var run = runToShow(slot).orElse(null);
     if (run != null) {
       script.moveBefore(run, run.exit < 0 ? run.taken() : run.exit);
       script.endDetour();
@@ -43,6 +44,19 @@ record Navigator(
     } else {
       start(slot, slot.replay, script::endDetour);
     }
+  }
+
+  /// Returns a scene's run, unless the scene must be played again: because the run is gone, or
+  /// because a story is being compared and the run has no other side.
+  private Optional<Run> runToShow(Slot slot) {
+    var run = script.runOf(slot);
+    var alone =
+        run.filter(it -> it.counterpart().isEmpty() && it.scene().isStory() && !it.isImprovised());
+    if (alone.isPresent() && launcher.keepsComparison(alone.get().scene().setup())) {
+      slot.keepStepsOf(alone.get());
+      return Optional.empty();
+    }
+    return run;
   }
 
   private void start(Slot slot, Replay replay, Runnable then) {
@@ -61,8 +75,7 @@ record Navigator(
     int taken = place.taken();
     var scene = script.next(taken).orElse(null);
     if (scene != null) {
-      script
-          .runOf(scene)
+      runToShow(scene)
           .ifPresentOrElse(
               later -> show(later, 0),
               () -> start(scene, Replay.startOf(scene.replay.scene()), () -> {}));

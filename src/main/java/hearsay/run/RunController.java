@@ -331,13 +331,10 @@ public final class RunController implements AutoCloseable {
   public void startOver() {
     submit(
         () -> {
-          var run = script.place().run();
-          var scene = run.scene();
+          var scene = script.place().run().scene();
           if (scene.isStory() && !scene.steps().isEmpty()) {
-            // Improvised steps keep their scene, so that Back can return to them.
-            var slot = run.isImprovised() ? new Slot(scene) : run.slot;
             launcher.startAgain(
-                launcher.launch(slot, Replay.startOf(scene), _ -> {}),
+                launcher.launch(slotToRepeat(scene), Replay.startOf(scene), _ -> {}),
                 () -> listener.say(TEXTS.phrase("scene.rewound")));
           } else {
             begin(Scene.of(setup()), launcher.reporting(() -> {}));
@@ -376,9 +373,18 @@ public final class RunController implements AutoCloseable {
           var suited = variant.suits(replay.scene().setup()) ? variant : null;
           launcher.startAgain(
               new Launcher.Launch(
-                  new Slot(replay.scene()), replay, clusters.factory(), suited, _ -> {}),
+                  slotToRepeat(replay.scene()), replay, clusters.factory(), suited, _ -> {}),
               () -> {});
         });
+  }
+
+  /// A story's scene is played again in its place. If that would lose a planned or improvised step,
+  /// it gets a new place, so that *Back* can return to the old one.
+  private Slot slotToRepeat(Scene scene) {
+    var run = script.place().run();
+    return scene.isStory() && scene.equals(run.scene()) && !run.isImprovised()
+        ? run.slot
+        : new Slot(scene);
   }
 
   private Optional<Replay> replay() {

@@ -1,5 +1,7 @@
 package hearsay.run;
 
+import java.util.Optional;
+
 /// A scene's position in the [Script]. It outlives the scene's runs.
 final class Slot {
   /// What starts the scene while no run of it is kept, and leads to where it was left.
@@ -13,6 +15,15 @@ final class Slot {
 
   Slot(Scene scene) {
     replay = Replay.startOf(scene);
+  }
+
+  /// Notes the steps that lead to where a run was left. Returns false if they cannot be repeated.
+  boolean keepStepsOf(Run run) {
+    int taken = run.exit < 0 ? run.taken() : Math.min(run.exit, run.taken());
+    var steps = run.title().isEmpty() ? Replay.of(run, taken) : Optional.<Replay>empty();
+    replay = steps.orElse(replay);
+    isLeft = run.exit >= 0;
+    return steps.isPresent();
   }
 
   /// Whether a story has planned this scene.
