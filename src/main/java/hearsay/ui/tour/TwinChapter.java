@@ -16,6 +16,7 @@ record TwinChapter(TourDriver driver, LabViewModel viewModel) {
     FxThread.run(
         () -> {
           viewModel.appearance().levelProperty().set(DetailLevel.LECTURE);
+          viewModel.choice().startOver(); // or both sides would repeat the previous chapter
           viewModel.choice().askFor(TwinVariant.of(Rule.VERSIONED));
         });
     driver.until("the new cluster runs", _ -> twin() != null);
