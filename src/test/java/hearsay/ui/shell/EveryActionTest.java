@@ -109,7 +109,10 @@ class EveryActionTest {
 
   private boolean isRestoredByBack() {
     if (lab.onFx(lab.viewModel().twin()::isRunning)) {
-      lab.run(lab.viewModel().steps()::back); // a comparison has played the update again
+      int replayed = lab.onFx(() -> lab.viewModel().timeline().run().steps().size());
+      for (int step = 0; step < replayed; step++) {
+        lab.run(lab.viewModel().steps()::back);
+      }
     }
     lab.run(lab.viewModel().steps()::back);
     settle();
