@@ -13,7 +13,7 @@ import java.util.Set;
 ///
 /// @param steps entries whose commands are all [Step]s
 public record Scene(Kind kind, ClusterSettings setup, List<Story.Entry> steps) {
-  /// Who has begun a scene.
+  /// The origin of a scene.
   public enum Kind {
     USER,
     STORY,
