@@ -39,6 +39,8 @@ module hearsay {
       tools.jackson.databind;
   opens hearsay.engine.fault to
       tools.jackson.databind;
+  opens hearsay.engine.node.gossip to
+      tools.jackson.databind;
   opens hearsay.journal to
       tools.jackson.databind;
   opens hearsay.journal.event to

@@ -23,6 +23,7 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.RecoveredState;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.rule.RuleFault;
 import hearsay.engine.runtime.Outcome;
@@ -79,6 +80,8 @@ public final class Cluster implements Engine {
 
   private final CommandLock commands;
   private final ManualDelivery manual;
+  private final DeliverySwitch toggle;
+  private final RoundDriver rounds;
   private final Housekeeping housekeeping;
 
   /// Creates a cluster without nodes. `journals` makes its journal.
@@ -117,7 +120,8 @@ public final class Cluster implements Engine {
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
     this.membership = new MembershipChanges(settings, journal, members, links, steps, discovery);
     this.retirement = new Retirement(clock, members, waits, links, discovery);
-    var toggle = new DeliverySwitch(members, waits, links, matcher, journal);
+    this.rounds = new RoundDriver(waits, links, journal);
+    this.toggle = new DeliverySwitch(members, waits, links, matcher, journal);
     this.manual = new ManualDelivery(this, commands, waits, toggle, links, operations, clocks);
     this.housekeeping = new Housekeeping(scheduler, this::runMaintenance);
   }
@@ -151,7 +155,11 @@ public final class Cluster implements Engine {
   private boolean begin() throws IOException {
     membership.start();
     setConsistency(settings.consistency());
-    if (settings.isManual()) {
+    if (settings.gossipMode().hasRounds()) {
+      journal.append(
+          new JournalEvent.GossipChanged(
+              settings.gossipMode(), settings.isManual(), settings.seed()));
+    } else if (settings.isManual()) {
       journal.append(new JournalEvent.DeliveryChanged(true));
     }
     return false;
@@ -212,6 +220,7 @@ public final class Cluster implements Engine {
     if (inheritsRequests) {
       manual.settleAll(); // an inherited request may end or send its next messages at once
     }
+    rounds.schedule();
     if (!moment.isPaused()) {
       clock.resume(() -> {});
     }
@@ -311,6 +320,15 @@ public final class Cluster implements Engine {
     return manual;
   }
 
+  /// Returns the driver of gossip in rounds. It knows only of changes that go through [StepRunner].
+  public RoundDriver rounds() {
+    return rounds;
+  }
+
+  void setGossip(GossipMode mode) {
+    commands.run(() -> toggle.setGossip(mode, settings.seed()));
+  }
+
   public TimeControl time() {
     return time;
   }
@@ -363,6 +381,7 @@ public final class Cluster implements Engine {
     if (!consistency.isEventual() && !settings.supportsQuorums()) {
       throw CommandRefusal.because("refused.quorums");
     }
+    ClusterSettings.checkGossip(members.gossipMode(), settings.rule(), settings.bug(), consistency);
     commands.run(
         () -> {
           if (!consistency.isEventual()) {
@@ -412,6 +431,9 @@ public final class Cluster implements Engine {
     Feature.EXTERNAL_NODES.require(settings.rule());
     if (settings.rule().type().hasHistory()) {
       throw CommandRefusal.because("refused.rule");
+    }
+    if (rounds.isOn()) {
+      throw CommandRefusal.because("refused.gossip.external");
     }
     demoNodes.startNode(journal);
   }

@@ -7,11 +7,13 @@ import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.node.Event;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
-import java.util.stream.IntStream;
+import java.util.List;
 
-/// Turns manual delivery on and off. Callers must hold the `CommandLock`.
+/// Switches between automatic delivery, manual delivery and gossip in rounds. Callers must hold the
+/// `CommandLock`.
 record DeliverySwitch(
     Members members, NodeWaits waits, LinkControl links, FrameMatcher matcher, Journal journal) {
   /// Silences the nodes and delivers the messages in flight, so that only the user's will wait.
@@ -20,15 +22,68 @@ record DeliverySwitch(
   ///   arrive later are dropped.
   void toManual() {
     ClusterSettings.checkManualNodes(members.size());
-    members.all().forEach(member -> member.offer(new Event.DeliveryChanged(true)));
+    afterSilence(
+        () -> {
+          members.waitingMessages().restartNames();
+          members.setManual(true);
+          journal.append(new JournalEvent.DeliveryChanged(true));
+        });
+  }
+
+  /// Changes the style of gossip between two rounds. *Manual* stays on or off.
+  void setGossip(GossipMode mode, long seed) {
+    var now = journal.latest();
+    var refusal = ClusterSettings.gossipRefusal(mode, now);
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
+    if (now.rounds().isOn()) {
+      applyGossip(mode, now.rounds().seed());
+    } else if (mode.hasRounds()) {
+      afterSilence(
+          () -> {
+            members.all().stream().filter(Member::hasRestarted).forEach(members::reconnectTo);
+            applyGossip(mode, now.trackedRounds() == null ? seed : now.rounds().seed());
+          });
+    }
+  }
+
+  private void applyGossip(GossipMode mode, long seed) {
+    var before = journal.latest();
+    boolean holdsMessages = before.waitsForUser() && !mode.hasRounds();
+    var changed =
+        new JournalEvent.GossipChanged(mode, before.waitsForUser() && mode.hasRounds(), seed);
+    members.setGossipMode(mode);
+    members.setManual(holdsMessages);
+    journal.appendTogether(
+        holdsMessages == before.isManual()
+            ? List.of(changed)
+            : List.of(changed, new JournalEvent.DeliveryChanged(holdsMessages)));
+    // No node may speak before all have changed.
+    tellAll(new Event.DeliveryChanged(true));
+    members
+        .all()
+        .forEach(
+            it ->
+                it.offer(new Event.GossipChanged(mode, before.rounds().uselessRounds(it.name()))));
+    tellAll(new Event.DeliveryChanged(holdsMessages));
+    if (!mode.hasRounds()) {
+      members.names().forEach(links::announceLinks);
+    }
+  }
+
+  private void afterSilence(Runnable change) {
+    tellAll(new Event.DeliveryChanged(true));
     var deadline = waits.forCluster();
     boolean isInTime = deadline.await(() -> deliverAll(deadline));
-    members.waitingMessages().restartNames();
-    members.setManual(true);
-    journal.append(new JournalEvent.DeliveryChanged(true));
+    change.run();
     if (!isInTime) {
       throw deadline.missed("timeout.manual");
     }
+  }
+
+  private void tellAll(Event event) {
+    members.all().forEach(member -> member.offer(event));
   }
 
   /// Delivers the messages that have crossed their sockets, and returns whether none remains.
@@ -36,12 +91,7 @@ record DeliverySwitch(
     matcher.settleAbandoned(
         waits.clock().scheduler().nanoTime()); // housekeeping is waiting for the lock
     members.all().forEach(DeliverySwitch::deliverDelayed);
-    // Twice, because a message that arrives during the first check may be answered after it.
-    return IntStream.range(0, 2).allMatch(_ -> isQuiet(deadline));
-  }
-
-  private boolean isQuiet(Deadline deadline) {
-    return waits.drain(deadline).isEmpty() && !isAnyMoving();
+    return waits.drain(deadline).isEmpty() && new Quiescence(members, journal).isReached();
   }
 
   private static void deliverDelayed(Member member) {
@@ -50,15 +100,6 @@ record DeliverySwitch(
         member.transport().deliver(frame.id(), frame.frame());
       }
     }
-  }
-
-  private boolean isAnyMoving() {
-    // A queue may hold messages for an external node that never reads them.
-    boolean areQueuesLocal = members.externalNodes().links().isEmpty();
-    return (areQueuesLocal
-            && members.all().stream().anyMatch(member -> member.transport().waitingBytes() > 0))
-        || journal.latest().flights().values().stream()
-            .anyMatch(it -> !it.waits() && !it.isExternal());
   }
 
   /// Delivers the waiting messages in the order in which they began to wait, and restarts gossip.
@@ -74,7 +115,7 @@ record DeliverySwitch(
         receiver.transport().deliver(waiting.id(), waiting.frame());
       }
     }
-    members.all().forEach(member -> member.offer(new Event.DeliveryChanged(false)));
+    tellAll(new Event.DeliveryChanged(false));
     members.names().forEach(links::announceLinks);
   }
 }

@@ -5,7 +5,6 @@ import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.RequestJournaler;
 import hearsay.journal.event.Link;
-import hearsay.journal.verdict.Settling;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -70,6 +69,6 @@ record StepCondition(
         && to.isPresent()
         && from.get().isRunning()
         && to.get().isRunning()
-        && Settling.changes(from.get().state(), to.get().state());
+        && to.get().state().lacks(from.get().state());
   }
 }

@@ -43,7 +43,10 @@ public final class StepRunner {
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static CompletableFuture<Optional<Detail>> start(Engine engine, Step step)
       throws IOException {
-    return new StepRunner(engine).take(step);
+    return engine instanceof Cluster cluster
+            && (cluster.rounds().isOn() || step instanceof Step.SetGossip)
+        ? cluster.rounds().take(step, () -> new StepRunner(engine).take(step))
+        : new StepRunner(engine).take(step);
   }
 
   /// Like [#start], but waits for the result. The caller must handle `start over`, `wait` and
@@ -141,6 +144,7 @@ public final class StepRunner {
       case Step.Read(var node) -> {
         var _ = engine.read(node);
       }
+      case Step.Round _ when rounds().isOn() -> rounds().beginRound();
       case Step.Round(var node) ->
           (node == null ? engine.nodes() : List.of(node)).forEach(engine.asCluster()::runRound);
       case Step.Cut(var links) -> engine.linkEditor().sever(links);
@@ -161,6 +165,8 @@ public final class StepRunner {
       case Step.SetClock(var node, long millis) -> engine.setClockOffset(node, millis);
       case Step.SetConsistency(var levels) -> engine.setConsistency(levels);
       case Step.Amnesia(boolean isOn) -> engine.asCluster().setAmnesia(isOn);
+      case Step.SetGossip(var mode) -> engine.asCluster().setGossip(mode);
+      case Step.SetManual(boolean isOn) when rounds().isOn() -> rounds().setManual(isOn);
       case Step.SetManual(boolean isOn) -> manual().setOn(isOn);
     }
     return journaled(step, Optional.empty());
@@ -263,11 +269,12 @@ public final class StepRunner {
     return links.isEmpty() ? engine.links() : links;
   }
 
-  /// A node logs what it receives after a delay, but in manual mode the user's pace must not
-  /// matter. The bug that acknowledges too early needs that delay.
+  /// A node logs what it receives after a delay, but in manual mode and in rounds the user's pace
+  /// must not matter. The bug that acknowledges too early needs that delay.
   private void crash(String node) {
     var settings = engine.settings();
-    if (isManual()
+    if (engine instanceof Cluster
+        && (isManual() || rounds().isOn())
         && settings.isLogged()
         && settings.bug() != InjectedBug.EARLY_ACK
         && engine.asCluster().isRunning(node)) {
@@ -291,6 +298,10 @@ public final class StepRunner {
 
   private boolean isManual() {
     return engine instanceof Cluster cluster && cluster.manual().isOn();
+  }
+
+  private RoundDriver rounds() {
+    return engine.asCluster().rounds();
   }
 
   private ManualDelivery manual() {

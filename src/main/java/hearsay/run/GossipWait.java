@@ -17,6 +17,9 @@ final class GossipWait {
 
   private static final int USUAL_HOPS = 15;
 
+  /// The message delays for which rounds keep their pace, so that a recording can show them.
+  private static final int WATCHED_ROUND_HOPS = 60;
+
   /// The message delays for which redundant messages follow the last change.
   private static final int TRAILING_HOPS = 2;
 
@@ -52,6 +55,10 @@ final class GossipWait {
     if (Settling.isSettled(before)) {
       return;
     }
+    if (before.rounds().isOn()) {
+      cluster.rounds().finishGossip();
+      return;
+    }
     var time = cluster.time();
     time.setHopNanos(Math.min(before.hopNanos(), cluster.clock().hopClusterNanos()));
     time.resume();
@@ -65,6 +72,12 @@ final class GossipWait {
   /// Waits until gossip that nobody is watching has settled, or a rule has failed. Returns false if
   /// that takes too long.
   boolean settle(Cluster cluster) {
+    if (cluster.rounds().isOn()) {
+      await(cluster, Settling::isSettled, Duration.ofNanos(WATCHED_ROUND_HOPS * hopNanos));
+      cluster.rounds().finishGossip();
+      var end = cluster.journal().latest();
+      return !end.rounds().isAtLimit() || Settling.isGossipOver(end);
+    }
     Predicate<ClusterSnapshot> isOver =
         now -> Settling.isSettled(now) || !now.ruleFaults().isEmpty();
     if (await(cluster, isOver, USUAL_WAIT.plusNanos(USUAL_HOPS * hopNanos))) {

@@ -96,6 +96,18 @@ record Replay(Scene scene, int planned, List<Story.Entry> improvised) {
               scene.setup().withTopology(own.topology()),
               it -> !(it.command() instanceof Step.Rewire));
     }
+    if (!own.gossipMode().equals(other.gossipMode())) {
+      replay =
+          replay.with(
+              replay
+                  .scene
+                  .setup()
+                  .withConsistency(own.consistency())
+                  .withGossipMode(own.gossipMode()),
+              it ->
+                  !(it.command() instanceof Step.SetGossip
+                      || it.command() instanceof Step.SetConsistency));
+    }
     if (!own.consistency().equals(other.consistency()) || !other.supportsQuorums()) {
       replay =
           replay.with(

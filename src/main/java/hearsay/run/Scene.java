@@ -53,7 +53,7 @@ public record Scene(Kind kind, ClusterSettings setup, List<Story.Entry> steps) {
 
   /// The setup after the last step. It needs no cluster, so any scene can start without the others.
   private ClusterSettings finalSetup() {
-    var last = setup;
+    var last = setup.withNodes(1); // any setting suits one node
     int nodes = setup.nodes();
     for (var entry : steps) {
       switch (entry.command()) {
@@ -62,6 +62,7 @@ public record Scene(Kind kind, ClusterSettings setup, List<Story.Entry> steps) {
         case Step.Rewire it -> last = last.withTopology(it.topology());
         case Step.SetConsistency it -> last = last.withConsistency(it.consistency());
         case Step.SetManual it -> last = last.withManual(it.isOn());
+        case Step.SetGossip it -> last = last.withGossipMode(it.mode());
         case Command _ -> {}
       }
     }

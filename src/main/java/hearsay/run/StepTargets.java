@@ -134,6 +134,14 @@ public final class StepTargets {
           throw refusal("sides.setting");
       case Step.SetConsistency _ when !here.consistency().equals(there.consistency()) ->
           throw refusal("sides.setting");
+      case Step.SetGossip _ when !here.rounds().mode().equals(there.rounds().mode()) ->
+          throw refusal("sides.setting");
+      case Step.SetGossip(var mode) ->
+          ClusterSettings.gossipRefusal(mode, here)
+              .ifPresent(
+                  reason -> {
+                    throw new IllegalArgumentException(reason);
+                  });
       case Step _ -> {}
     }
   }

@@ -56,7 +56,9 @@ public final class StoryTiming {
   /// Whether no message with an update moves by itself during these steps.
   static boolean isManual(ClusterSettings setup, List<Story.Entry> steps) {
     var commands = steps.stream().map(Story.Entry::command).toList();
-    return !commands.contains(new Step.SetManual(false))
+    return !setup.gossipMode().hasRounds()
+        && commands.stream().noneMatch(Step.SetGossip.class::isInstance)
+        && !commands.contains(new Step.SetManual(false))
         && (setup.isManual()
             || commands.stream()
                 .takeWhile(it -> !(it instanceof Step.SetManual))

@@ -222,6 +222,8 @@ class ClusterTimeoutTest {
     }
 
     @Override
-    public void onArrival(PeerAddress to, FrameId id, Frame frame) {}
+    public boolean onArrival(PeerAddress to, FrameId id, Frame frame) {
+      return true;
+    }
   }
 }

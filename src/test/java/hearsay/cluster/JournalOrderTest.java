@@ -120,7 +120,7 @@ class JournalOrderTest {
       case Message.Pull(var carried) -> checkNotAhead(entry, carried, sender);
       case Message.Digest(var summary) -> checkVersion(entry, summary, sender);
       case Message.DigestAck(var summary) -> checkVersion(entry, summary, sender);
-      case Message.Prune _, Message.Graft _, Message.Quorum _ -> 0;
+      case Message.Prune _, Message.Graft _, Message.OfRounds _, Message.Quorum _ -> 0;
       case Message.CartPull _,
           Message.CartPush _,
           Message.CustomCounter _,

@@ -14,6 +14,7 @@ public final class Member {
   private final String name;
   private final PeerAddress address;
   private volatile Instance instance;
+  private volatile boolean hasRestarted;
   private volatile @Nullable Runnable portRelease;
 
   /// The components of one run of a node, from start to crash.
@@ -42,6 +43,7 @@ public final class Member {
 
   void restart(Instance next) {
     instance = next;
+    hasRestarted = true;
     releasePort();
   }
 
@@ -59,6 +61,15 @@ public final class Member {
     if (release != null) {
       release.run();
     }
+  }
+
+  public boolean hasRestarted() {
+    return hasRestarted;
+  }
+
+  /// Returns 1 for n1, and so on.
+  public int number() {
+    return Integer.parseInt(name, 1, name.length(), 10);
   }
 
   public Instance instance() {

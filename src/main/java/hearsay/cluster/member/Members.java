@@ -12,10 +12,12 @@ import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.FaultyTransport;
+import hearsay.engine.net.transport.Interceptor;
 import hearsay.engine.net.transport.Transport;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.rule.CustomRule;
 import hearsay.engine.runtime.NodeRunner;
@@ -60,6 +62,7 @@ public final class Members {
   private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
   private final WaitingMessages waitingMessages;
   private volatile boolean isManual;
+  private volatile GossipMode gossipMode;
   private int lastNumber;
 
   public Members(
@@ -79,7 +82,8 @@ public final class Members {
     this.seeds = new SplittableRandom(settings.seed());
     this.recovery = new NodeRecovery(settings, empty, journal);
     this.externalNodes = new ExternalNodes(names, journal, settings.rule(), empty);
-    this.isManual = settings.isManual();
+    this.isManual = settings.hasManualDelivery();
+    this.gossipMode = settings.gossipMode();
     this.waitingMessages =
         new WaitingMessages(
             names,
@@ -154,7 +158,28 @@ public final class Members {
   /// running nodes.
   public void setManual(boolean manual) {
     isManual = manual;
-    all().forEach(member -> member.transport().intercept(manual ? waitingMessages : null));
+    all().forEach(member -> member.transport().intercept(interceptor()));
+  }
+
+  public GossipMode gossipMode() {
+    return gossipMode;
+  }
+
+  /// Sets the style of gossip, also for nodes that start later. The caller tells the running nodes.
+  public void setGossipMode(GossipMode mode) {
+    gossipMode = mode;
+    all().forEach(member -> member.transport().intercept(interceptor()));
+  }
+
+  private @Nullable Interceptor interceptor() {
+    if (isManual) {
+      return waitingMessages;
+    }
+    // Some systems take seconds to refuse a connection to a crashed node, and a round would wait
+    // for that.
+    return gossipMode.hasRounds()
+        ? (_, to, _) -> find(names.of(to)).filter(Member::isRunning).isPresent()
+        : null;
   }
 
   public NodeRecovery recovery() {
@@ -266,13 +291,18 @@ public final class Members {
       members.put(prepared.name(), new Member(prepared.name(), address, instance));
     } else {
       known.restart(instance);
-      if (isManual) {
-        // Nothing repairs a message that is written to a connection of the crashed node.
-        all().stream()
-            .filter(it -> it != known && it.isRunning())
-            .forEach(it -> it.transport().reconnect(address));
+      if (isManual || gossipMode.hasRounds()) {
+        reconnectTo(known);
       }
     }
+  }
+
+  /// Ends the others' old connections to a restarted node, and their backoff. Only the tree would
+  /// repair a message that is lost to these.
+  public void reconnectTo(Member restarted) {
+    all().stream()
+        .filter(it -> it != restarted && it.isRunning())
+        .forEach(it -> it.transport().reconnect(restarted.address()));
   }
 
   /// Adds a node that the journal already shows as down, with the port and log for a restart.
@@ -299,10 +329,14 @@ public final class Members {
     var runner =
         new NodeRunner(
             settings, transport, clock, prepared.journaler(), seeds.nextLong(), initial.log());
+    transport.intercept(interceptor());
+    // The node must be quiet before it learns its peers, or it would contact one.
     if (isManual) {
-      // The node must be quiet before it learns its peers, or it would contact one.
-      transport.intercept(waitingMessages);
       runner.offer(new Event.DeliveryChanged(true));
+    } else if (gossipMode.hasRounds()) {
+      runner.offer(
+          new Event.GossipChanged(
+              gossipMode, journal.latest().rounds().uselessRounds(prepared.name())));
     }
     runner.offer(new Event.PeersLearned(peers));
     return runner;

@@ -166,6 +166,9 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
         .sorted(Comparator.comparingLong(InFlightMessage::position))
         .map(it -> new JournalEvent.FrameLost(it.frame(), it.link(), Detail.of("continued")))
         .forEach(events::add);
+    if (snapshot.rounds().isOpen()) {
+      events.add(new JournalEvent.GossipRoundEnded(snapshot.rounds().round()));
+    }
     if (settings.bug() == InjectedBug.EARLY_ACK) { // the new logs have what the old ones lacked
       snapshot.running().stream()
           .filter(node -> !node.isDurable() && node.state().version().signum() > 0)

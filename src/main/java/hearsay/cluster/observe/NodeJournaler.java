@@ -16,6 +16,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Observer that journals the reports of one running node and its transport. The observer never
@@ -27,6 +28,8 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
   private final FrameMatcher matcher;
   private final ExternalNodes externalNodes;
   private final WaitingMessages waitingMessages;
+  private final AtomicLong queued = new AtomicLong();
+  private final AtomicLong journalled = new AtomicLong();
   private volatile boolean isLeaving;
   private volatile boolean isMuted;
 
@@ -63,6 +66,21 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
   /// Sets the number of the last log record. Call it before the node starts.
   public void continueLogAfter(long record) {
     logRecords = record;
+  }
+
+  @Override
+  public void queued() {
+    queued.incrementAndGet();
+  }
+
+  /// Counts the messages that the node has given to its transport.
+  public long queuedMessages() {
+    return queued.get();
+  }
+
+  /// Whether the journal shows each of the [#queuedMessages] as sent or unsent.
+  public boolean isUpToDate() {
+    return journalled.get() >= queued.get();
   }
 
   public boolean hasFailed() {
@@ -123,6 +141,8 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
       case NodeObservation.QuorumChanged _ -> {}
       case NodeObservation.RuleFailed(var reason) ->
           journal.append(new JournalEvent.RuleFailed(name, reason));
+      case NodeObservation.UselessRounds(int count) ->
+          journal.append(new JournalEvent.UselessRounds(name, count));
       case NodeObservation.StateFilled(var actors) ->
           journal.append(new JournalEvent.StateFilled(name, actors));
       case NodeObservation.ActorRenewed(var before, var after, var reason, var moved) ->
@@ -176,6 +196,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
   @Override
   public void sent(FrameId id, PeerAddress to, Message message, int bytes) {
     matcher.sent(id, to(to), message, bytes, !names.isLocal(to));
+    journalled.incrementAndGet();
   }
 
   /// Journals a send event if the frame is from an external node. Such nodes cannot report sends.
@@ -195,6 +216,7 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
   public void unsent(PeerAddress to, Message message, LossReason reason) {
     matcher.unsent(to(to), message.kind(), reason);
     waitingMessages.unsent(to(to), message);
+    journalled.incrementAndGet();
   }
 
   @Override

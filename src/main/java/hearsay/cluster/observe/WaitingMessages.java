@@ -149,7 +149,7 @@ public final class WaitingMessages implements Interceptor {
   }
 
   @Override
-  public synchronized void onArrival(PeerAddress to, FrameId id, Frame frame) {
+  public synchronized boolean onArrival(PeerAddress to, FrameId id, Frame frame) {
     var link = new Link(addresses.of(frame.sender()), addresses.of(to));
     var announced = takeExpected(link, frame.message());
     if (announced.isPresent()) {
@@ -159,6 +159,7 @@ public final class WaitingMessages implements Interceptor {
       matcher.lost(id, link, LossReason.DROPPED);
     }
     completeArrivals(); // last, so that the waiting thread finds the message in the journal
+    return true;
   }
 
   private Optional<Expected> takeExpected(Link link, Message message) {

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
@@ -28,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// @param bug the injected bug, which must apply to these settings; see [InjectedBug#appliesTo]
 /// @param consistency the initial levels; always eventual unless [#supportsQuorums]
 /// @param custom the code of a [custom][Rule#isCustom] rule, and null for a built-in one
-/// @param isManual whether the cluster starts with manual delivery
+/// @param gossip the parameters of the broadcast tree and its anti-entropy
+/// @param gossipMode the initial style of gossip; see [#gossipRefusal]
+/// @param isManual whether the cluster starts with *Manual* on; see [#hasManualDelivery]
 /// @param names what figures call n1, n2 and so on; may be empty
 public record ClusterSettings(
     int nodes,
@@ -40,6 +43,7 @@ public record ClusterSettings(
     DiscoveryChoice discovery,
     ListenConfig listenConfig,
     GossipSettings gossip,
+    GossipMode gossipMode,
     InjectedBug bug,
     Consistency consistency,
     @Nullable CustomRule custom,
@@ -69,6 +73,7 @@ public record ClusterSettings(
         new DiscoveryChoice.None(),
         ListenConfig.LOOPBACK,
         GossipSettings.DEFAULT,
+        GossipMode.TREE,
         InjectedBug.NONE,
         Consistency.EVENTUAL,
         null,
@@ -116,6 +121,7 @@ public record ClusterSettings(
           it.isLogged = isLogged && other.supportsLog();
           it.discovery = discoveryFor(other);
           it.bug = other.supportsInjectedBugs() ? bug : InjectedBug.NONE;
+          it.fitGossip();
         });
   }
 
@@ -155,6 +161,15 @@ public record ClusterSettings(
     return copy(it -> it.gossip = other);
   }
 
+  public ClusterSettings withGossipMode(GossipMode other) {
+    return copy(it -> it.gossipMode = other);
+  }
+
+  /// Whether every message waits for the user. In rounds, *Manual* only makes the rounds wait.
+  public boolean hasManualDelivery() {
+    return isManual && !gossipMode.hasRounds();
+  }
+
   /// Returns a copy with the given bug injected. If the bug requires a particular rule or
   /// write-ahead log setting, the copy uses it.
   public ClusterSettings withBug(InjectedBug other) {
@@ -166,6 +181,7 @@ public record ClusterSettings(
             it.rule = Rule.PN;
             it.custom = null;
           }
+          it.fitGossip();
         });
   }
 
@@ -205,8 +221,10 @@ public record ClusterSettings(
           it.bug = lastingBug.appliesTo(it.rule, it.isLogged) ? lastingBug : InjectedBug.NONE;
           it.gossip = environment.gossip();
           it.consistency = moment.consistency();
-          it.isManual = moment.isManual();
+          it.isManual = moment.waitsForUser();
+          it.gossipMode = moment.rounds().mode();
           it.names = moment.names().list();
+          it.fitGossip();
         });
   }
 
@@ -233,6 +251,7 @@ public record ClusterSettings(
         it.discovery,
         it.listenConfig,
         it.gossip,
+        it.gossipMode,
         it.bug,
         it.consistency,
         it.custom,
@@ -252,12 +271,24 @@ public record ClusterSettings(
     DiscoveryChoice discovery = discovery();
     ListenConfig listenConfig = listenConfig();
     GossipSettings gossip = gossip();
+    GossipMode gossipMode = gossipMode();
     InjectedBug bug = bug();
     Consistency consistency = consistency();
     @Nullable CustomRule custom = custom();
     boolean isManual = isManual();
     List<String> names = names();
     Host host = host();
+
+    /// Gives up stopping, or else the rounds, if the other settings do not allow them.
+    void fitGossip() {
+      if (!rule.supports(Feature.GOSSIP_STOPPING)) {
+        gossipMode = new GossipMode(gossipMode.style(), gossipMode.fanout(), 0);
+      }
+      if (gossipRefusal(gossipMode, rule, bug, consistency).isPresent()) {
+        gossipMode = GossipMode.TREE;
+        isManual &= nodes <= MAX_MANUAL_NODES;
+      }
+    }
   }
 
   /// Returns the name of the custom rule, or null for a built-in one.
@@ -297,6 +328,47 @@ public record ClusterSettings(
     }
   }
 
+  /// Returns why a style of gossip does not suit the other settings, as a clause in the current
+  /// language.
+  public static Optional<String> gossipRefusal(
+      GossipMode mode, Rule rule, InjectedBug bug, Consistency consistency) {
+    if (mode.hasRounds() && (bug.affectsReplication() || !consistency.isEventual())) {
+      return Optional.of(
+          Texts.of(ClusterSettings.class)
+              .get(bug.affectsReplication() ? "refused.gossip.bug" : "refused.gossip.quorums"));
+    }
+    return mode.missingFeature(rule).map(it -> it.reason().text());
+  }
+
+  /// Returns why a run cannot change to a style of gossip at `moment`, in the current language.
+  public static Optional<String> gossipRefusal(GossipMode mode, ClusterSnapshot moment) {
+    var texts = Texts.of(ClusterSettings.class);
+    if (!mode.hasRounds()) {
+      return moment.waitsForUser() && moment.replicaCount() > MAX_MANUAL_NODES
+          ? Optional.of(texts.get("refused.gossip.tree", MAX_MANUAL_NODES))
+          : Optional.empty();
+    }
+    var refusal =
+        gossipRefusal(mode, moment.rule(), lastingBug(moment.environment()), moment.consistency());
+    if (refusal.isPresent() || moment.rounds().isOn()) {
+      return refusal;
+    } else if (moment.replicaCount() < moment.nodes().size()) {
+      return Optional.of(texts.get("refused.gossip.external"));
+    } else if (!moment.waiting().isEmpty() || !moment.requests().waiting().isEmpty()) {
+      return Optional.of(texts.get("refused.gossip.waiting"));
+    }
+    return Optional.empty();
+  }
+
+  /// Throws the [#gossipRefusal], if there is one, as an [IllegalArgumentException].
+  public static void checkGossip(
+      GossipMode mode, Rule rule, InjectedBug bug, Consistency consistency) {
+    var refusal = gossipRefusal(mode, rule, bug, consistency);
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
+  }
+
   /// Returns why a rule does not allow an update, in the current language.
   public static Optional<String> updateRefusal(Rule rule, Operation update) {
     if (rule.allows(update)) {
@@ -331,7 +403,7 @@ public record ClusterSettings(
         custom == null ? !rule.isCustom() : custom.rule() == rule,
         "a custom rule needs its code, and no other rule has any");
     checkNodes(rule, nodes);
-    if (isManual) {
+    if (isManual && !gossipMode.hasRounds()) {
       checkManualNodes(nodes);
     }
     if (isLogged) {
@@ -346,6 +418,7 @@ public record ClusterSettings(
     require(bug.appliesTo(rule, isLogged), "the injected bug must suit the storage");
     names = List.copyOf(names);
     consistency = supportsQuorums(rule, bug) ? consistency : Consistency.EVENTUAL;
+    checkGossip(gossipMode, rule, bug, consistency);
   }
 
   public static ClusterSettings of(int nodes) {

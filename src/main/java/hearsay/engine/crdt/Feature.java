@@ -15,6 +15,9 @@ public enum Feature {
   DISCOVERY("feature.discovery"),
   /// Nodes of other processes.
   EXTERNAL_NODES("feature.external_nodes"),
+  GOSSIP_ROUNDS("feature.gossip_rounds"),
+  /// Rumour mongering, whose feedback the versioned counter's protocol lacks.
+  GOSSIP_STOPPING("feature.gossip_stopping"),
   SIMULATOR("feature.simulator");
 
   private final String reasonKey;

@@ -18,6 +18,19 @@ public sealed interface ReplicaState permits CounterState, WholeState {
   /// The result is empty unless the data type [has a history][DataType#hasHistory].
   PnCounter history();
 
+  /// Whether the state includes any update.
+  default boolean hasUpdate() {
+    return this instanceof VersionedCounter it ? it.versionBits() != 0 : !history().isEmpty();
+  }
+
+  /// Whether a replica in this state would change on receiving `other`.
+  default boolean lacks(ReplicaState other) {
+    return switch (other) {
+      case PnCounter _, WholeState _ -> !history().covers(other.history());
+      case VersionedCounter theirs -> this instanceof VersionedCounter own && own.adopts(theirs);
+    };
+  }
+
   /// Returns this state as a counter, in a feature that refuses other data types before it starts,
   /// such as the write-ahead log or the simulator. All other code must switch on the state.
   CounterState asCounter();

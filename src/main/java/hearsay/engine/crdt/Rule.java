@@ -27,7 +27,7 @@ public enum Rule {
       counter("versioned", DataType.VERSIONED)
           .storedAs("part0")
           .recordedAs("PART0", 6)
-          .supporting(Feature.LOG, Feature.SIMULATOR)
+          .supporting(Feature.LOG, Feature.SIMULATOR, Feature.GOSSIP_ROUNDS)
           .supporting(Feature.STANDALONE_NODES, Feature.DISCOVERY, Feature.EXTERNAL_NODES)
           .with(DEPENDS_ON_ARRIVAL)),
   /// A cart in which the last writer wins.

@@ -90,7 +90,7 @@ final class BuggyReplication implements Replication {
       case Message.Delta(var entries) -> merge(entries, from, nowNanos);
       case Message.State(var entries) -> merge(entries, from, nowNanos);
       case Message.Quorum _ -> ReceiveResult.ignored(Detail.of("quorum.unsupported"));
-      case Message.Prune _, Message.Graft _ -> ReceiveResult.UNCHANGED;
+      case Message.Prune _, Message.Graft _, Message.OfRounds _ -> ReceiveResult.UNCHANGED;
       case Message.Pull _, Message.Push _, Message.Whole _, Message.OfOperations _ ->
           ReceiveResult.otherRule(message.kind(), Rule.PN);
     };

@@ -4,6 +4,8 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.PeerDraw;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.ReplicaSet;
@@ -119,6 +121,27 @@ public sealed interface Event {
       peers = List.copyOf(peers);
     }
   }
+
+  /// The style of gossip changed. In rounds, the node is as quiet as during manual delivery, apart
+  /// from its calls and replies.
+  ///
+  /// @param uselessRounds see [Gossiper#uselessRounds]
+  record GossipChanged(GossipMode mode, int uselessRounds) implements Event {}
+
+  /// A phase of a gossip round. Every node must be given one phase before any is given the next.
+  sealed interface RoundPhase extends Event {}
+
+  /// The node fixes the state that it will send in this round. `neighbours` are ordered by number.
+  record BeginRound(List<PeerAddress> neighbours) implements RoundPhase {
+    public BeginRound {
+      neighbours = List.copyOf(neighbours);
+    }
+  }
+
+  record MakeCalls(PeerDraw draw) implements RoundPhase {}
+
+  /// All messages of the round have arrived or are lost.
+  record EndRound() implements RoundPhase {}
 
   /// The last [Effect.Persist] is on disk.
   record Persisted() implements Event {}

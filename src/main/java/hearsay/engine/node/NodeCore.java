@@ -23,6 +23,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ public final class NodeCore {
   private final LocalOperations localOperations;
   private final Quorums quorums;
   private boolean isManual;
+
+  /// Null under the broadcast tree.
+  private @Nullable RoundGossip gossip;
 
   /// Creates a node. `random` is its only source of randomness and must not be shared.
   public NodeCore(NodeSettings settings, RandomGenerator random, long nowNanos) {
@@ -80,11 +84,15 @@ public final class NodeCore {
 
   /// Handles one event and returns the effects to execute, in order.
   public List<Effect> step(Event event, long nowNanos) {
-    if (!isManual || !startsOwnWork(event)) {
+    if (!isQuiet() || !startsOwnWork(event)) {
       dispatch(event, nowNanos);
     }
     quorums.finishStep(nowNanos);
     return outbox.drain();
+  }
+
+  private boolean isQuiet() {
+    return isManual || gossip != null;
   }
 
   /// Whether the event would make the node probe, retry or suspect without being asked to.
@@ -151,7 +159,16 @@ public final class NodeCore {
         localOperations.failed(reason, isUnknown, nowNanos);
       }
       case Event.RoundRequested _ -> startRound(nowNanos);
-      case Event.DeliveryChanged(var manual) -> setManual(manual, nowNanos);
+      case Event.DeliveryChanged(var manual) -> {
+        isManual = manual;
+        onModeChanged(nowNanos);
+      }
+      case Event.GossipChanged change -> {
+        gossip = change.mode().hasRounds() ? new RoundGossip(change, replication, outbox) : null;
+        onModeChanged(nowNanos);
+      }
+      case Event.RoundPhase phase ->
+          Objects.requireNonNull(gossip, "the tree has no rounds").enter(phase);
       case Event.Share(var receivers, var isWhole) -> {
         var message = isWhole ? replication.stateMessage() : replication.updateMessage();
         receivers.forEach(receiver -> outbox.sendEvenIfQuiet(receiver, message));
@@ -167,11 +184,10 @@ public final class NodeCore {
     }
   }
 
-  private void setManual(boolean manual, long nowNanos) {
-    isManual = manual;
-    outbox.setQuiet(manual);
-    quorums.setTimeStopped(manual, nowNanos);
-    // No probe is answered during manual delivery, so silence proves nothing.
+  private void onModeChanged(long nowNanos) {
+    outbox.setQuiet(isQuiet());
+    quorums.setTimeStopped(isQuiet(), nowNanos);
+    // A quiet node answers no probe, so silence proves nothing.
     for (var status : peers.statuses()) {
       var peer = peers.find(status.address());
       if (peer != null) {
@@ -197,7 +213,7 @@ public final class NodeCore {
 
   /// Returns when the next [Event.Tick] is due, or [Long#MAX_VALUE] if none is needed.
   public long nextWakeNanos() {
-    if (isManual) {
+    if (isQuiet()) {
       return quorums.nextWakeNanos();
     }
     long roundNanos = peers.isEmpty() ? Long.MAX_VALUE : round.nextNanos();
@@ -242,6 +258,9 @@ public final class NodeCore {
     var kind = frame.message().kind();
     if (!frame.message().isFor(settings.rule())) {
       return ReceiveResult.otherRule(kind, settings.rule());
+    }
+    if (gossip != null) {
+      return gossip.receive(peers.find(frame.sender()), frame.message(), nowNanos);
     }
     quorums.onMessageFrom(frame.sender());
     var peer = peers.find(frame.sender());

@@ -88,6 +88,9 @@ public sealed interface NodeObservation {
   /// The next anti-entropy round was brought forward.
   record RoundRescheduled(long nextRoundAtNanos) implements NodeObservation {}
 
+  /// A gossip round changed [Gossiper#uselessRounds].
+  record UselessRounds(int count) implements NodeObservation {}
+
   /// A peer joined or left the given replicas' broadcast trees. `isEager` is true if it joined.
   record TreeChanged(PeerAddress peer, List<ActorId> actors, boolean isEager)
       implements NodeObservation {

@@ -3,6 +3,7 @@ package hearsay.engine.node;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Peer;
@@ -118,9 +119,15 @@ final class PnReplication implements Replication {
         }
         yield ReceiveResult.UNCHANGED;
       }
+      case Message.OfRounds _ -> ReceiveResult.UNCHANGED;
       case Message.Pull _, Message.Push _, Message.Whole _, Message.OfOperations _ ->
           ReceiveResult.otherRule(message.kind(), Rule.PN);
     };
+  }
+
+  @Override
+  public ReceiveResult mergeState(ReplicaState theirs, Peer from, long nowNanos) {
+    return merge(theirs.history(), from, nowNanos).result();
   }
 
   @Override

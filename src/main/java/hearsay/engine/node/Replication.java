@@ -45,6 +45,11 @@ sealed interface Replication
 
   ReceiveResult receive(Peer from, Message message, long nowNanos);
 
+  /// Merges a state that a gossip round has brought, and does not answer it.
+  default ReceiveResult mergeState(ReplicaState theirs, Peer from, long nowNanos) {
+    throw Feature.GOSSIP_ROUNDS.refused();
+  }
+
   /// Returns a message that carries the whole state and asks for no reply.
   Message stateMessage();
 

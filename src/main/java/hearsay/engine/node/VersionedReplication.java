@@ -4,8 +4,11 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.PeerTable;
 import hearsay.engine.node.peer.ReceiveResult;
@@ -80,6 +83,7 @@ final class VersionedReplication implements Replication {
           Message.State _,
           Message.Prune _,
           Message.Graft _,
+          Message.OfRounds _,
           Message.Quorum _,
           Message.Whole _,
           Message.OfOperations _ ->
@@ -111,6 +115,14 @@ final class VersionedReplication implements Replication {
     for (var peer : peers.reachable()) {
       outbox.send(peer.address(), push);
     }
+  }
+
+  @Override
+  public ReceiveResult mergeState(ReplicaState theirs, Peer from, long nowNanos) {
+    return switch (theirs) {
+      case VersionedCounter other -> adopt(other, nowNanos);
+      case PnCounter _, WholeState _ -> ReceiveResult.UNCHANGED;
+    };
   }
 
   @Override

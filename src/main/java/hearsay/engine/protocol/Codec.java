@@ -35,6 +35,8 @@ public final class Codec {
       case Message.Request request -> inBody(out, () -> request(out, request));
       case Message.Delta(var entries) -> inBody(out, () -> entries(out, entries));
       case Message.State(var entries) -> inBody(out, () -> entries(out, entries));
+      case Message.Query(var known) -> inBody(out, () -> entries(out, known));
+      case Message.Feedback _ -> inBody(out, () -> {});
       case Message.Quorum quorum -> inBody(out, () -> quorum(out, quorum));
       case Message.Prune(var actors) -> inBody(out, () -> actors(out, actors));
       case Message.Graft(var actors) -> inBody(out, () -> actors(out, actors));

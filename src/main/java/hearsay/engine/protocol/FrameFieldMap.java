@@ -57,10 +57,11 @@ public final class FrameFieldMap {
       case COUNTER_PULL, COUNTER_PUSH -> customCounter();
       case WRITE, WRITE_ACK, READ, READ_REPLY -> quorum(kind);
       case OPERATION, RESEND -> operations(kind);
-      case DELTA, STATE, READ_REPAIR, VECTOR -> {
+      case DELTA, STATE, READ_REPAIR, VECTOR, QUERY -> {
         bodyLength();
         entries();
       }
+      case FEEDBACK -> bodyLength();
       case PRUNE, GRAFT -> {
         bodyLength();
         actors();

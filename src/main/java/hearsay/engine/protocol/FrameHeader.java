@@ -60,6 +60,8 @@ final class FrameHeader {
           STATE,
           PRUNE,
           GRAFT,
+          QUERY,
+          FEEDBACK,
           WRITE,
           WRITE_ACK,
           READ,

@@ -33,7 +33,8 @@ public sealed interface Message {
   /// Returns the number of counter entries or replica IDs that the message lists.
   default int size() {
     return switch (this) {
-      case Pull _, Push _, Digest _, DigestAck _ -> 0;
+      case Pull _, Push _, Digest _, DigestAck _, Feedback _ -> 0;
+      case Query(var known) -> known.size();
       case Request request -> request.entries().size();
       case Delta(var entries) -> entries.size();
       case State(var entries) -> entries.size();
@@ -145,6 +146,25 @@ public sealed interface Message {
     @Override
     public MessageKind kind() {
       return MessageKind.GRAFT;
+    }
+  }
+
+  /// A message that only gossip in rounds uses. It never leaves the process.
+  sealed interface OfRounds extends Message {}
+
+  /// A pull. The receiver does not merge `known`, and replies with a [State] if it has more.
+  record Query(PnCounter known) implements OfRounds {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.QUERY;
+    }
+  }
+
+  /// The reply to a push that brought something new, in rumour mongering.
+  record Feedback() implements OfRounds {
+    @Override
+    public MessageKind kind() {
+      return MessageKind.FEEDBACK;
     }
   }
 

@@ -25,7 +25,9 @@ public enum MessageKind {
   COUNTER_PUSH(0x43, DataType.CUSTOM_COUNTER),
   OPERATION(0x50, DataType.PN),
   VECTOR(0x51, DataType.PN),
-  RESEND(0x52, DataType.PN);
+  RESEND(0x52, DataType.PN),
+  QUERY(0x60, DataType.PN),
+  FEEDBACK(0x61, DataType.PN);
 
   private static final @Nullable MessageKind[] BY_CODE = new MessageKind[256];
 

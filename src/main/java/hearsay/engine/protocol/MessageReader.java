@@ -29,6 +29,8 @@ record MessageReader(ByteReader in) {
       case REQUEST -> request();
       case DELTA -> new Message.Delta(entries());
       case STATE -> new Message.State(entries());
+      case QUERY -> new Message.Query(entries());
+      case FEEDBACK -> new Message.Feedback();
       case PRUNE -> new Message.Prune(actors());
       case GRAFT -> new Message.Graft(actors());
       case WRITE -> new Message.Write(in.u64(), entries());

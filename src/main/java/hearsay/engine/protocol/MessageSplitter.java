@@ -28,6 +28,7 @@ public final class MessageSplitter {
           Message.Write _,
           Message.Whole _,
           Message.Broadcast _,
+          Message.Feedback _,
           Message.VectorDigest _ ->
           List.of(message);
       case Message.Request request ->
@@ -36,6 +37,9 @@ public final class MessageSplitter {
           cut(message, entries.size(), pageSize, (i, j) -> new Message.Delta(part(entries, i, j)));
       case Message.State(var entries) ->
           cut(message, entries.size(), pageSize, (i, j) -> new Message.State(part(entries, i, j)));
+      // A query that understates what its sender has can only cause a needless reply.
+      case Message.Query(var known) ->
+          List.of(known.size() <= pageSize ? message : new Message.Query(part(known, 0, pageSize)));
       case Message.Quorum quorum ->
           cut(message, quorum.size(), pageSize, (from, to) -> part(quorum, from, to));
       case Message.Prune(var actors) ->

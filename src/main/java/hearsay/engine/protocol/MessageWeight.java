@@ -25,6 +25,8 @@ public final class MessageWeight {
       case Message.Request request -> of(request.entries());
       case Message.Delta(var entries) -> of(entries);
       case Message.State(var entries) -> of(entries);
+      case Message.Query(var known) -> of(known);
+      case Message.Feedback _ -> 0;
       case Message.Quorum quorum -> of(quorum.entries());
       case Message.Prune(var actors) -> of(actors);
       case Message.Graft(var actors) -> of(actors);
@@ -45,6 +47,7 @@ public final class MessageWeight {
           Message.Delta _,
           Message.State _,
           Message.Graft _,
+          Message.OfRounds _,
           Message.Quorum _,
           Message.OfOperations _ ->
           BYTES_PER_ENTRY * message.size();

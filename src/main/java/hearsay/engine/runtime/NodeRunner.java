@@ -278,6 +278,11 @@ public final class NodeRunner implements AutoCloseable {
     return transport.waitingBytes();
   }
 
+  /// Whether no event is queued or in progress. An operation may be waiting for the disk.
+  public boolean isBetweenEvents() {
+    return loop.isIdle();
+  }
+
   /// Whether no event or operation is queued or in progress.
   public boolean isIdle() {
     return loop.isIdle() && operations.isIdle();

@@ -86,6 +86,7 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
           }
         }
         case NodeObservation.RoundStarted _ -> rounds.increment();
+        case NodeObservation.UselessRounds _ -> {}
         case NodeObservation.StateFilled _ -> isStateFull = true;
         case NodeObservation.QuorumChanged(var status) ->
             count(status.isWrite() ? quorumWrites : quorumReads, status.phase());

@@ -12,6 +12,7 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -147,6 +148,22 @@ public sealed interface JournalEvent {
 
   /// Manual delivery was turned on or off.
   record DeliveryChanged(boolean isManual) implements ClusterEvent {}
+
+  /// An event of gossip in rounds. [RoundStarted] belongs to the tree's anti-entropy instead.
+  sealed interface RoundEvent extends ClusterEvent {}
+
+  /// The style of gossip changed, or whether its rounds wait for the user.
+  ///
+  /// @param seed the seed from which the nodes draw their peers
+  record GossipChanged(GossipMode mode, boolean isManual, long seed) implements RoundEvent {}
+
+  record GossipRoundBegan(int round) implements RoundEvent {}
+
+  /// All messages of the round have arrived or are lost.
+  record GossipRoundEnded(int round) implements RoundEvent {}
+
+  /// A node has now pushed in vain for `count` rounds in a row.
+  record UselessRounds(String node, int count) implements RoundEvent {}
 
   /// The user has taken a step. Its immediate effects precede this event.
   ///

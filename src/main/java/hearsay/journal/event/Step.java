@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.engine.node.gossip.GossipMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +26,17 @@ public sealed interface Step extends Command {
   /// Returns the notation of this step with a name for its event, which may be empty.
   default String named(String name) {
     return name.isEmpty() ? toString() : this + "=" + name;
+  }
+
+  /// Whether the step acts on a single message or on one node's round, which gossip in rounds does
+  /// not allow.
+  default boolean needsTree() {
+    return switch (this) {
+      case Update it -> it.message() != null;
+      case Round it -> it.node() != null;
+      case Move _, DeliverCopy _, Merge _, Intercept _ -> true;
+      case Step _ -> false;
+    };
   }
 
   /// A step with at most one message. Manual mode executes every update and every step on messages
@@ -202,7 +214,8 @@ public sealed interface Step extends Command {
     }
   }
 
-  /// Starts an anti-entropy round on a node, or on every node if `node` is null.
+  /// Starts an anti-entropy round on a node, or on every node if `node` is null. If the nodes
+  /// gossip in rounds, it starts one of those instead.
   record Round(@Nullable String node) implements Step {
     @Override
     public String toString() {
@@ -380,6 +393,15 @@ public sealed interface Step extends Command {
     @Override
     public String toString() {
       return "amnesia " + (isOn ? "on" : "off");
+    }
+  }
+
+  /// Changes the style of gossip: `gossip pull fanout 2`, `gossip push stop after 1` or `gossip
+  /// tree`.
+  record SetGossip(GossipMode mode) implements Step {
+    @Override
+    public String toString() {
+      return "gossip " + mode;
     }
   }
 

@@ -140,7 +140,12 @@ final class StepNotation {
       case Step.Join it -> Objects.requireNonNullElse(it.added(), List.of());
       case Step.Leave it -> it.nodes();
       case Step.SetClock it -> List.of(it.node());
-      case Step.Rewire _, Step.SetConsistency _, Step.Amnesia _, Step.SetManual _ -> List.of();
+      case Step.Rewire _,
+          Step.SetConsistency _,
+          Step.Amnesia _,
+          Step.SetGossip _,
+          Step.SetManual _ ->
+          List.of();
     };
   }
 

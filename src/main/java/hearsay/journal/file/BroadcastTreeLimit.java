@@ -46,7 +46,8 @@ final class BroadcastTreeLimit {
         base.operations(),
         base.reachability(),
         base.partitionMerge(),
-        base.trackedRequests());
+        base.trackedRequests(),
+        base.trackedRounds());
   }
 
   private static LinkSnapshot only(List<ActorId> actors, LinkSnapshot link) {

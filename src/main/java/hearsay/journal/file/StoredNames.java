@@ -12,6 +12,8 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.Update;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -42,6 +44,8 @@ import hearsay.journal.event.TraceNote;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.journal.snapshot.Environment;
+import hearsay.journal.snapshot.GossipCall;
+import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.Latency;
@@ -52,6 +56,7 @@ import hearsay.journal.snapshot.PartitionMerge;
 import hearsay.journal.snapshot.Reachability;
 import hearsay.journal.snapshot.RuleFaults;
 import hearsay.journal.snapshot.SocketSnapshot;
+import hearsay.journal.snapshot.SpreadCurve;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -290,12 +295,31 @@ public final class StoredNames {
     members(BroadcastLedger.Progress.class, "vector delivered repeated buffered");
   }
 
+  // Gossip in rounds
+  static {
+    subtype(Message.Query.class, "Query", "known");
+    subtype(Message.Feedback.class, "Feedback", "");
+    subtype(Step.SetGossip.class, "SetGossip", "mode");
+    subtype(JournalEvent.GossipChanged.class, "GossipChanged", "mode isManual seed");
+    subtype(JournalEvent.GossipRoundBegan.class, "GossipRoundBegan", "round");
+    subtype(JournalEvent.GossipRoundEnded.class, "GossipRoundEnded", "round");
+    subtype(JournalEvent.UselessRounds.class, "UselessRounds", "node count");
+    members(GossipMode.class, "style fanout stopAfter");
+    members(GossipStyle.class, "TREE PUSH PULL PUSH_PULL");
+    members(
+        GossipRounds.class, "mode isManual seed round isOpen sinceStep uselessRounds calls curves");
+    members(GossipCall.class, "call reply");
+    members(GossipCall.Progress.class, "NONE MOVING LOST ARRIVED USEFUL");
+    members(SpreadCurve.class, "position points");
+    members(SpreadCurve.Point.class, "mode informed running calls usefulCalls messages");
+  }
+
   // The base snapshot
   static {
     members(
         ClusterSnapshot.class,
         "position atNanos rule topology hopNanos clockRate isPaused nodes links flights "
-            + "environment operations reachability reunion requests");
+            + "environment operations reachability reunion requests rounds");
     members(
         NodeSnapshot.class,
         "name address actor lifecycle state told happening happenedAtNanos lastRoundAtNanos"
@@ -331,7 +355,7 @@ public final class StoredNames {
         MessageKind.class,
         "PULL PUSH DIGEST DIGEST_ACK REQUEST DELTA STATE PRUNE GRAFT "
             + "WRITE WRITE_ACK READ READ_REPLY READ_REPAIR CART_PULL CART_PUSH "
-            + "COUNTER_PULL COUNTER_PUSH OPERATION VECTOR RESEND");
+            + "COUNTER_PULL COUNTER_PUSH OPERATION VECTOR RESEND QUERY FEEDBACK");
     members(Reception.class, "TAUGHT KNEW REFUSED IGNORED BUFFERED");
     members(PeerState.class, "ACTIVE SUSPECT GONE");
     members(JournalEvent.DiscoveryRequest.class, "REGISTER HEARTBEAT PEERS DEREGISTER");

@@ -39,6 +39,9 @@ final class StoredRules {
     if (journal.base().environment().names() != null) {
       version = Math.max(version, SessionHeader.NAMES_VERSION);
     }
+    if (journal.base().trackedRounds() != null) {
+      version = Math.max(version, SessionHeader.ROUNDS_VERSION);
+    }
     if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
       version = Math.max(version, SessionHeader.MANUAL_VERSION);
     }
@@ -62,6 +65,8 @@ final class StoredRules {
           Math.max(
               started.rule().recordingVersion(),
               started.names() == null ? 0 : SessionHeader.NAMES_VERSION);
+      case JournalEvent.RoundEvent _, JournalEvent.Stepped(Step.SetGossip _, _) ->
+          SessionHeader.ROUNDS_VERSION;
       case JournalEvent.EventNamed _, JournalEvent.Stepped(Step.Local _, _) ->
           SessionHeader.NAMES_VERSION;
       case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.STEPS_VERSION;

@@ -112,6 +112,7 @@ final class NodeSeries {
             Message.State _,
             Message.Prune _,
             Message.Graft _,
+            Message.OfRounds _,
             Message.Quorum _,
             Message.Whole _,
             Message.OfOperations _ -> {}

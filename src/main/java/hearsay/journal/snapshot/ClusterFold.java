@@ -40,6 +40,7 @@ final class ClusterFold {
   private Reachability reachability;
   private @Nullable PartitionMerge partitionMerge;
   private @Nullable RequestFold requests;
+  private @Nullable GossipFold gossip;
 
   ClusterFold(ClusterSnapshot start) {
     position = start.position();
@@ -57,6 +58,7 @@ final class ClusterFold {
     reachability = start.reachability();
     partitionMerge = start.partitionMerge();
     requests = start.trackedRequests() == null ? null : new RequestFold(start.requests());
+    gossip = start.trackedRounds() == null ? null : new GossipFold(start.rounds());
   }
 
   ClusterSnapshot snapshot() {
@@ -75,7 +77,8 @@ final class ClusterFold {
         operations.ledger(),
         reachability,
         partitionMerge,
-        requests == null ? null : requests.requests());
+        requests == null ? null : requests.requests(),
+        gossip == null ? null : gossip.rounds());
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
@@ -89,6 +92,9 @@ final class ClusterFold {
     dispatch(entry);
     if (requests != null) {
       requests.accept(entry.event(), nodes);
+    }
+    if (gossip != null) {
+      gossip.accept(entry, nodes);
     }
     position = entry.position() + 1;
     if (flights.sweep(beforeNanos, atNanos)
@@ -150,6 +156,8 @@ final class ClusterFold {
       case JournalEvent.Continued event -> continued(event);
       case JournalEvent.Forked event -> forked(event);
       case JournalEvent.ConsistencyChanged _, JournalEvent.RequestEvent _ -> trackRequests();
+      case JournalEvent.RoundEvent _ ->
+          gossip = gossip == null ? new GossipFold(GossipRounds.NONE) : gossip;
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
       case JournalEvent.DeliveryChanged event -> deliveryChanged(event.isManual());
       case JournalEvent.Stepped _, JournalEvent.Moved _, JournalEvent.EventNamed _ -> {}
@@ -186,6 +194,7 @@ final class ClusterFold {
     reachability = Reachability.EMPTY;
     partitionMerge = null;
     requests = null;
+    gossip = null;
   }
 
   private void continued(JournalEvent.Continued event) {
@@ -423,6 +432,9 @@ final class ClusterFold {
   private void frameLost(JournalEvent.FrameLost event) {
     links.lost(event.link(), event.reason());
     var flight = flights.ended(event.frame());
+    if (gossip != null && flight != null) {
+      gossip.lost(flight);
+    }
     var sender = nodes.get(event.link().from());
     var mayBeLastCopy =
         sender == null

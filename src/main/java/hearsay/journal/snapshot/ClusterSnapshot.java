@@ -46,6 +46,7 @@ import org.pcollections.PVector;
 /// @param flights the frames that were sent and are not yet delivered or lost
 /// @param partitionMerge the merge that follows a healed partition, or null if there is none
 /// @param trackedRequests null until the first read or change of consistency; see [#requests]
+/// @param trackedRounds null until the nodes first gossip in rounds; see [#rounds]
 public record ClusterSnapshot(
     long position,
     long atNanos,
@@ -61,7 +62,8 @@ public record ClusterSnapshot(
     OperationLedger operations,
     Reachability reachability,
     @Nullable PartitionMerge partitionMerge,
-    @Nullable Requests trackedRequests) {
+    @Nullable Requests trackedRequests,
+    @Nullable GossipRounds trackedRounds) {
 
   static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -80,6 +82,7 @@ public record ClusterSnapshot(
           Environment.NONE,
           OperationLedger.EMPTY,
           Reachability.EMPTY,
+          null,
           null,
           null);
 
@@ -389,6 +392,17 @@ public record ClusterSnapshot(
     };
   }
 
+  public GossipRounds rounds() {
+    return trackedRounds == null ? GossipRounds.NONE : trackedRounds;
+  }
+
+  /// Whether *Manual* is on, so that either messages or rounds wait for the user.
+  public boolean waitsForUser() {
+    return isManual() || rounds().isManual();
+  }
+
+  /// Whether delivery is manual, so that every message waits. It never is while the nodes gossip in
+  /// rounds.
   public boolean isManual() {
     return environment.manualSince() != null;
   }
@@ -450,11 +464,12 @@ public record ClusterSnapshot(
 
   /// Returns the sides of the current partition. After a partition is healed, its former sides are
   /// returned while the nodes repair their differences, and as long as every node is on one side.
-  /// Nothing repairs them in manual mode.
+  /// Only the tree in automatic mode is sure to repair them.
   public PVector<Group> sides() {
     return partitionMerge != null
             && groups().size() == 1
             && !isManual()
+            && !rounds().isOn()
             && !isAgreed()
             && running().stream().allMatch(partitionMerge::includes)
         ? partitionMerge.sides()

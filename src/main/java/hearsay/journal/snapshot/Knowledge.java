@@ -149,7 +149,11 @@ public record Knowledge(ClusterSnapshot snapshot) {
           operations.vectors().size() == 1
               ? Optional.of(UpdateCounts.of(operations.vectors().getFirst()))
               : Optional.empty();
-      case Message.Digest _, Message.DigestAck _, Message.Prune _, Message.Graft _ ->
+      case Message.Digest _,
+          Message.DigestAck _,
+          Message.Prune _,
+          Message.Graft _,
+          Message.OfRounds _ ->
           Optional.empty();
     };
   }

@@ -148,6 +148,7 @@ public final class LostUpdates {
           Message.State _,
           Message.Prune _,
           Message.Graft _,
+          Message.OfRounds _,
           Message.Quorum _,
           Message.Whole _,
           Message.OfOperations _ ->

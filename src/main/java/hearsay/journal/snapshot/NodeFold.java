@@ -279,7 +279,11 @@ final class NodeFold {
             case Message.Delta delta -> merge(draft, delta.entries());
             case Message.State state -> merge(draft, state.entries());
             case Message.Quorum quorum -> merge(draft, quorum.entries());
-            case Message.Prune _, Message.Graft _, Message.Whole _, Message.OfOperations _ -> {}
+            case Message.Prune _,
+                Message.Graft _,
+                Message.OfRounds _,
+                Message.Whole _,
+                Message.OfOperations _ -> {}
           }
         });
   }

@@ -50,6 +50,7 @@ public final class PnOperations {
           Message.DigestAck _,
           Message.Prune _,
           Message.Graft _,
+          Message.OfRounds _,
           Message.OfOperations _ ->
           PnCounter.empty();
     };

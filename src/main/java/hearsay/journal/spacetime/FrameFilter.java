@@ -59,7 +59,17 @@ public enum FrameFilter {
           OPERATION,
           RESEND ->
           true;
-      case PULL, CART_PULL, COUNTER_PULL, DIGEST, DIGEST_ACK, REQUEST, PRUNE, GRAFT, VECTOR ->
+      case PULL,
+          CART_PULL,
+          COUNTER_PULL,
+          DIGEST,
+          DIGEST_ACK,
+          REQUEST,
+          PRUNE,
+          GRAFT,
+          QUERY,
+          FEEDBACK,
+          VECTOR ->
           false;
     };
   }

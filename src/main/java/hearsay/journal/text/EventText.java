@@ -74,6 +74,7 @@ public final class EventText {
           withReason(TEXTS.get("node.failed", node), reason);
       case JournalEvent.NodeRemoved removed -> TEXTS.get("node.removed", removed.node());
       case JournalEvent.ClockChanged changed -> clock(changed);
+      case JournalEvent.RoundEvent it -> GossipText.of(it);
       case JournalEvent.AmnesiaChanged(var isOn) -> TEXTS.get(isOn ? "amnesia.on" : "amnesia.off");
       case JournalEvent.DeliveryChanged(var isManual) ->
           TEXTS.get(isManual ? "delivery.manual" : "delivery.automatic");

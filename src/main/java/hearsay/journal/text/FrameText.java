@@ -133,7 +133,11 @@ public final class FrameText {
       case Message.Broadcast(var operation) ->
           TEXTS.get("content.operation", NodeNames.signed(operation.tally()));
       case Message.Resend(var operations) -> TEXTS.get("content.resend", operations.size());
-      case Message.Prune _, Message.Graft _, Message.Quorum _, Message.VectorDigest _ ->
+      case Message.Prune _,
+          Message.Graft _,
+          Message.OfRounds _,
+          Message.Quorum _,
+          Message.VectorDigest _ ->
           kind(message.kind());
     };
   }

@@ -83,6 +83,7 @@ public final class StepText {
               EventText.line(new JournalEvent.ClockChanged(node, millis));
           case Step.SetConsistency(var levels) -> RequestText.of(levels);
           case Step.Amnesia(boolean isOn) -> TEXTS.get("move.amnesia", isOn ? 1 : 0);
+          case Step.SetGossip(var mode) -> TEXTS.get("move.gossip", GossipText.of(mode));
           case Step.SetManual(boolean isOn) -> TEXTS.get("move.manual", isOn ? 1 : 0);
         });
   }

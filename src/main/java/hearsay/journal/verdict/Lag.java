@@ -98,7 +98,7 @@ public record Lag(
             .filter(other -> side.reachableFrom().contains(other.index()))
             .flatMap(other -> other.members().stream())
             .flatMap(name -> snapshot.node(name).stream())
-            .noneMatch(source -> Settling.changes(source.state(), state))
+            .noneMatch(source -> state.lacks(source.state()))
         && snapshot.flights().values().stream()
             .filter(flight -> side.members().contains(flight.link().to()))
             .noneMatch(it -> snapshot.canArrive(it) && snapshot.wouldChangeReceiver(it));

@@ -1,10 +1,6 @@
 package hearsay.journal.verdict;
 
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
-import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -22,6 +18,10 @@ public final class Settling {
     if (cluster.isManual()) {
       return true;
     }
+    var rounds = cluster.rounds();
+    if (rounds.isOn()) {
+      return !rounds.isOpen() && (rounds.isManual() || rounds.isAtLimit() || isGossipOver(cluster));
+    }
     return cluster.requests().waiting().isEmpty()
         && cluster.flights().values().stream()
             .filter(flight -> !flight.waits())
@@ -30,6 +30,24 @@ public final class Settling {
             .filter(LinkSnapshot::isPassable)
             .map(LinkSnapshot::link)
             .noneMatch(link -> canUpdate(cluster, link));
+  }
+
+  /// Whether no further round of gossip is needed: every node with an update has stopped or,
+  /// without stopping, no call could change a state. It is false during a round.
+  public static boolean isGossipOver(ClusterSnapshot cluster) {
+    var rounds = cluster.rounds();
+    if (rounds.isOpen()) {
+      return false;
+    } else if (rounds.mode().stops()) {
+      return cluster.nodes().values().stream().noneMatch(rounds::isSpreading);
+    }
+    var usable =
+        rounds.mode().style() == GossipStyle.PULL
+            ? cluster.answeringLinks(cluster.nodes().keySet())
+            : cluster.links().values().stream()
+                .filter(LinkSnapshot::isPassable)
+                .map(LinkSnapshot::link);
+    return cluster.isAgreed() || usable.noneMatch(link -> canUpdate(cluster, link));
   }
 
   private static boolean canUpdate(ClusterSnapshot cluster, Link link) {
@@ -42,20 +60,7 @@ public final class Settling {
         .broadcasts()
         .filter(_ -> !cluster.rule().hasAntiEntropy())
         .map(broadcasts -> isExpecting(broadcasts, to.get(), from.get()))
-        .orElseGet(() -> changes(from.get().state(), to.get().state()));
-  }
-
-  /// Whether a replica in the state `known` would change on receiving the state `sent`.
-  public static boolean changes(ReplicaState sent, ReplicaState known) {
-    return switch (sent) {
-      case PnCounter _, CartState _, CustomCounterState _ ->
-          !known.history().covers(sent.history());
-      case VersionedCounter other ->
-          switch (known) {
-            case VersionedCounter own -> own.adopts(other);
-            case PnCounter _, CartState _, CustomCounterState _ -> false;
-          };
-    };
+        .orElseGet(() -> to.get().state().lacks(from.get().state()));
   }
 
   /// Whether the receiver lacks one of the author's operations that it has not missed for good, and

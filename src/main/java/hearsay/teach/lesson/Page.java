@@ -135,6 +135,7 @@ public record Page(
             Step.SetConsistency _,
             Step.SetManual _,
             Step.Amnesia _,
+            Step.SetGossip _,
             Step.Rewire _,
             Command.StartOver _ ->
             Optional.of(EVERYTHING);

@@ -315,7 +315,7 @@ record MessageInspection(
     return switch (kind) {
       case DIGEST, DIGEST_ACK, VECTOR -> TEXTS.get("effect.equal");
       case OPERATION -> TEXTS.get("value.discarded");
-      case PRUNE, GRAFT, WRITE_ACK, READ -> TEXTS.get("effect.noted");
+      case PRUNE, GRAFT, QUERY, FEEDBACK, WRITE_ACK, READ -> TEXTS.get("effect.noted");
       case PULL,
           PUSH,
           REQUEST,

@@ -45,6 +45,7 @@ record PayloadSection(
       case Message.Delta(var entries) -> List.of(carried.entries(entries));
       case Message.State(var entries) -> List.of(carried.entries(entries));
       case Message.Quorum quorum -> List.of(carried.entries(quorum.entries()));
+      case Message.OfRounds _ -> List.of();
       case Message.Prune(var actors) -> List.of(carried.actors(actors));
       case Message.Graft(var actors) -> List.of(carried.actors(actors));
       case Message.OfOperations its -> {

@@ -268,6 +268,7 @@ final class PnOracle implements Oracle {
           Message.CartPull _,
           Message.CartPush _,
           Message.CustomCounter _,
+          Message.OfRounds _,
           Message.OfOperations _ ->
           throw new CaseFailedException(
               "The node is being checked as a PN-counter, but it sent a " + message.kind() + ".");

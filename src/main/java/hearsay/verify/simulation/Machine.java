@@ -411,6 +411,7 @@ final class Machine {
           NodeObservation.RoundRescheduled _,
           NodeObservation.TreeChanged _,
           NodeObservation.StateFilled _,
+          NodeObservation.UselessRounds _,
           NodeObservation.RuleFailed _ -> {}
     }
   }

@@ -117,6 +117,7 @@ final class Recorder {
       case NodeObservation.TreeChanged(var peer, var actors, var isEager) ->
           new JournalEvent.TreeChanged(node, names.apply(peer), actors, isEager);
       case NodeObservation.RuleFailed _ -> throw Feature.SIMULATOR.refused();
+      case NodeObservation.UselessRounds(int count) -> new JournalEvent.UselessRounds(node, count);
       case NodeObservation.StateFilled(var actors) -> new JournalEvent.StateFilled(node, actors);
       case NodeObservation.ActorRenewed(var before, var after, var reason, var moved) ->
           new JournalEvent.ActorRenewed(node, before, after, reason, moved);

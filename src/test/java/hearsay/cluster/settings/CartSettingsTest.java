@@ -11,6 +11,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.wal.WalSettings;
 import hearsay.journal.event.Consistency;
@@ -53,6 +54,7 @@ class CartSettingsTest {
                 new DiscoveryChoice.None(),
                 ListenConfig.LOOPBACK,
                 GossipSettings.DEFAULT,
+                GossipMode.TREE,
                 InjectedBug.SUMS,
                 Consistency.EVENTUAL,
                 null,

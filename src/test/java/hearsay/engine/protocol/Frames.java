@@ -40,6 +40,8 @@ public final class Frames {
       case STATE -> new Message.State(Histories.state(random, 20));
       case PRUNE -> new Message.Prune(actors(random));
       case GRAFT -> new Message.Graft(actors(random));
+      case QUERY -> new Message.Query(Histories.state(random, 20));
+      case FEEDBACK -> new Message.Feedback();
       case WRITE -> new Message.Write(random.nextLong(), Histories.state(random, 2));
       case WRITE_ACK -> new Message.WriteAck(random.nextLong());
       case READ -> new Message.Read(random.nextLong(), Histories.state(random, 2));

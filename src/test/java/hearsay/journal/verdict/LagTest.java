@@ -133,7 +133,7 @@ class LagTest {
   private static List<String> changedByAnotherNode(ClusterSnapshot snapshot) {
     var running = snapshot.running();
     return running.stream()
-        .filter(node -> running.stream().anyMatch(it -> Settling.changes(it.state(), node.state())))
+        .filter(node -> running.stream().anyMatch(it -> node.state().lacks(it.state())))
         .map(node -> node.name())
         .toList();
   }

@@ -119,7 +119,8 @@ final class FaultyLink {
     frames.observer().held(entry.id(), entry.frame(), dueNanos);
     var nowNanos = frames.clock().nowNanos();
     var endNanos = isLost ? nowNanos + (long) ((dueNanos - nowNanos) * LOSS_AT) : dueNanos;
-    entry.timer = frames.clock().at(endNanos, () -> onDue(entry, isLost));
+    entry.isLost = isLost;
+    entry.timer = frames.clock().at(endNanos, entry::finish);
     return true;
   }
 
@@ -131,10 +132,10 @@ final class FaultyLink {
     }
   }
 
-  private void onDue(HeldFrame entry, boolean isLost) {
+  void onDue(HeldFrame entry) {
     synchronized (this) {
       if (held.remove(entry.id(), entry)) {
-        finish(entry.id(), entry.frame(), isLost);
+        finish(entry.id(), entry.frame(), entry.isLost);
       }
     }
     deliverDue();

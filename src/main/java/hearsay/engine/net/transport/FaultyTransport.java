@@ -146,6 +146,7 @@ public final class FaultyTransport implements Transport {
 
   @Override
   public void send(PeerAddress to, Message message) {
+    observer.queued();
     var manual = interceptor;
     if (manual == null || severedOutgoing.contains(to) || manual.onSend(address(), to, message)) {
       inner.send(to, message);
@@ -241,8 +242,7 @@ public final class FaultyTransport implements Transport {
     @Override
     public void frameReceived(FrameId id, Frame frame) {
       var manual = interceptor;
-      if (manual != null) {
-        manual.onArrival(address(), id, frame);
+      if (manual != null && manual.onArrival(address(), id, frame)) {
         return;
       }
       var from = frame.sender();

@@ -18,6 +18,9 @@ public final class HeldFrame {
   /// The timer that delivers or drops the frame. Guarded by the link's lock.
   Clock.@Nullable Timer timer;
 
+  /// Whether the link's faults will drop the frame. Guarded by the link's lock.
+  boolean isLost;
+
   HeldFrame(FaultyLink link, FrameId id, Frame frame, long dueNanos, AtomicInteger copies) {
     this.link = link;
     this.id = id;
@@ -52,7 +55,12 @@ public final class HeldFrame {
     return link.take(this);
   }
 
-  long dueNanos() {
+  /// Delivers or loses the frame now, as its timer would, even while the clock is paused.
+  public void finish() {
+    link.onDue(this);
+  }
+
+  public long dueNanos() {
     return dueNanos;
   }
 

@@ -12,6 +12,7 @@ import hearsay.engine.net.transport.socket.TlsAlert;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.FrameDecoder;
 import hearsay.engine.protocol.MalformedFrameException;
+import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -224,6 +225,13 @@ final class IncomingConnection implements SelectorLoop.Handler {
     }
     if (number < 0 && !listener.isListening()) {
       // The closing listener may already have reported this connection under its real number.
+      return;
+    }
+    if (number < 0 && frame.message() instanceof Message.OfRounds) {
+      // These types are not part of the protocol between processes.
+      reject(
+          MalformedFrameException.Rule.MESSAGE_KIND,
+          Detail.literal("unknown message type 0x%02x".formatted(frame.message().kind().code())));
       return;
     }
     if (from == null && rejectIfOtherCluster()) {

@@ -11,6 +11,9 @@ public interface Interceptor {
   /// which case the message is not sent.
   boolean onSend(PeerAddress from, PeerAddress to, Message message);
 
-  /// Takes over a frame that has crossed its socket. The link's faults do not apply to it.
-  void onArrival(PeerAddress to, FrameId id, Frame frame);
+  /// Returns whether it takes over a frame that has crossed its socket. The link's faults then do
+  /// not apply to it.
+  default boolean onArrival(PeerAddress to, FrameId id, Frame frame) {
+    return false;
+  }
 }

@@ -25,6 +25,9 @@ public interface TransportObserver {
   default void accepted(
       long connection, PeerAddress from, int remotePort, @Nullable PeerNames peerNames) {}
 
+  /// Called when a [FaultyTransport] is given a message. Either [#sent] or [#unsent] follows.
+  default void queued() {}
+
   /// Called just before a frame is written.
   default void sent(FrameId id, PeerAddress to, Message message, int bytes) {}
 

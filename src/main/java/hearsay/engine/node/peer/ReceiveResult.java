@@ -45,6 +45,8 @@ public record ReceiveResult(Reception reception, Detail reason, @Nullable List<H
       case DELTA,
           PRUNE,
           GRAFT,
+          QUERY,
+          FEEDBACK,
           WRITE,
           WRITE_ACK,
           READ,

@@ -53,9 +53,9 @@ public enum MessageShape {
     return switch (kind) {
       case DELTA, PUSH, CART_PUSH, COUNTER_PUSH, OPERATION -> DELTA;
       case STATE, REQUEST, RESEND -> STATE;
-      case DIGEST, PULL, CART_PULL, COUNTER_PULL, VECTOR -> DIGEST;
+      case DIGEST, PULL, CART_PULL, COUNTER_PULL, VECTOR, QUERY -> DIGEST;
       case WRITE, READ, READ_REPAIR -> REQUEST;
-      case WRITE_ACK, READ_REPLY -> REPLY;
+      case WRITE_ACK, READ_REPLY, FEEDBACK -> REPLY;
       case DIGEST_ACK, PRUNE, GRAFT -> CONTROL;
     };
   }

@@ -129,7 +129,9 @@ public final class Steps {
   private void goOn() {
     var now = timeline.run().journal().latest();
     var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
-    if (oldest.isPresent()) {
+    if (now.rounds().isManual()) {
+      gate.take(new Step.Round(null));
+    } else if (oldest.isPresent()) {
       new MessageCommands(gate, captions).deliver(oldest.get());
     } else if (!now.waiting().isEmpty()) {
       captions.showText(TEXTS.phrase("next.blocked"));

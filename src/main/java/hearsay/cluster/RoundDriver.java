@@ -1,0 +1,225 @@
+package hearsay.cluster;
+
+import hearsay.cluster.clock.ClusterClock;
+import hearsay.cluster.link.LinkControl;
+import hearsay.cluster.member.Member;
+import hearsay.cluster.member.Members;
+import hearsay.cluster.settings.CommandLock;
+import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.net.transport.Clock;
+import hearsay.engine.net.transport.HeldFrame;
+import hearsay.engine.node.Event;
+import hearsay.engine.node.gossip.PeerDraw;
+import hearsay.engine.protocol.PeerAddress;
+import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
+import hearsay.journal.verdict.Settling;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the nodes' gossip rounds in step. It tells them when a round begins and ends, and each
+/// node's [Gossiper] decides the rest. Unless *Manual* is on, rounds follow each other until the
+/// gossip is over.
+///
+/// Thread-safe. Rounds advance on the clock thread, except during a step. Nothing waits while it
+/// holds this object's lock.
+public final class RoundDriver {
+  /// The cluster time between two checks whether a round has ended.
+  private static final long POLL_NANOS = 500_000;
+
+  private enum Phase {
+    BETWEEN,
+    CALLING,
+    ENDING
+  }
+
+  private final Members members;
+  private final LinkControl links;
+  private final ClusterClock clock;
+  private final NodeWaits waits;
+  private final Journal journal;
+  private final Quiescence quiescence;
+  private Phase phase = Phase.BETWEEN;
+  private int suspensions;
+  private Clock.@Nullable Timer timer;
+
+  RoundDriver(NodeWaits waits, LinkControl links, Journal journal) {
+    this.members = waits.members();
+    this.links = links;
+    this.clock = waits.clock();
+    this.waits = waits;
+    this.journal = journal;
+    this.quiescence = new Quiescence(members, journal);
+  }
+
+  /// Whether the nodes gossip in rounds. It does not block.
+  public boolean isOn() {
+    return members.gossipMode().hasRounds();
+  }
+
+  /// Takes a step, during which no round begins or ends by itself. A cut applies at once. Any other
+  /// step first [finishes][#finishRound] the round in progress.
+  <T> CompletableFuture<T> take(Step step, CommandLock.Change<CompletableFuture<T>> action)
+      throws IOException {
+    if (step.needsTree()) {
+      throw CommandRefusal.because("refused.gossip.step");
+    }
+    suspend();
+    try {
+      if (!(step instanceof Step.Cut
+          || step instanceof Step.Split
+          || step instanceof Step.Isolate)) {
+        finishRound();
+      }
+      var result = action.make();
+      var deadline = waits.forMove();
+      if (!deadline.await(result)) {
+        throw deadline.missed("timeout.move", step.nodes());
+      }
+      return result;
+    } finally {
+      resume();
+    }
+  }
+
+  /// Skips the rest of the message delay, so that the round in progress ends now with the same
+  /// result. It blocks, and works while the cluster is paused.
+  ///
+  /// @throws ClusterTimeout if a node or socket stays busy
+  public void finishRound() {
+    suspend();
+    try {
+      var deadline = waits.forMove();
+      if (!deadline.await(this::hasten)) {
+        throw deadline.missed("timeout.round");
+      }
+    } finally {
+      resume();
+    }
+  }
+
+  /// Like [#finishRound], but also plays all rounds that would follow by themselves.
+  public void finishGossip() {
+    suspend();
+    try {
+      finishRound();
+      while (isRoundDue()) {
+        clock.advanceTo(clock.nowNanos() + gapNanos());
+        beginRound();
+        finishRound();
+      }
+    } finally {
+      resume();
+    }
+  }
+
+  private boolean hasten() {
+    if (tryEndRound()) {
+      return true;
+    }
+    var held = members.all().stream().flatMap(it -> it.transport().held().stream()).toList();
+    // A message that is still in its socket would begin its delay only after the skip.
+    if (members.all().stream()
+            .allMatch(it -> !it.isRunning() || it.instance().journaler().isUpToDate())
+        && held.size() >= quiescence.moving().count()) {
+      for (var frame :
+          held.stream().sorted(Comparator.comparingLong(HeldFrame::dueNanos)).toList()) {
+        clock.advanceTo(frame.dueNanos());
+        frame.finish();
+      }
+    }
+    return tryEndRound();
+  }
+
+  /// Sets whether each round waits for the user.
+  void setManual(boolean isManual) {
+    var rounds = journal.latest().rounds();
+    if (isManual != rounds.isManual()) {
+      journal.append(new JournalEvent.GossipChanged(rounds.mode(), isManual, rounds.seed()));
+    }
+  }
+
+  /// Begins a round, unless one is in progress.
+  synchronized void beginRound() {
+    if (phase != Phase.BETWEEN) {
+      return;
+    }
+    phase = Phase.CALLING;
+    var rounds = journal.latest().rounds();
+    int round = rounds.round() + 1;
+    journal.append(new JournalEvent.GossipRoundBegan(round));
+    var all = members.all();
+    // No message overtakes an event that a node was offered before it.
+    all.forEach(it -> it.offer(new Event.BeginRound(neighbours(it))));
+    all.forEach(
+        it -> it.offer(new Event.MakeCalls(new PeerDraw(rounds.seed(), it.number(), round))));
+  }
+
+  private List<PeerAddress> neighbours(Member member) {
+    return links.neighbours(member.name()).stream()
+        .map(members::get)
+        .sorted(Comparator.comparingInt(Member::number))
+        .map(Member::address)
+        .toList();
+  }
+
+  /// Returns whether no round is in progress any more.
+  private synchronized boolean tryEndRound() {
+    if (phase == Phase.CALLING && quiescence.isReached()) {
+      phase = Phase.ENDING;
+      members.all().forEach(it -> it.offer(new Event.EndRound()));
+    }
+    if (phase == Phase.ENDING && quiescence.isReached()) {
+      phase = Phase.BETWEEN;
+      journal.append(new JournalEvent.GossipRoundEnded(journal.latest().rounds().round()));
+    }
+    return phase == Phase.BETWEEN;
+  }
+
+  private boolean isRoundDue() {
+    return isOn() && !Settling.isSettled(journal.latest());
+  }
+
+  /// The pause between two rounds, in which the class can see the result of the first.
+  private long gapNanos() {
+    return clock.hopClusterNanos() / 2;
+  }
+
+  private synchronized void suspend() {
+    suspensions++;
+  }
+
+  private synchronized void resume() {
+    suspensions--;
+    schedule();
+  }
+
+  /// Sets the timer for the next thing to do, if there is any.
+  synchronized void schedule() {
+    if (timer != null) {
+      timer.cancel();
+      timer = null;
+    }
+    if (suspensions == 0 && (phase != Phase.BETWEEN || isRoundDue())) {
+      timer =
+          clock.at(
+              clock.nowNanos() + (phase == Phase.BETWEEN ? gapNanos() : POLL_NANOS), this::onTimer);
+    }
+  }
+
+  private synchronized void onTimer() {
+    if (suspensions > 0) {
+      return;
+    }
+    if (phase != Phase.BETWEEN) {
+      tryEndRound();
+    } else if (isRoundDue()) {
+      beginRound();
+    }
+    schedule();
+  }
+}
