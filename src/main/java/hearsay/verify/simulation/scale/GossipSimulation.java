@@ -29,7 +29,7 @@ public record GossipSimulation(GossipMode mode, int nodes, double loss) {
   /// @param informed how many nodes had the update at first, and after each round
   /// @param states the messages that carried the update, including lost ones
   /// @param messages all calls and replies
-  public record Outcome(List<Integer> informed, long states, long messages) {
+  public record Outcome(long seed, List<Integer> informed, long states, long messages) {
     /// Returns the round in which the last node was reached.
     public int rounds() {
       return informed.indexOf(informed.getLast());
@@ -44,6 +44,16 @@ public record GossipSimulation(GossipMode mode, int nodes, double loss) {
 
   public Outcome run(long seed) {
     return new Mesh(seed).run();
+  }
+
+  /// Averages the runs with the seeds `seed`, `seed + 1` and so on.
+  public GossipMeans means(long seed, int runs) {
+    require(runs >= 1, "a mean needs a run");
+    var sum = new GossipMeans.Sum(nodes, run(seed));
+    for (int i = 1; i < runs; i++) {
+      sum.add(run(seed + i));
+    }
+    return sum.means();
   }
 
   private final class Mesh {
@@ -74,7 +84,7 @@ public record GossipSimulation(GossipMode mode, int nodes, double loss) {
         play(curve.size());
         curve.add(informed);
       }
-      return new Outcome(List.copyOf(curve), states, messages);
+      return new Outcome(seed, List.copyOf(curve), states, messages);
     }
 
     private void play(int round) {
