@@ -161,6 +161,7 @@ class ClusterPropertyTest {
               && !now.down().isEmpty()
               && said.add(sum(held)).add(sum(lost)).equals(acknowledged);
       case Verdict.Spreading _,
+          Verdict.Stalled _,
           Verdict.Partitioned _,
           Verdict.AgreeWithExternal _,
           Verdict.LostToAmnesia _,

@@ -21,6 +21,11 @@ final class ConvergenceCheck {
       return new Verdict.NotChecked();
     }
     var verdict = checkRunning(snapshot);
+    if (verdict instanceof Verdict.Spreading(int upToDate, int nodes)
+        && snapshot.rounds().isOn()
+        && Settling.isGossipOver(snapshot)) {
+      return new Verdict.Stalled(nodes - upToDate, nodes, snapshot.rounds().mode().stops());
+    }
     var failed = snapshot.failed().stream().map(NodeSnapshot::name).toList();
     return failed.isEmpty() ? verdict : withFailedNodes(verdict, failed);
   }

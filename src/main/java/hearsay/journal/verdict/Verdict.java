@@ -30,6 +30,13 @@ public sealed interface Verdict {
   /// @param upToDate the number of running nodes that are not [behind][Lag]
   record Spreading(int upToDate, int nodes) implements Verdict {}
 
+  /// The verdict when [the gossip in rounds is over][Settling#isGossipOver], although no partition
+  /// separates the nodes that are [behind][Lag] from the updates.
+  ///
+  /// @param hasDiedOut whether all nodes have stopped pushing. Otherwise they pull, and the links
+  ///   that could help are open in one direction only.
+  record Stalled(int behind, int nodes, boolean hasDiedOut) implements Verdict {}
+
   /// The verdict when a network partition prevents convergence.
   ///
   /// @param heal a minimal set of undirected links to heal; empty if only a restart can help

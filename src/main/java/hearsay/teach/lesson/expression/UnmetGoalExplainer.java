@@ -83,6 +83,7 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           Verdict.CounterDiverged _,
           Verdict.MergeFailed _ ->
           "stuck";
+      case Verdict.Stalled _ -> "stalled";
       case Verdict.Miscounted _ -> "miscounted";
       case Verdict.Overcounted _ -> "overcounted";
       case Verdict.HeldOnlyByCrashed _, Verdict.StoppedByError _ -> "held_by_crashed";

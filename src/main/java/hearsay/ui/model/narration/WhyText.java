@@ -306,6 +306,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
     return switch (verdict) {
       case Verdict.Converged _,
           Verdict.Spreading _,
+          Verdict.Stalled _,
           Verdict.Partitioned _,
           Verdict.StoppedByError _,
           Verdict.Miscounted _,

@@ -53,6 +53,7 @@ public final class Mentions {
           case Verdict.CartLostWithCrash it -> Stream.of(origins(it.updates()));
           case Verdict.Converged _,
               Verdict.Spreading _,
+              Verdict.Stalled _,
               Verdict.Stuck _,
               Verdict.Diverged _,
               Verdict.Overcounted _,

@@ -72,7 +72,10 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
     var detail =
         switch (verdict) {
           case Verdict.Converged(var nodes, _) -> TEXTS.get("verdict.agreed", nodes);
-          case Verdict.Spreading _, Verdict.NoneRunning _, Verdict.Miscounted _ ->
+          case Verdict.Spreading _,
+              Verdict.Stalled _,
+              Verdict.NoneRunning _,
+              Verdict.Miscounted _ ->
               joined(total, lost(lost));
           case Verdict.Partitioned(_, var lacks) ->
               joined(total, NodeNames.joinTruncated(lacks), lost(lost));
@@ -123,7 +126,7 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
       case Verdict.AgreeWithExternal it -> it.failed().isEmpty() ? Kind.AGREED : Kind.ANOMALY;
       case Verdict.NoneRunning it -> it.failed().isEmpty() ? Kind.REMARK : Kind.ANOMALY;
       case Verdict.StoppedByError _, Verdict.CartAnomaly _ -> Kind.ANOMALY;
-      case Verdict.HeldOnlyByCrashed _ -> Kind.UNAVAILABLE;
+      case Verdict.HeldOnlyByCrashed _, Verdict.Stalled _ -> Kind.UNAVAILABLE;
       case Verdict.NotChecked _ -> Kind.REMARK;
     };
   }
