@@ -4,6 +4,7 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.teach.practice.Difficulty;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.settings.DetailLevel;
@@ -14,8 +15,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converters for `--rule`, `--delivery`, `--level` and `--bug`. The names of the enum constants
-/// are accepted as aliases.
+/// Converters for `--rule`, `--delivery`, `--gossip`, `--level` and `--bug`. The names of the enum
+/// constants are accepted as aliases.
 public final class EnumConverters {
   private EnumConverters() {}
 
@@ -39,11 +40,17 @@ public final class EnumConverters {
         .registerConverter(DeliveryOrder.class, EnumConverters::toOrder)
         .registerConverter(DetailLevel.class, EnumConverters::toLevel)
         .registerConverter(Difficulty.class, EnumConverters::toDifficulty)
+        .registerConverter(GossipStyle.class, EnumConverters::toStyle)
         .registerConverter(InjectedBug.class, EnumConverters::toBug);
   }
 
   private static DeliveryOrder toOrder(String text) {
     return find(text, List.of(DeliveryOrder.values()), DeliveryOrder::keyword);
+  }
+
+  private static GossipStyle toStyle(String text) {
+    return GossipStyle.parse(text)
+        .orElseGet(() -> find(text, List.of(GossipStyle.values()), GossipStyle::keyword));
   }
 
   private static Difficulty toDifficulty(String text) {

@@ -17,6 +17,8 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.story.Story;
@@ -75,6 +77,9 @@ public final class LabArguments {
 
   @Option(names = "--topology", paramLabel = "T")
   private @Nullable Topology topology;
+
+  @Option(names = "--gossip", paramLabel = "STYLE")
+  private @Nullable GossipStyle gossip;
 
   @Option(names = "--manual")
   private boolean isManual;
@@ -139,6 +144,7 @@ public final class LabArguments {
       List.of(
           "--nodes",
           "--topology",
+          "--gossip",
           "--manual",
           "--bug",
           "--consistency",
@@ -184,6 +190,7 @@ public final class LabArguments {
       readStory(spec, session);
     }
     var opening = opening(spec);
+    checkGossip(spec, opening);
     checkManual(spec, opening);
     if (ruleFile != null || program.command() != null) {
       return openRule(spec, opening);
@@ -337,6 +344,41 @@ public final class LabArguments {
     return options;
   }
 
+  private boolean hasRounds() {
+    return gossip != null && gossip != GossipStyle.TREE;
+  }
+
+  private void checkGossip(CommandSpec spec, Opening opening) {
+    if (gossip == null) {
+      return;
+    }
+    if (opening.lesson() != null || session != null || (isKiosk && hasRounds())) {
+      throw Usage.error(spec, "gossip.scenario");
+    }
+    if (hasRounds()
+        && (engine.isChosen() || seats != null || discovery != null || discoveryPort != null)) {
+      throw Usage.error(spec, "gossip.external", gossip.keyword());
+    }
+    var refusal =
+        ClusterSettings.gossipRefusal(GossipMode.of(gossip), namedRule(opening), bug, consistency);
+    if (refusal.isPresent()) {
+      throw Usage.error(spec, "gossip.unsuitable", gossip.keyword(), refusal.get());
+    }
+  }
+
+  /// Returns a rule with the features of the one that the options or the preset ask for.
+  private Rule namedRule(Opening opening) {
+    if (ruleFile != null || program.command() != null) {
+      return Rule.CUSTOM_COUNTER;
+    } else if (rule != null) {
+      return rule;
+    } else if (delivery.isGiven()) {
+      return Rule.OPERATIONS_CAUSAL;
+    }
+    var preset = opening.look().preset();
+    return preset == null ? Rule.PN : preset.start().cluster().rule();
+  }
+
   private void checkManual(CommandSpec spec, Opening opening) {
     var hasOwnScenario =
         opening.lesson() != null
@@ -344,8 +386,8 @@ public final class LabArguments {
             || engine.isChosen()
             || seats != null
             || isKiosk;
-    if (isManual
-        && (hasOwnScenario || (nodes != null && nodes > ClusterSettings.MAX_MANUAL_NODES))) {
+    var isTooLarge = nodes != null && nodes > ClusterSettings.MAX_MANUAL_NODES && !hasRounds();
+    if (isManual && (hasOwnScenario || isTooLarge)) {
       throw Usage.error(spec, "manual.only", ClusterSettings.MAX_MANUAL_NODES);
     }
   }
@@ -376,6 +418,7 @@ public final class LabArguments {
             seed == null ? null : StudentSeed.of(seed),
             bug,
             consistency,
+            isKiosk ? GossipStyle.TREE : gossip,
             isManual);
     var network = new LabOptions.Network(discovery, port, listen);
     var source = new LabOptions.Source(moment.of(spec, session), opening.lesson(), home, null);

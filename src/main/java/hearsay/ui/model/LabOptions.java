@@ -8,6 +8,8 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
@@ -50,6 +52,7 @@ public record LabOptions(
       @Nullable Long seed,
       InjectedBug bug,
       Consistency consistency,
+      @Nullable GossipStyle gossip,
       boolean isManual) {
     public static final Setup SAVED = of(null, null, null, null);
 
@@ -64,7 +67,8 @@ public record LabOptions(
         @Nullable Rule rule,
         @Nullable Topology topology,
         @Nullable Long seed) {
-      return new Setup(nodes, rule, topology, seed, InjectedBug.NONE, Consistency.EVENTUAL, false);
+      return new Setup(
+          nodes, rule, topology, seed, InjectedBug.NONE, Consistency.EVENTUAL, null, false);
     }
   }
 
@@ -175,10 +179,12 @@ public record LabOptions(
         chosen
             .withSeed(setup.seed == null ? DEFAULT_SEED : setup.seed)
             .withListenConfig(network.listenConfig);
+    int maxManualNodes =
+        settings.gossipMode().hasRounds()
+            ? ClusterSettings.MAX_NODES
+            : ClusterSettings.MAX_MANUAL_NODES;
     return setup.isManual || (source.lesson != null && source.lesson.lesson().startsManual())
-        ? settings
-            .withNodes(Math.min(settings.nodes(), ClusterSettings.MAX_MANUAL_NODES))
-            .withManual(true)
+        ? settings.withNodes(Math.min(settings.nodes(), maxManualNodes)).withManual(true)
         : settings;
   }
 
@@ -204,6 +210,7 @@ public record LabOptions(
     var topology =
         setup.nodes == null ? defaults.topology() : defaults.topology().grownTo(setup.nodes);
     return defaults
+        .withGossipMode(gossip(defaults.gossipMode()))
         .withNodes(
             setup.nodes != null ? setup.nodes : network.discovery == null ? defaults.nodes() : 1)
         .withTopology(setup.topology != null ? setup.topology : topology)
@@ -212,12 +219,23 @@ public record LabOptions(
         .withConsistency(setup.consistency);
   }
 
+  /// A saved style of gossip gives way to options that need the tree.
+  private GossipMode gossip(GossipMode saved) {
+    if (setup.gossip != null) {
+      return saved.withStyle(setup.gossip);
+    }
+    var needsTree =
+        !setup.consistency.isEventual() || source.engine != null || network.discoveryPort != null;
+    return needsTree ? GossipMode.TREE : saved;
+  }
+
   /// Whether a saved rule supports these options. If it does not, the PN-counter runs instead.
   private boolean suits(Rule rule) {
     var needsCounter =
         setup.bug != InjectedBug.NONE || source.engine != null || network.discoveryPort != null;
     return (rule.isStateBasedCounter() || !needsCounter)
         && (rule.supportsQuorums() || setup.consistency.isEventual())
+        && (setup.gossip == null || GossipMode.of(setup.gossip).missingFeature(rule).isEmpty())
         && (setup.nodes == null || setup.nodes <= rule.maxNodes());
   }
 

@@ -61,7 +61,7 @@ final class PreviousSetup {
   private boolean isHealthy() {
     var now = run.latest();
     return !now.isPaused()
-        && !now.isManual()
+        && !now.waitsForUser()
         && now.down().isEmpty()
         && now.links().values().stream().allMatch(link -> link.faults().equals(LinkFaults.NONE));
   }

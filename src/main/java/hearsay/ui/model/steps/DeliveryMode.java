@@ -24,9 +24,9 @@ public final class DeliveryMode {
     this.captions = captions;
   }
 
-  /// Whether manual mode is on.
+  /// Whether manual mode is on, so that messages or rounds wait for the user.
   public boolean isManual() {
-    return gate.latest().isManual();
+    return gate.latest().waitsForUser();
   }
 
   /// Returns why the switch cannot be used, or an empty text if it can.
@@ -38,7 +38,8 @@ public final class DeliveryMode {
     if (!isSupported()) {
       return TEXTS.get("mode.engine");
     }
-    return gate.latest().replicaCount() > MAX_MANUAL_NODES && !isManual()
+    var now = gate.latest();
+    return now.replicaCount() > MAX_MANUAL_NODES && !now.rounds().isOn() && !isManual()
         ? TEXTS.get("mode.nodes", MAX_MANUAL_NODES)
         : gate.refusal();
   }

@@ -57,7 +57,7 @@ record NetworkMenu(
                         DELAYS_NANOS, pace.hopNanos(), PaceScale::text, pace::setHopNanos))
             .enabledIf(cluster::canSetDelay),
         Action.of("delivery.manual", lab.delivery()::toggle)
-            .checkedIf(() -> lab.snapshotProperty().get().isManual())
+            .checkedIf(() -> lab.snapshotProperty().get().waitsForUser())
             .enabledIf(() -> lab.delivery().refusal().isEmpty()),
         SEPARATOR,
         ActionGroup.of(

@@ -6,7 +6,10 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Consistency;
+import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.settings.LabSettings;
@@ -55,9 +58,39 @@ class DeliveryModeTest {
   }
 
   @Test
+  void roundsCanWaitAtAnySize() throws IOException {
+    try (var lab =
+        new PulsedLab(ClusterSettings.of(13).withGossipMode(GossipMode.of(GossipStyle.PUSH)))) {
+      lab.model().delivery().toggle();
+      lab.pulse();
+      assertThat(lab.now().rounds().isManual()).isTrue();
+
+      lab.model().delivery().toggle();
+      lab.pulse();
+      assertThat(lab.now().waitsForUser()).isFalse();
+    }
+  }
+
+  @Test
+  void optionsStartManualRoundsOnAMeshOfAHundred() {
+    var setup =
+        new LabOptions.Setup(
+            100, null, null, null, InjectedBug.NONE, Consistency.EVENTUAL, GossipStyle.PULL, true);
+    var options = LabOptions.of(setup, LabOptions.Network.LOCAL, LabOptions.Source.BUILT_IN);
+
+    var cluster = options.cluster(LabSettings.DEFAULT.start());
+
+    assertThat(cluster.gossipMode()).isEqualTo(GossipMode.of(GossipStyle.PULL));
+    assertThat(cluster.nodes()).isEqualTo(100);
+    assertThat(cluster.topology()).isEqualTo(Topology.MESH);
+    assertThat(cluster.isManual()).isTrue();
+  }
+
+  @Test
   void optionStartsWithManualDelivery() {
     var setup =
-        new LabOptions.Setup(null, null, null, null, InjectedBug.NONE, Consistency.EVENTUAL, true);
+        new LabOptions.Setup(
+            null, null, null, null, InjectedBug.NONE, Consistency.EVENTUAL, null, true);
     var options = LabOptions.of(setup, LabOptions.Network.LOCAL, LabOptions.Source.BUILT_IN);
 
     assertThat(options.cluster(LabSettings.DEFAULT.start()).isManual()).isTrue();
