@@ -57,6 +57,7 @@ public final class CommandParser {
           "topology",
           "start",
           "manual",
+          "gossip",
           "round",
           "hold",
           "receive",
@@ -138,6 +139,7 @@ public final class CommandParser {
       case "topology" -> new Step.Rewire(topology());
       case "start" -> startOver();
       case "manual" -> new Step.SetManual(isOn());
+      case "gossip" -> new Step.SetGossip(GossipNotation.read(line));
       case "round" -> round();
       case "hold" -> intercept(Action.HOLD);
       case "receive" -> intercept(Action.RECEIVE);
@@ -161,7 +163,7 @@ public final class CommandParser {
       return null;
     }
     int sign = line.takeIf("-") ? -1 : 1;
-    return sign * number(0, Story.MAX_TIME_MILLIS);
+    return sign * line.number(0, Story.MAX_TIME_MILLIS);
   }
 
   boolean isOn() {
@@ -169,7 +171,10 @@ public final class CommandParser {
   }
 
   private Command round() {
-    return new Step.Round(line.oneOf(List.of("at", "everywhere")).equals("at") ? node() : null);
+    boolean isAtNode =
+        line.peek().kind() != Token.Kind.END
+            && line.oneOf(List.of("at", "everywhere")).equals("at");
+    return new Step.Round(isAtNode ? node() : null);
   }
 
   private boolean isAtLink() {
@@ -440,24 +445,11 @@ public final class CommandParser {
   }
 
   private int amount() {
-    return (int) number(1, Tally.MAX_PER_REQUEST);
+    return (int) line.number(1, Tally.MAX_PER_REQUEST);
   }
 
   int number(int most) {
-    return (int) number(1, most);
-  }
-
-  long number(long least, long most) {
-    var token = line.peek();
-    var isWhole = token.kind() == Token.Kind.NUMBER && !token.text().contains(".");
-    var number = isWhole ? new BigDecimal(token.text()) : null;
-    if (number == null
-        || number.compareTo(BigDecimal.valueOf(least)) < 0
-        || number.compareTo(BigDecimal.valueOf(most)) > 0) {
-      throw line.unexpected("a whole number from " + least + " to " + most);
-    }
-    line.take();
-    return number.longValueExact();
+    return (int) line.number(1, most);
   }
 
   private static SyntaxException twice(Token node) {

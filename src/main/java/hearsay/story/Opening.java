@@ -4,6 +4,7 @@ import hearsay.base.text.ProcessNames;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the commands that give a story's setup. Each may stand once before the first
-/// step. Anywhere else, `topology`, `consistency` and `manual` are steps.
+/// step. Anywhere else, `topology`, `consistency`, `gossip` and `manual` are steps.
 final class Opening {
   static final List<String> VERBS =
       List.of(
@@ -29,6 +30,7 @@ final class Opening {
           "log",
           "bug",
           "consistency",
+          GossipNotation.VERB,
           "manual");
 
   private final Set<String> given = new HashSet<>();
@@ -39,6 +41,7 @@ final class Opening {
   private boolean isLogged;
   private InjectedBug bug = InjectedBug.NONE;
   private Consistency consistency = Consistency.EVENTUAL;
+  private GossipMode gossip = GossipMode.TREE;
   private boolean isManual = true;
   private ProcessNames names = ProcessNames.NONE;
 
@@ -62,6 +65,14 @@ final class Opening {
     return consistency;
   }
 
+  GossipMode gossip() {
+    return gossip;
+  }
+
+  boolean isManual() {
+    return isManual;
+  }
+
   ProcessNames names() {
     return names;
   }
@@ -75,12 +86,13 @@ final class Opening {
     given.add(verb);
     switch (verb) {
       case "rule" -> rule = parser.rule();
-      case "nodes" -> nodes = parser.number(Story.MAX_NODES);
+      case "nodes" -> nodes = parser.number(Story.MAX_NODES_IN_ROUNDS);
       case "topology" -> topology = parser.topology();
-      case "seed" -> seed = (tokens.takeIf("-") ? -1 : 1) * parser.number(0, Long.MAX_VALUE);
+      case "seed" -> seed = (tokens.takeIf("-") ? -1 : 1) * tokens.number(0, Long.MAX_VALUE);
       case "log" -> isLogged = parser.isOn();
       case "bug" -> bug = bug(tokens);
       case "consistency" -> consistency = parser.consistency();
+      case GossipNotation.VERB -> gossip = GossipNotation.read(tokens);
       default -> isManual = parser.isOn();
     }
   }
@@ -101,11 +113,19 @@ final class Opening {
       throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on");
     }
     int size = nodes == null ? Math.max(highestNode, names.list().size()) : nodes;
+    if (size > Story.maxNodes(gossip.hasRounds())) {
+      throw StoryException.of("story.nodes", size, Story.MAX_NODES, Story.MAX_NODES_IN_ROUNDS);
+    }
+    var refusal = ClusterSettings.gossipRefusal(gossip, Rule.PN, bug, consistency);
+    if (refusal.isPresent()) {
+      throw StoryException.of("story.command", new Step.SetGossip(gossip), refusal.get());
+    }
     return ClusterSettings.of(size)
         .withTopology(topology)
         .withLog(isLogged)
         .withBug(bug)
         .withConsistency(consistency)
+        .withGossipMode(gossip)
         .withManual(isManual)
         .withNames(names.list());
   }
@@ -137,6 +157,9 @@ final class Opening {
     }
     if (!setup.consistency().isEventual()) {
       commands.add(new Step.SetConsistency(setup.consistency()).toString());
+    }
+    if (setup.gossipMode().hasRounds()) {
+      commands.add(new Step.SetGossip(setup.gossipMode()).toString());
     }
     if (!setup.isManual()) {
       commands.add(new Step.SetManual(false).toString());

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class RuleFit {
 
   static void check(Story story, Rule first) throws StoryException {
     checkSetup(story, first);
+    checkGossip(story, first);
     var written = story.sources().stream().map(Story.Source::written).toList();
     var rule = first;
     for (int i = 0; i < written.size(); i++) {
@@ -56,6 +58,35 @@ final class RuleFit {
     }
   }
 
+  /// Follows the settings on which gossip in rounds depends, so that no scene falls back to the
+  /// tree.
+  private static void checkGossip(Story story, Rule first) throws StoryException {
+    var rule = first;
+    var mode = story.opening().gossipMode();
+    var bug = story.opening().bug();
+    var consistency = story.consistency();
+    var missing = mode.missingFeature(rule);
+    if (missing.isPresent()) {
+      require(missing.get(), rule, new Step.SetGossip(mode).toString());
+    }
+    for (int i = 0; i < story.entries().size(); i++) {
+      switch (story.entries().get(i).command()) {
+        case Step.SetGossip it -> mode = it.mode();
+        case Step.SetConsistency it -> consistency = it.consistency();
+        case Command.StartOver(var next) when next != null -> {
+          rule = next;
+          bug = rule.supportsInjectedBugs() ? bug : InjectedBug.NONE;
+          consistency = rule.supportsQuorums() ? consistency : Consistency.EVENTUAL;
+        }
+        case Command _ -> {}
+      }
+      var refusal = ClusterSettings.gossipRefusal(mode, rule, bug, consistency);
+      if (refusal.isPresent()) {
+        throw story.error(i, "step.impossible", refusal.get());
+      }
+    }
+  }
+
   private static void require(Feature feature, Rule rule, String command) throws StoryException {
     if (!rule.supports(feature)) {
       throw StoryException.of("story.unsuited", command, feature.reason().text());
@@ -78,7 +109,7 @@ final class RuleFit {
     };
   }
 
-  private static String reason(String key) {
+  static String reason(String key) {
     return String.valueOf(CommandRefusal.because(key).getMessage());
   }
 

@@ -76,9 +76,11 @@ final class ShortNotation {
   private final String word;
   private final int position;
   private final ProcessNames names;
+  private final int maxNode;
 
-  private ShortNotation(String word, int position, ProcessNames names) {
+  private ShortNotation(String word, int position, ProcessNames names, int maxNode) {
     this.names = names;
+    this.maxNode = maxNode;
     this.word = word;
     this.position = position;
   }
@@ -131,20 +133,21 @@ final class ShortNotation {
   }
 
   /// Parses one of the [#words]. A message has no receivers yet.
-  static Story.Source parse(Story.Place place, int position, ProcessNames names)
+  static Story.Source parse(Story.Place place, int position, ProcessNames names, int maxNode)
       throws StoryException {
-    return new ShortNotation(place.command(), position, names).namedStep(place);
+    return new ShortNotation(place.command(), position, names, maxNode).namedStep(place);
   }
 
   /// Returns the step in lower case, with n1, n2 and so on for the story's names.
   private String numbered(String step) throws StoryException {
-    if (names.isEmpty() || CommandParser.VERBS.contains(lowerCase(step))) {
+    if (names.isEmpty()
+        || (CommandParser.VERBS.contains(lowerCase(step)) && names.node(step).isEmpty())) {
       return lowerCase(step);
     }
     for (var party : PARTY.matcher(step).results().map(MatchResult::group).toList()) {
       if (names.node(party).isEmpty()
           && !lowerCase(party).matches(MESSAGE)
-          && StoryParser.id(lowerCase(party)).isEmpty()) {
+          && StoryParser.id(lowerCase(party), maxNode).isEmpty()) {
         throw error("step.unknown", Printable.shortened(party), String.join(", ", names.list()));
       }
     }
@@ -224,7 +227,7 @@ final class ShortNotation {
     return "n"
         + (name.length() == 1
             ? name.charAt(0) - 'a' + 1
-            : number(name.substring(1), 1, Story.MAX_NODES, "step.node"));
+            : number(name.substring(1), 1, maxNode, "step.node"));
   }
 
   private String message(String digits) throws StoryException {

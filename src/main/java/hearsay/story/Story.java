@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// A run as text: a setup and a list of steps.
 ///
 /// @param rule the built-in rule that the story names, or null for the rule in use
-/// @param seed the seed of a random topology, or null for any
+/// @param seed the seed of a random topology and of the calls in rounds, or null for any
 /// @param opening the default settings, changed by the other opening commands. Start a cluster from
 ///   [#setup] instead.
 /// @param consistency the initial levels as written. `opening` drops levels that its bug rules out,
@@ -27,8 +27,11 @@ public record Story(
     Consistency consistency,
     List<Entry> entries,
     List<Source> sources) {
-  /// The most nodes, including those that join.
+  /// The most nodes under the tree, including those that join.
   public static final int MAX_NODES = 12;
+
+  /// The most nodes during gossip in rounds, in which no message waits.
+  public static final int MAX_NODES_IN_ROUNDS = 100;
 
   public static final int MAX_STEPS = 200;
   public static final int MAX_AMOUNT = 10_000;
@@ -71,6 +74,10 @@ public record Story(
     public String toString() {
       return written instanceof Step step ? step.named(name) : written.toString();
     }
+  }
+
+  public static int maxNodes(boolean hasRounds) {
+    return hasRounds ? MAX_NODES_IN_ROUNDS : MAX_NODES;
   }
 
   /// Reads a story as people type, paste or save it.

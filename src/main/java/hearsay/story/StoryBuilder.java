@@ -28,6 +28,7 @@ final class StoryBuilder {
   private final Set<String> eventNames = new HashSet<>();
   private LookAhead messages = new LookAhead(false);
   private boolean isManual;
+  private boolean hasRounds;
   private boolean hasQuorums;
   private boolean isAfterWait;
   private int highestNode = 1;
@@ -78,13 +79,17 @@ final class StoryBuilder {
     }
     requireRoom(sources.size());
     if (isEmpty()) {
-      isManual = opening.setup(1).isManual();
+      isManual = opening.isManual();
+      hasRounds = opening.gossip().hasRounds();
       hasQuorums = !opening.consistency().isEventual();
       messages = new LookAhead(hasQuorums);
     }
     boolean isConcurrent =
         (isMarkedConcurrent || command instanceof Step.Intercept)
-            && !(isManual || isAfterWait || isEmpty() || command instanceof Command.StartOver);
+            && !(holdsMessages()
+                || isAfterWait
+                || isEmpty()
+                || command instanceof Command.StartOver);
     var name = command instanceof Step.Local local ? local.name() : source.name();
     if (!name.isEmpty() && !eventNames.add(name)) {
       var quoted = new ProcessNames.Verbatim(name);
@@ -106,8 +111,16 @@ final class StoryBuilder {
     isAfterWait = false;
   }
 
+  private boolean holdsMessages() {
+    return isManual && !hasRounds;
+  }
+
   private void add(Step written, String text) throws StoryException {
     int position = nextPosition();
+    if (hasRounds && written.needsTree()) {
+      throw StoryException.atStep(
+          "step.impossible", position, text, RuleFit.reason("refused.gossip.step"));
+    }
     if (!isManual && (LookAhead.sent(written) != null || written instanceof Step.Merge)) {
       throw StoryException.atStep("step.manual", position, text);
     }
@@ -120,17 +133,18 @@ final class StoryBuilder {
     highestNode = Math.max(highestNode, highestNode(written.nodes()));
     long offset = written instanceof Step.Update it ? offsetsMillis.getOrDefault(it.node(), 0L) : 0;
     var step = timed(written, position, offset);
-    if (!isManual && step instanceof Step.Update it) {
+    if (!holdsMessages() && step instanceof Step.Update it) {
       long correctTime = Objects.requireNonNull(it.timeMillis()) - offset;
       step = new Step.Operate(it.node(), it.operation(), correctTime);
     }
     messages.add(step, position, text);
-    if (LookAhead.leavesNamesOpen(step, isManual)) {
+    if (LookAhead.leavesNamesOpen(step, holdsMessages())) {
       messages.allowUnnamed();
     }
     switch (step) {
       case Step.SetClock(var node, long millis) -> offsetsMillis.put(node, millis);
       case Step.SetConsistency(var levels) -> hasQuorums = !levels.isEventual();
+      case Step.SetGossip(var mode) -> hasRounds = mode.hasRounds();
       case Step.SetManual(boolean isOn) -> {
         if (isManual && !isOn) { // all waiting messages arrive, and their names become free
           endMessages();
@@ -175,40 +189,7 @@ final class StoryBuilder {
             opening.consistency(),
             entries,
             sources);
-    checkNodes(story);
+    NodeCheck.check(story);
     return story;
-  }
-
-  /// Refuses a step that names a node which is not there, or that adds too many.
-  private static void checkNodes(Story story) throws StoryException {
-    int total = story.opening().nodes();
-    int named = total;
-    var present = new HashSet<>(nodes(1, named));
-    for (int i = 0; i < story.entries().size(); i++) {
-      if (!(story.sources().get(i).written() instanceof Step step)) {
-        named = Math.max(1, present.size());
-        present = new HashSet<>(nodes(1, named));
-        continue;
-      }
-      for (var node : step.nodes()) {
-        if (!present.contains(node)) {
-          throw story.error(i, "step.missing", node);
-        }
-      }
-      if (step instanceof Step.Join(int count, _)) {
-        total += count;
-        if (total > Story.MAX_NODES) {
-          throw story.error(i, "step.crowded", Story.MAX_NODES);
-        }
-        present.addAll(nodes(named + 1, named + count));
-        named += count;
-      } else if (step instanceof Step.Leave(var nodes)) {
-        present.removeAll(nodes);
-      }
-    }
-  }
-
-  static List<String> nodes(int first, int last) {
-    return IntStream.rangeClosed(first, last).mapToObj(it -> "n" + it).toList();
   }
 }

@@ -30,6 +30,13 @@ final class StoryParser {
           .distinct()
           .toList();
 
+  /// The verbs that cannot name a process.
+  private static final List<String> RESERVED =
+      VERBS.stream().filter(it -> !it.equals(GossipNotation.VERB)).toList();
+
+  /// Where `gossip` is a command even if a process has that name.
+  private static final Pattern GOSSIP = Pattern.compile("(?iu)gossip\\h++(tree|push|pull)");
+
   private static final String PUNCTUATION = "[\\s\\h,.\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]";
   private static final Pattern AROUND =
       Pattern.compile("^" + PUNCTUATION + "++|(?<!" + PUNCTUATION + ")" + PUNCTUATION + "++$");
@@ -44,7 +51,7 @@ final class StoryParser {
       Pattern.compile("(?is)^((?:[^#]*;)?\\h*+names\\h[^#;]*\\p{L}#\\d)|#.*");
 
   private static final Pattern ARROW = Pattern.compile("[-=]{0,2}>|[→⇒⟶➔➜]");
-  private static final Pattern NODE = Pattern.compile("n0*([1-9]\\d?)");
+  private static final Pattern NODE = Pattern.compile("n0*([1-9]\\d{0,2})");
 
   /// No line can make a valid step of a word that is this long.
   private static final int MAX_OPEN_CHARS = 100;
@@ -59,16 +66,22 @@ final class StoryParser {
 
   private boolean isOpenConcurrent;
 
-  private StoryParser() {}
+  /// The highest number that a node's name may have. [NodeCheck] decides whether the node exists.
+  private final int maxNode;
+
+  private StoryParser(int maxNode) {
+    this.maxNode = maxNode;
+  }
 
   static Story parse(String text) throws StoryException {
     var lines = text.split("\\R", -1);
     var commands =
         Stream.of(lines).map(line -> COMMENT.matcher(line).replaceAll("$1").strip()).toList();
     requireLength(commands.stream().mapToInt(String::length).sum());
-    var parser = new StoryParser();
+    var plain = commands.stream().map(ShortNotation::plain).toList();
+    var parser = new StoryParser(Story.maxNodes(plain.stream().anyMatch(GOSSIP.asPredicate())));
     for (int i = 0; i < lines.length; i++) {
-      for (var command : ShortNotation.plain(commands.get(i)).split(";", -1)) {
+      for (var command : plain.get(i).split(";", -1)) {
         parser.read(new Story.Place(lines.length == 1 ? 0 : i + 1, command, commands.get(i)));
       }
     }
@@ -87,7 +100,10 @@ final class StoryParser {
       StoryBuilder.requireRoom(written.size());
       var source =
           ShortNotation.parse(
-              new Story.Place(0, word, text), written.size() + 1, ProcessNames.NONE);
+              new Story.Place(0, word, text),
+              written.size() + 1,
+              ProcessNames.NONE,
+              Story.MAX_NODES_IN_ROUNDS);
       written.add((Step) source.written());
       names.add(source.name());
       messages.add(written.getLast(), written.size(), word);
@@ -147,6 +163,9 @@ final class StoryParser {
 
   /// Returns a command's first word in lower case, or an empty string if that begins a short step.
   private String verb(String command) {
+    if (GOSSIP.matcher(command).lookingAt()) {
+      return GossipNotation.VERB;
+    }
     var first = VERB.matcher(command);
     if (!first.lookingAt() || opening.names().node(first.group()).isPresent()) {
       return "";
@@ -161,11 +180,11 @@ final class StoryParser {
     if (!steps.isEmpty() || !opening.accepts(NameList.VERB)) {
       throw StoryException.of("story.opening", Printable.shortened(command));
     }
-    opening.read(NameList.parse(command.substring(NameList.VERB.length()), VERBS));
+    opening.read(NameList.parse(command.substring(NameList.VERB.length()), RESERVED));
   }
 
   private static boolean continuesStep(String word) {
-    return !VERBS.contains(word) || List.of("add", "remove", "restart").contains(word);
+    return !RESERVED.contains(word) || List.of("add", "remove", "restart").contains(word);
   }
 
   private void readSteps(String text, Story.Place typed, boolean isConcurrent)
@@ -190,7 +209,9 @@ final class StoryParser {
       return;
     }
     try {
-      steps.add(ShortNotation.parse(open, steps.nextPosition(), opening.names()), isOpenConcurrent);
+      steps.add(
+          ShortNotation.parse(open, steps.nextPosition(), opening.names(), maxNode),
+          isOpenConcurrent);
     } catch (StoryException wrong) {
       throw wrong.at(open, opening.names());
     }
@@ -250,11 +271,11 @@ final class StoryParser {
     }
     var known =
         names.isEmpty()
-            ? "a node from n1 to n" + Story.MAX_NODES
+            ? "a node from n1 to n" + maxNode
             : "one of the processes " + String.join(", ", names.list());
     return names
         .node(word)
-        .or(() -> id(word))
+        .or(() -> id(word, maxNode))
         .orElseThrow(
             () ->
                 new SyntaxException(
@@ -262,9 +283,9 @@ final class StoryParser {
   }
 
   /// Reads a word from n1 up to the limit of a story.
-  static Optional<String> id(String word) {
+  static Optional<String> id(String word, int maxNode) {
     var numbered = NODE.matcher(word);
-    return numbered.matches() && Integer.parseInt(numbered.group(1)) <= Story.MAX_NODES
+    return numbered.matches() && Integer.parseInt(numbered.group(1)) <= maxNode
         ? Optional.of("n" + numbered.group(1))
         : Optional.empty();
   }

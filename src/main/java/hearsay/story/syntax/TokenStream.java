@@ -3,6 +3,7 @@ package hearsay.story.syntax;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -112,6 +113,20 @@ public final class TokenStream {
       throw unexpected(what);
     }
     return take();
+  }
+
+  /// Consumes a whole number within the given bounds.
+  public long number(long least, long most) {
+    var token = peek();
+    var isWhole = token.kind() == Token.Kind.NUMBER && !token.text().contains(".");
+    var number = isWhole ? new BigDecimal(token.text()) : null;
+    if (number == null
+        || number.compareTo(BigDecimal.valueOf(least)) < 0
+        || number.compareTo(BigDecimal.valueOf(most)) > 0) {
+      throw unexpected("a whole number from " + least + " to " + most);
+    }
+    take();
+    return number.longValueExact();
   }
 
   public String oneOf(Collection<String> known) {

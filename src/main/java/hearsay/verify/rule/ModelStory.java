@@ -28,7 +28,7 @@ public record ModelStory(List<ModelStep> steps) {
     var model = new ModelStory(steps);
     var setup = story.opening();
     boolean isPlain =
-        setup.isManual()
+        setup.hasManualDelivery()
             && setup.nodes() == model.nodes()
             && setup.topology() == Topology.MESH
             && !setup.isLogged()

@@ -1,0 +1,68 @@
+package hearsay.story;
+
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Refuses a step that names a node which is not there, or after which a story has too many.
+final class NodeCheck {
+  private NodeCheck() {}
+
+  static void check(Story story) throws StoryException {
+    var commands = story.sources().stream().map(Story.Source::written).toList();
+    boolean hasRounds = story.opening().gossipMode().hasRounds();
+    boolean isManual = story.opening().isManual();
+    int total = story.opening().nodes();
+    int named = total;
+    var present = new HashSet<>(nodes(1, named));
+    for (int i = 0; i < commands.size(); i++) {
+      if (!(commands.get(i) instanceof Step step)) {
+        named = Math.max(1, present.size());
+        present = new HashSet<>(nodes(1, named));
+        continue;
+      }
+      for (var node : step.nodes()) {
+        if (!present.contains(node)) {
+          throw story.error(i, "step.missing", node);
+        }
+      }
+      switch (step) {
+        case Step.Join(int count, _) -> {
+          var rest = commands.subList(i, commands.size());
+          int limit = Story.maxNodes(hasRounds || (!isManual && preparesRounds(rest)));
+          total += count;
+          if (total > limit) {
+            throw story.error(i, "step.crowded", limit);
+          }
+          present.addAll(nodes(named + 1, named + count));
+          named += count;
+        }
+        case Step.Leave(var nodes) -> present.removeAll(nodes);
+        case Step.SetManual(boolean isOn) -> isManual = isOn;
+        case Step.SetGossip(var mode) -> {
+          hasRounds = mode.hasRounds();
+          if (present.size() > Story.maxNodes(hasRounds)) {
+            throw story.error(i, "step.tree", Story.MAX_NODES, present.size());
+          }
+        }
+        case Step _ -> {}
+      }
+    }
+  }
+
+  /// Whether the commands only shape the cluster before they switch to rounds, as users of the
+  /// window often do.
+  private static boolean preparesRounds(List<Command> commands) {
+    return commands.stream()
+        .dropWhile(
+            it -> it instanceof Step.Join || it instanceof Step.Leave || it instanceof Step.Rewire)
+        .limit(1)
+        .anyMatch(it -> it instanceof Step.SetGossip(var mode) && mode.hasRounds());
+  }
+
+  private static List<String> nodes(int first, int last) {
+    return IntStream.rangeClosed(first, last).mapToObj(it -> "n" + it).toList();
+  }
+}
