@@ -109,7 +109,7 @@ public final class Cluster implements Engine {
             clock,
             journal,
             waits,
-            new StepCondition(clock, members, waits, matcher, requests),
+            new StepCondition(clock, members, waits, matcher, requests, journal),
             links::passable);
     this.clocks = new NodeClocks(journal);
     this.operations =
@@ -220,7 +220,7 @@ public final class Cluster implements Engine {
     if (inheritsRequests) {
       manual.settleAll(); // an inherited request may end or send its next messages at once
     }
-    rounds.schedule();
+    rounds.start();
     if (!moment.isPaused()) {
       clock.resume(() -> {});
     }

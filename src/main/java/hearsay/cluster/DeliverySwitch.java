@@ -54,6 +54,7 @@ record DeliverySwitch(
     var changed =
         new JournalEvent.GossipChanged(mode, before.waitsForUser() && mode.hasRounds(), seed);
     members.setGossipMode(mode);
+    members.waitingMessages().restartNames();
     members.setManual(holdsMessages);
     journal.appendTogether(
         holdsMessages == before.isManual()

@@ -14,6 +14,9 @@ record Quiescence(Members members, Journal journal) {
   /// them. Only a new message can get behind this scan, and the count of messages reveals it.
   boolean isReached() {
     var running = members.all().stream().filter(Member::isRunning).toList();
+    if (running.isEmpty()) {
+      return true;
+    }
     long before = queuedMessages(running);
     // A queue may hold messages for an external node that never reads them.
     boolean skipsQueues =

@@ -14,6 +14,7 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.verdict.Settling;
 import java.io.IOException;
 import java.util.Comparator;
@@ -31,6 +32,15 @@ public final class RoundDriver {
   /// The cluster time between two checks whether a round has ended.
   private static final long POLL_NANOS = 500_000;
 
+  /// The message delays from a step to the first automatic round, so that the class sees the step
+  /// by itself.
+  private static final double LEAD_HOPS = 0.5;
+
+  /// The least message delays between the beginnings of two automatic rounds: a call, a reply and a
+  /// pause. It is the same for every style, so that of two compared styles the one with fewer
+  /// rounds finishes first.
+  private static final double ROUND_HOPS = 2.5;
+
   private enum Phase {
     BETWEEN,
     CALLING,
@@ -45,6 +55,7 @@ public final class RoundDriver {
   private final Quiescence quiescence;
   private Phase phase = Phase.BETWEEN;
   private int suspensions;
+  private long nextRoundNanos;
   private Clock.@Nullable Timer timer;
 
   RoundDriver(NodeWaits waits, LinkControl links, Journal journal) {
@@ -74,6 +85,7 @@ public final class RoundDriver {
           || step instanceof Step.Split
           || step instanceof Step.Isolate)) {
         finishRound();
+        delayNextRound(LEAD_HOPS);
       }
       var result = action.make();
       var deadline = waits.forMove();
@@ -108,7 +120,7 @@ public final class RoundDriver {
     try {
       finishRound();
       while (isRoundDue()) {
-        clock.advanceTo(clock.nowNanos() + gapNanos());
+        clock.advanceTo(dueNanos());
         beginRound();
         finishRound();
       }
@@ -149,6 +161,7 @@ public final class RoundDriver {
       return;
     }
     phase = Phase.CALLING;
+    delayNextRound(ROUND_HOPS);
     var rounds = journal.latest().rounds();
     int round = rounds.round() + 1;
     journal.append(new JournalEvent.GossipRoundBegan(round));
@@ -181,12 +194,30 @@ public final class RoundDriver {
   }
 
   private boolean isRoundDue() {
-    return isOn() && !Settling.isSettled(journal.latest());
+    return isOn()
+        && members.all().stream().anyMatch(Member::isRunning)
+        && !Settling.isSettled(journal.latest());
   }
 
-  /// The pause between two rounds, in which the class can see the result of the first.
-  private long gapNanos() {
-    return clock.hopClusterNanos() / 2;
+  private synchronized void delayNextRound(double hops) {
+    nextRoundNanos = clock.nowNanos() + (long) (hops * clock.hopClusterNanos());
+  }
+
+  /// Returns when the next round may begin, or when the one in progress may have ended.
+  private synchronized long dueNanos() {
+    return phase == Phase.BETWEEN
+        ? nextRoundNanos
+        : quiescence
+                .moving()
+                .mapToLong(InFlightMessage::dueNanos)
+                .reduce(clock.nowNanos(), Math::max)
+            + POLL_NANOS;
+  }
+
+  /// Goes on with the rounds of a resumed run.
+  void start() {
+    delayNextRound(ROUND_HOPS);
+    schedule();
   }
 
   private synchronized void suspend() {
@@ -199,15 +230,13 @@ public final class RoundDriver {
   }
 
   /// Sets the timer for the next thing to do, if there is any.
-  synchronized void schedule() {
+  private synchronized void schedule() {
     if (timer != null) {
       timer.cancel();
       timer = null;
     }
     if (suspensions == 0 && (phase != Phase.BETWEEN || isRoundDue())) {
-      timer =
-          clock.at(
-              clock.nowNanos() + (phase == Phase.BETWEEN ? gapNanos() : POLL_NANOS), this::onTimer);
+      timer = clock.at(Math.max(clock.nowNanos(), dueNanos()), this::onTimer);
     }
   }
 

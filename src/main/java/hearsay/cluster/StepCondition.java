@@ -4,6 +4,7 @@ import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.RequestJournaler;
+import hearsay.journal.Journal;
 import hearsay.journal.event.Link;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -11,13 +12,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The condition that ends a time step: a message has changed a replica, a request has progressed
-/// or ended, or nothing remains to be done.
+/// or ended, or nothing remains to be done. In gossip rounds, a step lasts until a round ends.
 record StepCondition(
     ClusterClock clock,
     Members members,
     NodeWaits waits,
     FrameMatcher matcher,
-    RequestJournaler requests) {
+    RequestJournaler requests,
+    Journal journal) {
   /// Maximum length of a step in cluster time. It allows for two anti-entropy rounds, even when the
   /// interval between rounds has backed off to its maximum.
   static final long LIMIT_NANOS = 4_000_000_000L;
@@ -54,6 +56,10 @@ record StepCondition(
   }
 
   private long changes() {
+    if (members.gossipMode().hasRounds()) {
+      var rounds = journal.latest().rounds();
+      return rounds.round() - (rounds.isOpen() ? 1L : 0L);
+    }
     return matcher.stateChanges() + requests.changes();
   }
 

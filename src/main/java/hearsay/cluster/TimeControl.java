@@ -6,6 +6,7 @@ import hearsay.cluster.settings.CommandLock;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.verdict.Settling;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -114,6 +115,9 @@ public final class TimeControl {
   }
 
   boolean canPropagate() {
+    if (journal.latest().rounds().isOn()) {
+      return !Settling.isSettled(journal.latest());
+    }
     return stepCondition.hasUpdatesToSend(passable.get().filter(this::sendsWhatIsMissing))
         || isUpdateInFlight()
         || !journal.latest().requests().open().isEmpty();

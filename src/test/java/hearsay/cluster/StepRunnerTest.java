@@ -8,6 +8,8 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEntry;
@@ -80,6 +82,8 @@ class StepRunnerTest {
   /// Each step that needs automatic mode to be journalled as itself, and one of its effects.
   static Stream<Arguments> automaticSteps() {
     return Stream.of(
+        arguments(
+            new Step.SetGossip(GossipMode.of(GossipStyle.PULL)), JournalEvent.GossipChanged.class),
         arguments(new Step.Operate("n2", ONE), JournalEvent.OperationsApplied.class),
         arguments(new Step.Round("n2"), JournalEvent.RoundStarted.class),
         arguments(

@@ -34,6 +34,7 @@ public final class RunStart {
   private static boolean isStartupEvent(JournalEvent event) {
     return event instanceof JournalEvent.NodeStarted
         || event instanceof JournalEvent.LinkEvent
-        || event instanceof JournalEvent.DeliveryChanged;
+        || event instanceof JournalEvent.DeliveryChanged
+        || event instanceof JournalEvent.GossipChanged;
   }
 }

@@ -119,10 +119,12 @@ class MalformedFrameTest {
     var header = Arrays.copyOf(bytes, lengthAt);
 
     if (kind.code() >= 0x10) {
-      var shorter = Arrays.copyOf(body, body.length - 1);
       var longer = Arrays.copyOf(body, body.length + 1);
 
-      assertThat(failureOf(join(header, lengthOf(shorter), shorter))).isNotNull();
+      if (body.length > 0) {
+        var shorter = Arrays.copyOf(body, body.length - 1);
+        assertThat(failureOf(join(header, lengthOf(shorter), shorter))).isNotNull();
+      }
       assertRejected(BODY, join(header, lengthOf(longer), longer));
     } else {
       assertThat(bytes).hasSize(lengthAt + Wire.VERSIONED_BODY_BYTES);

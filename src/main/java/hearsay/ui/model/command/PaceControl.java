@@ -5,7 +5,10 @@ import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.Engine;
 import hearsay.cluster.Lockstep;
 import hearsay.cluster.settings.Capability;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Settling;
+import hearsay.run.StepTargets;
 import hearsay.ui.model.format.LocalizedProperty;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.message.Captions;
@@ -96,24 +99,51 @@ public final class PaceControl {
     }
   }
 
-  /// Runs the cluster until a node's state changes, then pauses. A comparison cluster advances by
-  /// the same amount of time.
+  /// Runs the cluster until a node's state changes or a gossip round ends, then pauses. A
+  /// comparison cluster advances by the same amount of time, or by one round.
   public void step() {
     gate.act(
         TEXTS.get("pace.stepping"),
-        sides -> {
-          var together = new Lockstep(sides.all());
-          boolean hasRun = false;
-          for (var side : sides.all()) {
-            var time = side.asCluster().time();
-            Consumer<ClusterTimeout> report = stepTimeout::set;
-            hasRun = sides.all().size() > 1 ? time.step(together, report) : time.step(report);
-          }
-          return hasRun;
-        },
+        this::runUntilChange,
         hasRun -> {
           if (!hasRun) {
             captions.showText(TEXTS.phrase("pace.nothing"));
+          }
+        });
+  }
+
+  private boolean runUntilChange(StepTargets sides) {
+    var together = new Lockstep(sides.all());
+    boolean isInLockstep = sides.all().size() > 1 && !sides.latest().rounds().isOn();
+    Consumer<ClusterTimeout> report = stepTimeout::set;
+    boolean hasRun = false;
+    for (var side : sides.all()) {
+      var time = side.asCluster().time();
+      hasRun |= isInLockstep ? time.step(together, report) : time.step(report);
+    }
+    return hasRun;
+  }
+
+  /// Plays the next gossip round, unless the gossip is over on all sides. A paused cluster runs
+  /// until the round ends.
+  public void playRound() {
+    gate.act(
+        TEXTS.get("pace.stepping"),
+        sides -> {
+          if (sides.latest().isPaused() && sides.latest().rounds().isOpen()) {
+            return runUntilChange(sides);
+          }
+          sides.all().forEach(side -> side.asCluster().rounds().finishRound());
+          if (sides.all().stream()
+              .allMatch(side -> Settling.isGossipOver(side.journal().latest()))) {
+            return false;
+          }
+          var _ = sides.take(new Step.Round(null));
+          return !sides.latest().isPaused() || runUntilChange(sides);
+        },
+        hasRun -> {
+          if (!hasRun) {
+            captions.showText(TEXTS.phrase("pace.no_round"));
           }
         });
   }

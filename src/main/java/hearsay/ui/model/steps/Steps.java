@@ -130,7 +130,7 @@ public final class Steps {
     var now = timeline.run().journal().latest();
     var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
     if (now.rounds().isManual()) {
-      gate.take(new Step.Round(null));
+      pace.playRound();
     } else if (oldest.isPresent()) {
       new MessageCommands(gate, captions).deliver(oldest.get());
     } else if (!now.waiting().isEmpty()) {
