@@ -89,6 +89,11 @@ public record Palette(
     return isDark() ? 0xFF504214 : 0xFFFAE6A8;
   }
 
+  /// The colour of a node that spreads an update in gossip rounds, and of a useful call.
+  public int spreading() {
+    return hop(isDark() ? 2 : 1);
+  }
+
   public int cutText() {
     return isDark() ? 0xFFFF9A5C : 0xFFAD4A00;
   }

@@ -10,6 +10,7 @@ import hearsay.ui.graph.link.GesturePane;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.model.BroadcastPaths;
+import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.history.Playback;
@@ -23,7 +24,7 @@ import java.util.List;
 
 /// The broadcast tree highlighted in the graph. It is shown on request, and in clusters with too
 /// many links to draw. Its root is the node whose + button is hovered, or else the last updated
-/// node.
+/// node. Gossip in rounds has no tree, and shows its calls instead.
 final class BroadcastTreeDisplay {
   /// The minimum time between redraws of a large cluster's broadcast tree, which is slow to draw
   /// and changes often. Above [#LINES_PER_INTERVAL] links, the interval grows with the link count.
@@ -74,8 +75,15 @@ final class BroadcastTreeDisplay {
     return question.isStateHidden() ? flights.withoutContent() : flights;
   }
 
+  /// Returns the latest round's calls, unless a lesson hides what messages carry.
+  List<CallArrow> calls(ClusterSnapshot snapshot) {
+    return question.isStateHidden() ? List.of() : CallArrow.of(snapshot.rounds().calls());
+  }
+
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {
-    if (now.fresh().stream().anyMatch(this::changesTree)) {
+    // Calls open many sockets, but in rounds those do not decide which links are drawn.
+    var isFixed = now.snapshot().rounds().isOn() && drawn.isThinned();
+    if (!isFixed && now.fresh().stream().anyMatch(this::changesTree)) {
       isStale = true;
     }
     var intervalNanos =
@@ -106,8 +114,9 @@ final class BroadcastTreeDisplay {
   }
 
   boolean isShown(ClusterSnapshot snapshot) {
-    return selectionState.treeShownProperty().get()
-        || snapshot.links().size() > 2 * LinkFrame.MAX_STRONG;
+    return !snapshot.rounds().isOn()
+        && (selectionState.treeShownProperty().get()
+            || snapshot.links().size() > 2 * LinkFrame.MAX_STRONG);
   }
 
   BroadcastPaths shown() {

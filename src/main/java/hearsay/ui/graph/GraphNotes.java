@@ -33,7 +33,7 @@ final class GraphNotes extends HBox {
   private final Legend legend = new Legend();
   private final HighlightLegend highlightLegend = new HighlightLegend();
   private final SeenSymbols seen = new SeenSymbols();
-  private boolean isTreeShown;
+  private boolean hasNote;
 
   GraphNotes() {
     getStyleClass().add("graph-notes");
@@ -79,8 +79,11 @@ final class GraphNotes extends HBox {
       FlightTable flights,
       boolean isTreeShown,
       ProcessNames names) {
-    this.isTreeShown = isTreeShown;
+    hasNote = isTreeShown || flights.omitted() > 0;
     chooseContent();
+    if (!hasNote) {
+      return;
+    }
     if (!links.isThinned()) {
       linkCount.setText(
           paths.isTree()
@@ -106,7 +109,7 @@ final class GraphNotes extends HBox {
   }
 
   private void chooseContent() {
-    Visibility.set(linkCount, isTreeShown && !highlightLegend.isVisible());
+    Visibility.set(linkCount, hasNote && !highlightLegend.isVisible());
     Visibility.set(legend, !highlightLegend.isVisible());
   }
 }

@@ -44,8 +44,8 @@ import javafx.css.PseudoClass;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
 
-/// The live graph of the cluster. From back to front, it shows partition outlines, links, messages
-/// in flight, node cards and gesture feedback.
+/// The live graph of the cluster. From back to front, it shows partition outlines, links, gossip
+/// calls, messages in flight, node cards and gesture feedback.
 ///
 /// The drawing is derived from the current [ShownMoment], so the same point in history always looks
 /// the same. Selection, highlights, hover, focus, the open popover and dragged positions are
@@ -220,6 +220,8 @@ public final class GraphView extends Region {
     }
     if ((isServerChanged || areLinksDue) && !isStale) {
       drawLinks();
+    } else if (!isStale && before.rounds().calls() != next.rounds().calls()) {
+      paintLinks();
     }
     // Countdowns and highlights on cards expire; discs change only with their node.
     var isCounting =
@@ -229,6 +231,8 @@ public final class GraphView extends Region {
         || before.operations().broadcasts() != next.operations().broadcasts()
         || highlights != Highlights.NONE
         || before.nodes() != next.nodes()
+        || before.rounds().uselessRounds() != next.rounds().uselessRounds()
+        || before.rounds().isOpen() != next.rounds().isOpen()
         || before.requests() != next.requests()) {
       refresh();
     } else if (before.position() != next.position()) {
@@ -318,11 +322,16 @@ public final class GraphView extends Region {
   private void drawLinks() {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
-    links.draw(
-        now, palette(), messages.serverPainter(), model.appearance().projectorProperty().get());
+    links.update(now);
+    paintLinks();
     showCounts();
     linkGestures.linksChanged();
     treeDisplay.refreshTooltip(gestures, plan, nodes.popover);
+  }
+
+  private void paintLinks() {
+    links.draw(
+        now, palette(), messages.serverPainter(), model.appearance().projectorProperty().get());
   }
 
   private void previewUpdate() {

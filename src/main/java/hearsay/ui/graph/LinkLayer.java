@@ -7,6 +7,7 @@ import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.graph.discovery.ServerPainter;
 import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.GraphPainter;
+import hearsay.ui.graph.link.CallPainter;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkPainter;
@@ -16,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The static layer behind the messages: links and lines to the discovery server. JavaFX thread
-/// only.
+/// The static layer behind the messages: links, the calls of a gossip round, and lines to the
+/// discovery server. JavaFX thread only.
 final class LinkLayer {
   private final PixelLayer pixels;
   private final BroadcastTreeDisplay treeDisplay;
@@ -46,8 +47,8 @@ final class LinkLayer {
     return frame;
   }
 
-  /// Performs the next step of a pending redraw and returns whether it is time to call [#draw]. To
-  /// keep animation smooth, a large cluster's broadcast tree, lines and pixels are computed in
+  /// Performs the next step of a pending redraw and returns whether it is time to call [#update].
+  /// To keep animation smooth, a large cluster's broadcast tree, lines and pixels are computed in
   /// three separate JavaFX pulses.
   boolean isDue(ShownMoment now) {
     var hasChanged = treeDisplay.needsRedraw(now, frame);
@@ -74,21 +75,28 @@ final class LinkLayer {
     return LinkFrames.of(seen.snapshot(), pairs, plan, seen.snapshot().sides(), seen.emphasis());
   }
 
-  /// Draws the links if their appearance has changed, reusing any work done by `isDue`.
-  void draw(ShownMoment now, Palette palette, ServerPainter serverPainter, boolean isProjector) {
+  /// Recomputes the links, reusing any work done by `isDue`.
+  void update(ShownMoment now) {
     frame =
         prepared == null
             ? frame(new PendingRedraw(now.snapshot(), treeDisplay.update(now)))
             : prepared;
     invalidate();
+  }
+
+  /// Draws the links and calls if their appearance has changed.
+  void draw(ShownMoment now, Palette palette, ServerPainter serverPainter, boolean isProjector) {
+    var arrows = treeDisplay.calls(now.snapshot());
+    var calls = new CallPainter(palette, plan, arrows);
     // Hundreds of wide links would hide the nodes.
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
     pixels.drawBase(
-        server.isVisible() ? new Object() : List.of(frame.drawn(), isWide, palette, plan.metrics()),
+        server.isVisible() ? new Object() : List.of(frame.drawn(), isWide, palette, plan, arrows),
         surface -> {
           server.paintRoutes(surface, serverPainter);
           painter.paint(surface, frame, plan.boxes().values(), now.snapshot().names());
+          calls.paint(surface, now.snapshot().names());
         });
   }
 }

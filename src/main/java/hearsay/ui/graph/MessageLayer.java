@@ -96,7 +96,10 @@ final class MessageLayer {
     var visible =
         treeDisplay.visibleEffects(
             effects.visible(now.snapshot().position(), wallNanos, shown), flights);
-    var showsActiveLinks = links.isThinned() && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
+    var showsActiveLinks =
+        links.isThinned()
+            && !now.snapshot().rounds().isOn()
+            && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     pixels.draw(
         surface -> {
           server.paintExchanges(surface, serverPainter, wallNanos);

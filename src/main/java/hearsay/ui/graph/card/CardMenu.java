@@ -86,6 +86,7 @@ public final class CardMenu {
         menu.getItems().add(lockable(Control.CRASH, crash));
         if (engine.can(Capability.GOSSIP)
             && !snapshot.isManual()
+            && !snapshot.rounds().isOn()
             && snapshot.rule().hasAntiEntropy()) {
           menu.getItems()
               .add(

@@ -78,8 +78,8 @@ final class DiscFace implements CardFace {
     Visibility.set(value, !model.isDown() && valueSize > 0);
     Visibility.set(down, model.isDown());
     disc.setAccessibleText(model.accessibleText());
-    if (!model.slices().equals(slices) || radius != metrics.width() / 2) {
-      slices = model.slices();
+    if (!model.discSlices().equals(slices) || radius != metrics.width() / 2) {
+      slices = model.discSlices();
       radius = metrics.width() / 2;
       drawPie();
     }

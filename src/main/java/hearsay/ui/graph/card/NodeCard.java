@@ -14,6 +14,7 @@ import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.CollapsedNodes;
+import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.graph.model.GraphDescription;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.NodeCommands;
@@ -39,6 +40,8 @@ public final class NodeCard extends Region {
 
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
   private static final PseudoClass BEHIND = PseudoClass.getPseudoClass("behind");
+  private static final PseudoClass SPREADING = PseudoClass.getPseudoClass("spreading");
+  private static final PseudoClass STOPPED = PseudoClass.getPseudoClass("stopped");
 
   private static final PseudoClass HARMED = PseudoClass.getPseudoClass("harmed");
 
@@ -205,6 +208,8 @@ public final class NodeCard extends Region {
     pseudoClassStateChanged(UNCONFIRMED, next.hasUnconfirmed());
     pseudoClassStateChanged(WRONG, !next.content().correction().isEmpty());
     pseudoClassStateChanged(BEHIND, next.isBehind());
+    pseudoClassStateChanged(SPREADING, next.role() == GossipRole.SPREADING && next.hasRoleColour());
+    pseudoClassStateChanged(STOPPED, next.role() == GossipRole.STOPPED);
     pseudoClassStateChanged(HARMED, !next.harmText().isEmpty());
     pseudoClassStateChanged(
         ALARM, !next.harmText().isEmpty() || next.lineKind() == CardModel.LineKind.WARNING);
@@ -245,8 +250,11 @@ public final class NodeCard extends Region {
     Styles.toggle(line, "request-confirmed", kind == CardModel.LineKind.CONFIRMED);
     Styles.toggle(line, "request-warning", kind == CardModel.LineKind.WARNING);
     var font = kind == CardModel.LineKind.WARNING ? LOUD_FONT : kind.isRequest() ? 1 : 0.9;
+    var text = hasLine ? next.line() : "";
+    var showsRole = text.isEmpty() && !isDot && next.role() != GossipRole.NONE;
+    Styles.toggle(line, "role", showsRole);
     line.show(
-        hasLine && !highlightBadge.isVisible() ? next.line() : "",
+        highlightBadge.isVisible() ? "" : showsRole ? next.role().text() : text,
         size == CardSize.FULL ? font : QUIET_FONT,
         card);
     timer.setVisible(line.isVisible() && next.timeLeft() > 0);

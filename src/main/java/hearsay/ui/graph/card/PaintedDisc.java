@@ -10,6 +10,7 @@ import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.graph.model.Slice;
 import java.util.List;
 
@@ -24,6 +25,7 @@ record PaintedDisc(
     double valueSize,
     List<Slice> slices,
     boolean isBehind,
+    GossipRole role,
     boolean hasUnconfirmed,
     boolean isArmed) {
   /// The radius within which slices are paler, so that text is legible, as a fraction of the
@@ -31,6 +33,9 @@ record PaintedDisc(
   static final double CORE = 0.78;
 
   private static final double CORE_OPACITY = 0.62;
+
+  /// The side of a stopped node's square, as a fraction of the diameter.
+  private static final double SQUARE = 0.88;
 
   /// The number of dashes in the ring that marks unconfirmed updates.
   private static final int DASHES = 10;
@@ -62,8 +67,9 @@ record PaintedDisc(
         box,
         card.shortValue(),
         DiscFace.valueSize(card, metrics),
-        card.slices(),
+        card.discSlices(),
         card.isBehind(),
+        card.role(),
         card.hasUnconfirmed(),
         card.armed() != null);
   }
@@ -77,10 +83,15 @@ record PaintedDisc(
     for (var i = 0.0; hasUnconfirmed && i < DASHES; i++) {
       surface.wedge(at.x(), at.y(), radius + RING, i / DASHES, (i + 0.6) / DASHES, palette.cut());
     }
-    surface.disc(at.x(), at.y(), radius, palette.muted());
     var current = isAgreed && valueSize == 0 ? palette.good() : palette.surface();
-    var face = isBehind ? palette.behind() : current;
-    surface.disc(at.x(), at.y(), radius - LINE, face);
+    var face =
+        switch (role) {
+          case NONE -> current;
+          case SPREADING -> palette.spreading();
+          case STOPPED -> palette.muted();
+        };
+    fill(surface, 0, palette.muted());
+    fill(surface, LINE, isBehind ? palette.behind() : face);
     for (var slice : slices) {
       var colour = slice.colour() < 0 ? palette.ink() : palette.node(slice.colour());
       surface.wedge(at.x(), at.y(), radius, slice.from(), slice.to(), colour);
@@ -90,9 +101,20 @@ record PaintedDisc(
         var core = Argb.faded(current, hasUnconfirmed ? 1 : CORE_OPACITY);
         surface.disc(at.x(), at.y(), CORE * radius, core);
       }
-      var ink = hasUnconfirmed ? palette.cutText() : palette.ink();
+      var onFace = role == GossipRole.NONE || isBehind ? palette.ink() : palette.onNode();
+      var ink = hasUnconfirmed ? palette.cutText() : onFace;
       var baseline = at.y() + BASE_LINE * valueSize;
       surface.text(value, at.x(), baseline, Surface.Anchor.MIDDLE, valueSize, true, ink);
+    }
+  }
+
+  /// Fills the disc, or the square of a node that has stopped.
+  private void fill(Surface surface, double inset, int argb) {
+    var at = box.center();
+    if (role == GossipRole.STOPPED) {
+      surface.square(at.x(), at.y(), SQUARE * box.width() / 2 - inset, argb);
+    } else {
+      surface.disc(at.x(), at.y(), box.width() / 2 - inset, argb);
     }
   }
 }

@@ -136,7 +136,7 @@ public final class FlightTable {
     var content = informative > MAX_BADGES ? none : contents(snapshot, size);
     var redundant =
         sample.redundant().stream()
-            .filter(it -> transfersState(it.message()))
+            .filter(it -> hasBadge(it.message(), snapshot))
             .mapToInt(it -> Math.max(1, it.message().size()))
             .sum();
     var hasRoom =
@@ -147,7 +147,7 @@ public final class FlightTable {
         (isCustom || !snapshot.rule().type().isCounter()) && plan.metrics().size() == CardSize.FULL;
     var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;
     Function<Message, MessageContent> redundantContent =
-        message -> (hasRoom && transfersState(message) ? quiet : none).apply(message);
+        message -> (hasRoom && hasBadge(message, snapshot) ? quiet : none).apply(message);
     var dots = dots(sample.informative(), true, plan, arrivals, content);
     if (!isCustom) { // equal badges may stand for different states
       markCopies(dots);
@@ -173,8 +173,9 @@ public final class FlightTable {
                 : dot.withoutContent(dot.kind(), false));
   }
 
-  private static boolean transfersState(Message message) {
-    return MessageShape.of(message).transfersState();
+  /// Whether a redundant message gets a badge if there is room.
+  private static boolean hasBadge(Message message, ClusterSnapshot snapshot) {
+    return snapshot.rounds().isOn() || MessageShape.of(message).transfersState();
   }
 
   private static Function<Message, MessageContent> contents(
@@ -186,7 +187,12 @@ public final class FlightTable {
     return size == CardSize.DOT || replicas.style() == EntryStyle.DOT
         ? _ -> MessageContent.NONE
         : message ->
-            contents.computeIfAbsent(message, it -> MessageContent.of(it, replicas, maxCells));
+            contents.computeIfAbsent(
+                message,
+                it ->
+                    snapshot.rounds().isOn()
+                        ? MessageContent.inRound(it, replicas, maxCells)
+                        : MessageContent.of(it, replicas, maxCells));
   }
 
   private static List<Dot> dots(

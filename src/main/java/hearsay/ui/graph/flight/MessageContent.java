@@ -1,6 +1,7 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.node.gossip.GossipMessages;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Description.Cell;
@@ -26,6 +27,7 @@ public record MessageContent(List<Cell> cells, Form form) {
   }
 
   private static final Texts BADGES = Texts.of(MessageContent.class, "badges");
+  private static final Texts ROUNDS = Texts.of(MessageContent.class, "rounds");
   private static final Texts CART = Texts.of(MessageContent.class, "cart");
 
   // A badge must fit on a link. The inspector shows what is left out.
@@ -63,6 +65,15 @@ public record MessageContent(List<Cell> cells, Form form) {
     var isBar = cells.size() > maxCells && cells.stream().allMatch(it -> it.replica() != null);
     return new MessageContent(
         cells.stream().map(MessageContent::shortened).toList(), isBar ? Form.BAR : Form.GRID);
+  }
+
+  /// Like [#of], for a message of a gossip round. One that offers no state shows its purpose.
+  static MessageContent inRound(Message message, Replicas replicas, int maxCells) {
+    if (GossipMessages.offered(message).isPresent()) {
+      return of(message, replicas, maxCells);
+    }
+    var word = ROUNDS.get(message instanceof Message.Feedback ? "feedback" : "request");
+    return new MessageContent(List.of(bold(word)), Form.LINES);
   }
 
   /// Returns the lines of a state. They start with its value, unless they name its items.

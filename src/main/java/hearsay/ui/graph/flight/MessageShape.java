@@ -19,7 +19,7 @@ public enum MessageShape {
   CONTROL,
   /// A quorum write, read or read repair.
   REQUEST,
-  /// The reply to a quorum request, drawn in green.
+  /// The reply to a quorum request or to a useful push, drawn in green.
   REPLY;
 
   /// Whether a message is drawn at full size. A quorum message matters even if it changes no state.

@@ -13,6 +13,22 @@ public record Segment(Point start, Point end) {
     return new Segment(from.exitToward(to.center()), to.exitToward(from.center()));
   }
 
+  /// The visible part of a line that runs `pixels` to the right of the one between two cards.
+  public static Segment between(Box from, Box to, double pixels) {
+    var middle = between(from, to);
+    if (middle.length() == 0) {
+      return middle;
+    }
+    // The line meets an edge at a slant, so a shifted end may lie under its card or short of it.
+    var lane = middle.offset(pixels);
+    return new Segment(onEdge(from, lane.start()), onEdge(to, lane.end()));
+  }
+
+  /// Moves a point that is near a card's edge onto it.
+  private static Point onEdge(Box card, Point near) {
+    return card.exitToward(card.center().toward(near, 4));
+  }
+
   public double length() {
     return start.distance(end);
   }

@@ -128,7 +128,7 @@ public final class CardLayout {
         var score =
             messageRoom(plan, text, form)
                 * (isHidden ? RingLayout.HIDDEN_LINK_WEIGHT : 1)
-                * (!isSmall ? 1 : form == CardForm.COUNTER ? SMALL_COUNTER_WEIGHT : SMALL_WEIGHT);
+                * (!isSmall ? 1 : form.isPlainCounter() ? SMALL_COUNTER_WEIGHT : SMALL_WEIGHT);
         best = score > bestScore ? i : best;
         bestScore = Math.max(score, bestScore);
         if (isSmall && plan.metrics().em() <= leastEm) {

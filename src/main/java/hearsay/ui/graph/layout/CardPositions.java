@@ -44,7 +44,8 @@ public final class CardPositions {
       NodePlacement placement,
       Map<String, double[]> positions,
       TextSize text,
-      Rule rule) {}
+      Rule rule,
+      boolean isInRounds) {}
 
   private record ZoomKey(CardPlan whole, double zoom, TextSize text) {}
 
@@ -105,7 +106,8 @@ public final class CardPositions {
             placement,
             Map.copyOf(positions),
             text,
-            snapshot.rule());
+            snapshot.rule(),
+            snapshot.rounds().isOn());
     if (!wanted.equals(layoutKey)) {
       layoutKey = wanted;
       whole = layout.plan(area, snapshot, positions, text);

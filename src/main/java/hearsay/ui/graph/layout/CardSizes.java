@@ -20,6 +20,12 @@ final class CardSizes {
   /// The same on a projector, whose larger bars must not make the cards smaller.
   private static final double MAX_PROJECTOR_COVERAGE = 0.31;
 
+  /// The same for many nodes that gossip in rounds, whose arrows must be easy to follow.
+  private static final double MAX_CALLER_COVERAGE = 0.2;
+
+  /// The diameter below which discs do not shrink for arrows, in pixels.
+  private static final double LEGIBLE_DISC = 28;
+
   /// The factor by which a few dense cards may exceed the preferred font on a projector.
   private static final double PROJECTOR_GROWTH = 1.1;
 
@@ -45,12 +51,19 @@ final class CardSizes {
   static Stream<CardMetrics> of(int count, double pixels, TextSize.Cards text, CardForm form) {
     var cards =
         switch (form) {
-          case COUNTER -> counters(text, count);
+          case COUNTER, CALLER -> counters(text, count);
           case BUFFER -> buffers(text, count);
           case CART -> carts(text, count);
         };
     return Stream.concat(cards, discs(text, count))
+        .filter(metrics -> form != CardForm.CALLER || leavesRoomForCalls(metrics, count, pixels))
         .filter(metrics -> count * metrics.area() <= maxCoverage(metrics, text, count) * pixels);
+  }
+
+  private static boolean leavesRoomForCalls(CardMetrics metrics, int count, double pixels) {
+    return count <= MAX_PRESENTED
+        || metrics.width() <= LEGIBLE_DISC
+        || count * metrics.area() <= MAX_CALLER_COVERAGE * pixels;
   }
 
   private static Stream<CardMetrics> counters(TextSize.Cards text, int count) {
@@ -106,7 +119,7 @@ final class CardSizes {
 
   /// The font at which full cards give way to small cards.
   static double leastFull(TextSize.Cards text, int count, CardForm form) {
-    return form == CardForm.COUNTER ? leastFull(text) : leastDetailed(text, count);
+    return form.isPlainCounter() ? leastFull(text) : leastDetailed(text, count);
   }
 
   private static double leastFull(TextSize.Cards text) {

@@ -32,6 +32,7 @@ final class LayoutSnapshot {
     isHeld =
         (changed == 1 || (changed == 0 && isHeld))
             && NodePlacement.isFree(now)
+            && now.rounds().isOn() == chosen.rounds().isOn()
             && now.topology().equals(chosen.topology())
             && now.nodes().keySet().equals(chosen.nodes().keySet());
     chosen = isHeld ? chosen : now;

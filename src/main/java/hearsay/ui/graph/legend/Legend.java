@@ -6,14 +6,18 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.GossipCall;
+import hearsay.journal.snapshot.GossipRounds;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.style.Styles;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -72,11 +76,15 @@ public final class Legend extends Pane {
   /// @param isSetupHidden whether to list only the symbols that all data types share
   public void show(
       Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden, boolean hasServer) {
+    if (cluster.rounds().isOn() && !isSetupHidden) {
+      setItems(roundItems(seen, cluster.rounds()));
+      return;
+    }
     var type = isSetupHidden || cluster.isTraced() ? null : cluster.rule().type();
     var hasBadges = !isSetupHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
     var sample = Description.sample(cluster);
     var hasOperations = type != null && sample.has(Kind.DELIVERED);
-    var items =
+    setItems(
         Stream.of(Symbol.values())
             .filter(symbol -> symbol == Symbol.DISCOVERY ? hasServer : seen.contains(symbol))
             .flatMap(
@@ -88,7 +96,31 @@ public final class Legend extends Pane {
                             ? rowItems(sample)
                             : Stream.empty()))
             .map(it -> new Item(it.name(), it.style(), cluster.names().in(it.sample())))
-            .toList();
+            .toList());
+  }
+
+  /// Lists the symbols of gossip in rounds. The moving messages follow the arrows, and need no
+  /// item.
+  private static List<Item> roundItems(Set<Symbol> seen, GossipRounds rounds) {
+    var names = new ArrayList<>(List.of("behind", "spreading"));
+    if (rounds.mode().stops()) {
+      names.add("stopped");
+    }
+    if (rounds.mode().style() != GossipStyle.PUSH) {
+      names.add("asked");
+    }
+    names.addAll(List.of("useful", "plain"));
+    if (seen.contains(Symbol.LOST)
+        || rounds.calls().values().stream().anyMatch(it -> it.call() == GossipCall.Progress.LOST)) {
+      names.add("lost");
+    }
+    return Stream.concat(
+            names.stream().map(name -> new Item(name, "")),
+            seen.contains(Symbol.CUT) ? Stream.of(new Item("cut", "×")) : Stream.empty())
+        .toList();
+  }
+
+  private void setItems(List<Item> items) {
     if (!items.equals(shown) || !language.equals(Language.current())) {
       shown = items;
       language = Language.current();

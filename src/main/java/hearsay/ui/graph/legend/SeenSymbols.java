@@ -91,7 +91,7 @@ public final class SeenSymbols {
         case DELTA -> List.of(Symbol.MESSAGE);
         case STATE -> List.of(Symbol.MESSAGE, Symbol.STATE);
         case DIGEST -> List.of(Symbol.DIGEST);
-        case REPLY -> List.of(Symbol.REPLY);
+        case REPLY -> sent.message().kind().isQuorum() ? List.of(Symbol.REPLY) : List.of();
         case REQUEST, CONTROL -> List.of();
       };
     }

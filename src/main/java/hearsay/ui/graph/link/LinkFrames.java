@@ -73,12 +73,17 @@ public final class LinkFrames {
 
   private static Set<Link> worthDrawing(
       ClusterSnapshot snapshot, CardPlan plan, Emphasis emphasis) {
+    // A mesh's links say nothing, and would drown the calls of a round.
+    var isInRounds = snapshot.rounds().isOn();
+    var isSparse =
+        !snapshot.topology().equalsIgnoreCase("mesh")
+            && snapshot.links().size() <= 2 * LinkFrame.MAX_FAINT;
     var cut = new HashSet<Link>();
     var busy = new HashSet<Link>();
     for (var link : snapshot.links().values()) {
       if (link.faults().isSevered()) {
         cut.add(pair(link, plan));
-      } else if (link.openSockets() > 0) {
+      } else if (isInRounds ? isSparse : link.openSockets() > 0) {
         busy.add(pair(link, plan));
       }
     }
@@ -100,14 +105,16 @@ public final class LinkFrames {
     var forward = state(snapshot, collapsed, pair);
     var backward = state(snapshot, collapsed, pair.reversed());
     var isCut = forward == LinkState.SEVERED || backward == LinkState.SEVERED;
+    var weight =
+        (isCut && !emphasis.paths().isTreeEdge(pair)) || !isThinned
+            ? weight(pair, emphasis, isCut)
+            : thinned(pair, emphasis);
     return new LinkLine(
         pair,
         segment,
         forward,
         backward,
-        (isCut && !emphasis.paths().isTreeEdge(pair)) || !isThinned
-            ? weight(pair, emphasis, isCut)
-            : thinned(pair, emphasis),
+        snapshot.rounds().isOn() ? LinkWeight.BACKDROP : weight,
         emphasis.hidesFaults()
             ? LinkDegradation.NONE
             : LinkDegradation.of(

@@ -49,6 +49,8 @@ public final class LinkPainter {
   /// The minimum unit of marks and labels in projector mode, in pixels.
   private static final double PROJECTOR_THICKNESS = 3.6;
 
+  private static final double BACKDROP_OPACITY = 0.3;
+
   private static final double DASH = 6;
   private static final double DASH_GAP = 6;
 
@@ -205,6 +207,8 @@ public final class LinkPainter {
     switch (line.weight()) {
       case FAINT -> {}
       case LAZY, EAGER, SELECTED -> strokes.draw(line.segment(), thin, palette.link());
+      case BACKDROP ->
+          strokes.draw(line.segment(), thin, Argb.faded(palette.link(), BACKDROP_OPACITY));
       case TREE -> strokes.draw(line.segment(), treeFactor, tree);
       case NEXT -> strokes.draw(line.segment(), treeFactor, palette.ink());
     }

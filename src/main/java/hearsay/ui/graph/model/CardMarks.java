@@ -19,7 +19,7 @@ import java.util.Set;
 /// @param pointedAt the nodes whose entries a lesson points at
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
 /// @param clockMillis the time on a correct clock; empty if cards show no running clock
-/// @param lag the nodes to show as behind
+/// @param lag the nodes to show as behind; [Lag#NONE] also hides their [GossipRole]s
 public record CardMarks(
     Map<String, ReplicaState> earlierStates,
     Set<String> pointedAt,
@@ -38,6 +38,11 @@ public record CardMarks(
   public CardMarks(
       Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
     this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty(), Lag.NONE);
+  }
+
+  /// Whether cards show how far updates have spread, which a lesson may hide.
+  boolean showsSpread() {
+    return !lag.snapshot().nodes().isEmpty();
   }
 
   public CardMarks withClock(long millis) {

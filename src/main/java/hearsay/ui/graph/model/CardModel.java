@@ -44,6 +44,7 @@ public record CardModel(
     CardContent content,
     List<Slice> slices,
     String behindText,
+    GossipRole role,
     Tally unconfirmed,
     String line,
     LineKind lineKind,
@@ -106,6 +107,7 @@ public record CardModel(
         hasConclusions ? content : content.withoutConclusions(),
         hasConclusions ? slices : List.of(),
         behindText,
+        role,
         unconfirmed,
         newLine.text(),
         newLine.kind(),
@@ -190,6 +192,16 @@ public record CardModel(
     return !behindText.isEmpty();
   }
 
+  /// Whether the node is up to date and shows its role, whose colour then fills its disc.
+  public boolean hasRoleColour() {
+    return role != GossipRole.NONE && !isBehind();
+  }
+
+  /// The slices on the node's disc.
+  public List<Slice> discSlices() {
+    return hasRoleColour() ? List.of() : slices;
+  }
+
   public boolean hasUnconfirmed() {
     return !unconfirmed.equals(Tally.ZERO);
   }
@@ -236,6 +248,7 @@ public record CardModel(
                     : TEXTS.get("spoken", value, version.substring(1)),
                 content.cart() == null ? "" : CART.get("spoken", value),
                 behindText,
+                role.text(),
                 content.spoken(),
                 accessibleState(),
                 group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),

@@ -107,6 +107,7 @@ public final class CardModels {
     var replicas = Replicas.of(snapshot);
     var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
     var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
+    var hasRoles = uiState.marks().showsSpread() && GossipRole.areShown(snapshot);
     for (var node : apart) {
       var line = line(snapshot, node, uiState, rounds, clusterNanos);
       if (!isHidden && (line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE)) {
@@ -130,6 +131,7 @@ public final class CardModels {
               contents.of(node, slices),
               slices,
               contents.behindText(node),
+              hasRoles ? GossipRole.of(node, snapshot.rounds()) : GossipRole.NONE,
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               text(line, snapshot),
               line.kind(),
@@ -267,7 +269,7 @@ public final class CardModels {
   }
 
   private static Set<String> rounds(ClusterSnapshot snapshot) {
-    return snapshot.hopNanos() < SLOW_HOP_NANOS
+    return snapshot.hopNanos() < SLOW_HOP_NANOS || snapshot.rounds().isOn()
         ? Set.of()
         : snapshot.nodes().values().stream()
             .filter(node -> node.isRunning() && node.nextRoundAtNanos() > node.lastRoundAtNanos())

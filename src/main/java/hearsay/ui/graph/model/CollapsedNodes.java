@@ -98,6 +98,7 @@ public record CollapsedNodes(Set<String> members) {
         CardContent.NONE,
         List.of(),
         "",
+        GossipRole.NONE,
         Tally.ZERO,
         TEXTS.get("crowd.click"),
         CardModel.LineKind.EVENT,

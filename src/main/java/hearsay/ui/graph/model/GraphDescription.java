@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// The description of the graph for screen readers: each node's value and links.
+/// The description of the graph for screen readers: each node's value and links, and the calls of
+/// the latest gossip round.
 public final class GraphDescription {
   private static final Texts TEXTS = Texts.of(GraphDescription.class);
   private static final Texts CART = Texts.of(GraphDescription.class, "cart");
@@ -45,7 +46,13 @@ public final class GraphDescription {
                             links(now, node.name()))
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(", ", "", ".")))
-            .collect(Collectors.joining(" "));
+            .collect(Collectors.joining(" ", "", calls(now)));
+  }
+
+  private static String calls(ClusterSnapshot now) {
+    return CallArrow.of(now.rounds().calls()).stream()
+        .map(arrow -> " " + now.names().in(arrow.text()) + ".")
+        .collect(Collectors.joining());
   }
 
   /// Describes a node's links, such as "linked to n2 and n3, cut from n4"; empty if it has none.

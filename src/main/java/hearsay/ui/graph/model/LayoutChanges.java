@@ -24,11 +24,12 @@ public final class LayoutChanges {
   }
 
   /// Whether the snapshots differ in a way that no journal entry records directly. This covers
-  /// links to external nodes, partition sides and their titles, and delay labels, which depend on
-  /// the clock rate.
+  /// links to external nodes, partition sides and their titles, the room for gossip calls, and
+  /// delay labels, which depend on the clock rate.
   public static boolean differImplicitly(ClusterSnapshot one, ClusterSnapshot other) {
     return one.links().size() != other.links().size()
         || !one.sides().equals(other.sides())
+        || !one.rounds().mode().equals(other.rounds().mode())
         || !one.consistency().equals(other.consistency())
         || (one.trackedRequests() == null) != (other.trackedRequests() == null)
         || (one.clockRate() != other.clockRate()

@@ -4,6 +4,8 @@ package hearsay.ui.graph.model;
 public enum LinkWeight {
   /// A connected link outside the broadcast tree of a large cluster.
   FAINT,
+  /// A link in gossip rounds, which is pale so that the calls stand out.
+  BACKDROP,
   /// A link on which updates are not pushed.
   LAZY,
   /// A link on which updates are pushed.

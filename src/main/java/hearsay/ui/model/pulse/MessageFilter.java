@@ -67,9 +67,10 @@ public final class MessageFilter {
       catchUps = new HashMap<>(catchUps);
       catchUps.values().removeIf(it -> !it.isOpen());
     }
-    // An imported trace has no sides, and in manual mode every message is the user's.
+    // An imported trace has no sides, in manual mode every message is the user's, and in rounds the
+    // useless calls are half of the story.
     var next =
-        mode == Mode.ALL || now.isManual() || now.groups().isEmpty()
+        mode == Mode.ALL || now.isManual() || now.rounds().isOn() || now.groups().isEmpty()
             ? ShownMessages.ALL
             : new ShownMessages(false, mode == Mode.NONE ? Map.of() : catchUps, selected);
     shown = next.equals(shown) ? shown : next;

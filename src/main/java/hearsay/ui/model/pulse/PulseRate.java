@@ -128,7 +128,9 @@ public final class PulseRate {
 
   private static boolean isInformative(InFlightMessage flight, ClusterSnapshot snapshot) {
     return !flight.waits()
-        && (flight.message().kind().isQuorum() || snapshot.wouldChangeReceiver(flight));
+        && (snapshot.rounds().isOn()
+            || flight.message().kind().isQuorum()
+            || snapshot.wouldChangeReceiver(flight));
   }
 
   private static boolean isSignificant(JournalEntry entry, ClusterSnapshot snapshot) {
