@@ -2,7 +2,9 @@ package hearsay.teach.lesson;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +17,18 @@ public record AlternativeSetup(
     @Nullable Rule rule,
     @Nullable Boolean isLogged,
     @Nullable Topology topology,
+    @Nullable GossipMode gossip,
     List<Command> commands) {
   /// The placeholder for an answer option that has no what-if scenario. Compare it by identity.
-  public static final AlternativeSetup SAME = new AlternativeSetup(null, null, null, List.of());
+  public static final AlternativeSetup SAME =
+      new AlternativeSetup(null, null, null, null, List.of());
 
   public AlternativeSetup {
     commands = List.copyOf(commands);
+  }
+
+  public boolean changesGossip() {
+    return gossip != null || commands.stream().anyMatch(Step.SetGossip.class::isInstance);
   }
 
   /// Returns a copy of the lesson that uses this scenario's settings. The scenario's commands run
@@ -43,6 +51,7 @@ public record AlternativeSetup(
     return usual
         .withRule(Objects.requireNonNullElse(rule, usual.rule()))
         .withNodes(usual.nodes()) // refuses a rule that allows fewer
+        .withGossipMode(Objects.requireNonNullElse(gossip, usual.gossipMode()))
         .withTopology(Objects.requireNonNullElse(topology, usual.topology()))
         .withLog(Objects.requireNonNullElse(isLogged, usual.isLogged()));
   }

@@ -95,6 +95,20 @@ public record Lesson(
     return hasLabels() && pages.getFirst().entryCommands().indexOf(new Step.SetManual(true)) == 0;
   }
 
+  /// Whether the nodes gossip in rounds at some point.
+  public boolean hasRounds() {
+    return setup.gossipMode().hasRounds()
+        || pages.stream()
+            .flatMap(Page::commands)
+            .anyMatch(it -> it instanceof Step.SetGossip(var mode) && mode.hasRounds());
+  }
+
+  /// Returns the seed of the lesson's cluster. In rounds it decides the answers, so the window, the
+  /// check and the grader all use the lesson's own.
+  public long clusterSeed(long otherwise) {
+    return hasRounds() ? setup.seed() : otherwise;
+  }
+
   public boolean hasExternalNodes() {
     return pages.stream()
         .flatMap(Page::commands)

@@ -113,6 +113,8 @@ public record Page(
     NODES,
     /// Delivering, dropping and duplicating waiting messages, and sending a state.
     MESSAGES,
+    /// Choosing the style of gossip, and playing rounds.
+    GOSSIP,
     EVERYTHING;
 
     /// Returns the control that a student needs for a command, or empty if only a lesson gives it.
@@ -127,15 +129,15 @@ public record Page(
         case Step.Heal _ -> Optional.of(HEAL);
         case Step.Crash _, Step.Restart _, Step.Reset _ -> Optional.of(CRASH);
         case Step.Join _, Step.Leave _ -> Optional.of(NODES);
+        case Step.SetGossip _ -> Optional.of(GOSSIP);
+        case Step.Round(var node) -> Optional.of(node == null ? GOSSIP : EVERYTHING);
         case Step.Lose _,
             Step.Local _,
             Step.SetFaults _,
-            Step.Round _,
             Step.SetClock _,
             Step.SetConsistency _,
             Step.SetManual _,
             Step.Amnesia _,
-            Step.SetGossip _,
             Step.Rewire _,
             Command.StartOver _ ->
             Optional.of(EVERYTHING);

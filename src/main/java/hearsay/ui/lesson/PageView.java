@@ -318,8 +318,8 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     var next = wide("lessonNext", TEXTS.get("next"), lessons::next);
     if (phase() == Phase.ASKING && vote().hasStarted()) {
       next.setText(TEXTS.get("vote.step." + vote().next().name().toLowerCase(Locale.ROOT)));
-    } else {
-      next.setDisable(!playing.progress().hasNext());
+    } else if (!playing.progress().hasNext()) {
+      next.disableProperty().bind(lessons.offersRoundProperty().not());
     }
     return next;
   }

@@ -175,9 +175,10 @@ public record LabOptions(
         source.ownRule == null
             ? builtInCluster(wanted)
             : ownCluster(wanted.cluster(), source.ownRule.rule());
+    long seed = setup.seed == null ? DEFAULT_SEED : setup.seed;
     var settings =
         chosen
-            .withSeed(setup.seed == null ? DEFAULT_SEED : setup.seed)
+            .withSeed(source.lesson == null ? seed : source.lesson.lesson().clusterSeed(seed))
             .withListenConfig(network.listenConfig);
     int maxManualNodes =
         settings.gossipMode().hasRounds()

@@ -9,6 +9,7 @@ import static hearsay.teach.lesson.expression.Value.Type.NODES;
 import static hearsay.teach.lesson.expression.Value.Type.TRUTH;
 import static hearsay.teach.lesson.expression.Value.Type.VECTOR;
 
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Link;
@@ -43,6 +44,11 @@ enum ClusterFunction {
   SOCKETS("sockets(n1, n2)", COUNT, ClusterQueries::sockets),
   HOPS("hops(n1, n2)", COUNT, ClusterQueries::hops),
   HOPS_OF_NEWS("hops", COUNT, (all, _) -> ClusterQueries.hops(all)),
+  INFORMED("informed", COUNT, (all, _) -> RoundQueries.informed(all)),
+  SPREADING("spreading", COUNT, (all, _) -> RoundQueries.spreading(all)),
+  ROUNDS("rounds", COUNT, (all, _) -> RoundQueries.rounds(all)),
+  MESSAGES("messages", COUNT, (all, _) -> RoundQueries.messages(all)),
+  PULLING("pulling", TRUTH, (all, _) -> RoundQueries.pulling(all)),
   READ("read(n1)", COUNT, RequestQueries::readValue),
   ANSWERS("answers(n1)", COUNT, RequestQueries::answers),
   CONFIRMED("confirmed", COUNT, (all, _) -> ClusterQueries.count(all.requests().confirmed())),
@@ -191,6 +197,7 @@ enum ClusterFunction {
             case PN, VERSIONED, CUSTOM_COUNTER -> false;
           };
       case BUFFERED, DELIVERED -> rule.isOperationBased();
+      case INFORMED, SPREADING, ROUNDS, MESSAGES, PULLING -> rule.supports(Feature.GOSSIP_ROUNDS);
       case CLOCK -> dataType.hasClocks();
       case VERSION,
           ACTORS_OF,

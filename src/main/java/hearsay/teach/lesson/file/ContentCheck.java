@@ -111,6 +111,7 @@ record ContentCheck(Lesson lesson, boolean asksForLog, ParseContext context) {
             && (scenario.rule() == null || scenario.rule() == lesson.setup().rule())
             && (scenario.topology() == null || scenario.topology() == lesson.setup().topology())
             && (scenario.isLogged() == null || scenario.isLogged() == asksForLog)
+            && (scenario.gossip() == null || scenario.gossip().equals(lesson.setup().gossipMode()))
             && scenario.commands().isEmpty();
     if (isSame) {
       context.warnAt(

@@ -12,16 +12,16 @@ enum KnownKeys {
       "kind misconception teacher needs vary claims wrong show terms exam reference harm"),
   TERM("term definition", ""),
   EXAM("question answer", ""),
-  NEEDS("", "rule delivery nodes topology log hop"),
+  NEEDS("", "rule delivery nodes topology log hop gossip seed"),
   STEP("say", "unlock do until turn ask highlight hide-status labels"),
   TURN("goal", "hints solution not-enough mistakes"),
   ASK("form reveal", "text vote options answer why-literal"),
   OPTION("text", "right by because world"),
   REVEAL("say", "do until labels"),
-  WORLD("", "rule delivery topology log do"),
+  WORLD("", "rule delivery topology log gossip do"),
   REMARK("when says", ""),
   CLAIM("id says holds", ""),
-  WRONG("fails", "rule delivery topology log do");
+  WRONG("fails", "rule delivery topology log gossip do");
 
   private final List<String> required;
   private final List<String> keys;

@@ -115,6 +115,7 @@ public final class LessonFile {
     new TextCheck(lesson, context).run();
     new DataTypeCheck(lesson, asksForLog, context).run();
     new ReferenceCheck(lesson, context).run();
+    new GossipCheck(lesson, context).run();
     new ContentCheck(lesson, asksForLog, context).run();
   }
 }

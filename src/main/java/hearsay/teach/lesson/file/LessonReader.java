@@ -4,6 +4,7 @@ import hearsay.base.text.Quantities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Lesson;
@@ -182,9 +183,26 @@ final class LessonReader {
                       needs.get("nodes", rule.defaultNodes(), nodes -> nodes.integer(1, maxNodes)))
                   .withTopology(needs.get("topology", defaults.topology(), LessonReader::topology))
                   .withLog(asksForLog && rule.supportsLog())
+                  .withGossipMode(needs.get("gossip", GossipMode.TREE, mode -> gossip(mode, rule)))
+                  .withSeed(needs.get("seed", defaults.seed(), this::seed))
                   .withHopNanos(needs.get("hop", DEFAULT_HOP_NANOS, this::hopNanos));
           return context.recordPlace(setup, value.place());
         });
+  }
+
+  private GossipMode gossip(YamlValue value, Rule rule) {
+    var mode = value.gossip();
+    var missing = mode.missingFeature(rule);
+    missing.ifPresent(it -> context.fail(value.place(), it.reason().text()));
+    return missing.isPresent() ? GossipMode.TREE : mode;
+  }
+
+  private long seed(YamlValue value) {
+    var seed = Quantities.wholeNumber(value.text());
+    if (seed.isEmpty()) {
+      context.fail(value.place(), "expected a whole number, found '" + value.text() + "'");
+    }
+    return seed.orElse(1L);
   }
 
   private long hopNanos(YamlValue value) {
@@ -239,6 +257,7 @@ final class LessonReader {
             rule(section).orElse(null),
             section.find("log").map(YamlValue::isOn).orElse(null),
             section.find("topology").map(LessonReader::topology).orElse(null),
+            section.find("gossip").map(YamlValue::gossip).orElse(null),
             section.commands("do"));
     return section.mapping().context().recordPlace(scenario, section.place());
   }

@@ -102,10 +102,12 @@ final class ReferenceCheck {
 
   private void checkExpression(Object part, Expression expression) {
     expression.nodes().forEach(node -> checkNode(part, node));
-    if (expression.readsLogicalClocks() && (!isManual || hasUncountedEvents)) {
+    if (expression.readsLogicalClocks()
+        && (!isManual || hasUncountedEvents || lesson.hasRounds())) {
       context.failAt(
           part,
-          "logical clocks count only in manual mode: start with 'manual on', and use no quorums");
+          "logical clocks count only in manual mode: start with 'manual on', and use no quorums or"
+              + " rounds");
     }
     if (!expression.snapshotNames().isEmpty()) {
       for (var name : expression.functionsOfHistory()) {
@@ -156,6 +158,8 @@ final class ReferenceCheck {
         }
       }
       case Step.SetManual(boolean isOn) -> setManual(command, isOn);
+      case Command.StoryStep it when lesson.hasRounds() && !it.step().needsTree() ->
+          checkNodes(command, it.step().nodes());
       case Command.StoryStep it -> checkMove(command, it.step().nodes());
       case Step.OnMessage it -> checkMove(command, it.nodes());
       case Step it -> checkNodes(command, it.nodes());
@@ -165,6 +169,9 @@ final class ReferenceCheck {
 
   private void setManual(Command command, boolean isOn) {
     isManual = isOn;
+    if (lesson.hasRounds()) {
+      return; // the limit depends on the style, which GossipCheck follows
+    }
     try {
       ClusterSettings.checkManualNodes(isOn ? nodes - removedNodes.size() : 1);
     } catch (IllegalArgumentException tooMany) {

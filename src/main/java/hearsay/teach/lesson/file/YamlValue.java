@@ -3,7 +3,9 @@ package hearsay.teach.lesson.file;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Command;
+import hearsay.story.GossipNotation;
 import hearsay.story.syntax.SyntaxException;
 import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.LocalizedText;
@@ -134,6 +136,10 @@ record YamlValue(Node node, ParseContext context) {
     var commands = parsed(LessonCommands::parseLine).orElse(List.of());
     commands.forEach(command -> context.recordPlace(command, place()));
     return commands;
+  }
+
+  GossipMode gossip() {
+    return parsed(GossipNotation::parse).orElse(GossipMode.TREE);
   }
 
   private <T> Optional<T> parsed(Function<String, T> parser) {

@@ -21,6 +21,9 @@ public final class LessonHash {
     var parts = new ArrayList<String>();
     parts.add(setup.rule().keyword() + " " + setup.topology().text());
     parts.add(setup.nodes() + " " + setup.isLogged());
+    if (lesson.hasRounds()) {
+      parts.add(setup.gossipMode() + " " + setup.seed());
+    }
     for (var page : lesson.pages()) {
       parts.add(page.text().in(LocalizedText.ENGLISH));
       page.commands().forEach(command -> parts.add(command.toString()));

@@ -149,6 +149,8 @@ final class SessionReplay {
       return event instanceof JournalEvent.OperationClicked
           || event instanceof JournalEvent.Moved
           || event instanceof JournalEvent.DeliveryChanged
+          || event instanceof JournalEvent.GossipChanged
+          || event instanceof JournalEvent.GossipRoundBegan
           || event instanceof JournalEvent.RequestStarted
           || event instanceof JournalEvent.RequestEnded
           || event instanceof JournalEvent.LinkFaultsChanged

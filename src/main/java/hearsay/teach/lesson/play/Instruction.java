@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.play;
 
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.expression.Expression;
 import java.util.ArrayList;
@@ -14,6 +15,9 @@ sealed interface Instruction {
 
   /// Waits until all earlier commands have finished and the condition holds.
   record Await(Expression condition) implements Instruction {}
+
+  /// Waits for the end of a manual gossip round, which the next command would cut short.
+  record AwaitRound() implements Instruction {}
 
   /// Saves a named snapshot once all earlier commands have finished.
   record Remember(String name) implements Instruction {}
@@ -37,7 +41,9 @@ sealed interface Instruction {
             case Command.Remember(var name) -> new Remember(name);
             case Command _ -> new Perform(command);
           });
-      if (command instanceof Command.StartOver) {
+      if (command instanceof Step.Round) {
+        instructions.add(new AwaitRound());
+      } else if (command instanceof Command.StartOver) {
         instructions.add(new RestoreDelivery());
         instructions.add(new Remember(LessonPlayer.START));
       }

@@ -26,6 +26,9 @@ public interface LessonCluster {
   /// Queues a command. The caller must handle [Command.Remember] and [Command.Wait] itself.
   void perform(Command command);
 
+  /// Skips the rest of the gossip round in progress. Its result stays the same.
+  default void finishRound() {}
+
   /// Starts a fresh cluster with the lesson's setup. An implementation that lets users change the
   /// nodes or the topology must override this method.
   default void reset(Lesson lesson) {

@@ -6,6 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Settling;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
@@ -135,8 +136,13 @@ public final class LessonPlayer {
     if ((phase.isWaiting() || attempt != Attempt.NONE) && !now.isPaused()) {
       waitedNanos += elapsedNanos;
     }
+    if (now.rounds().round() != snapshots.now().rounds().round()) {
+      waitedNanos = 0; // rounds are bounded by their number, not by time
+    }
     pulseNanos = nanos;
-    movePauseNanos = Math.max(0, movePauseNanos - elapsedNanos);
+    if (!isInManualRound(now)) {
+      movePauseNanos = Math.max(0, movePauseNanos - elapsedNanos);
+    }
     snapshots = snapshots.at(now, cluster.journal());
     runScript();
     if (phase == Phase.ENTERING && isReady(page().ready())) {
@@ -216,6 +222,9 @@ public final class LessonPlayer {
       case Instruction.Await(var condition) -> {
         return condition.holds(snapshots);
       }
+      case Instruction.AwaitRound _ -> {
+        return tryEndRound();
+      }
       case Instruction.Remember(var name) -> snapshots = snapshots.remembering(name);
       case Instruction.Reset _ -> {
         isManual = lesson.startsManual();
@@ -230,10 +239,7 @@ public final class LessonPlayer {
   private boolean tryPerform(Command command) {
     if (command instanceof Step.SetManual(boolean isOn)) {
       isManual = isOn;
-    } else if (isManual
-        && command.moves() > 0
-        && !isSkipping
-        && !script.contains(new Instruction.Recovered())) {
+    } else if (isManual && isMove(command) && !isHurried()) {
       if (movePauseNanos > 0) {
         return false;
       }
@@ -244,8 +250,33 @@ public final class LessonPlayer {
     return true;
   }
 
+  private boolean isMove(Command command) {
+    return command.moves() > 0
+        || (lesson.hasRounds()
+            && (command instanceof Step.Round || command instanceof Step.SetGossip));
+  }
+
+  private boolean isHurried() {
+    return isSkipping || script.contains(new Instruction.Recovered());
+  }
+
+  private boolean tryEndRound() {
+    var now = snapshots.now();
+    if (!isInManualRound(now)) {
+      return true;
+    }
+    if (isHurried() || (now.isPaused() && !recovery().isPausedByUser(now))) {
+      cluster.finishRound();
+    }
+    return false;
+  }
+
+  private static boolean isInManualRound(ClusterSnapshot now) {
+    return now.rounds().isManual() && now.rounds().isOpen();
+  }
+
   private void restoreDelivery() {
-    if (snapshots.now().isManual() != isManual) {
+    if (snapshots.now().waitsForUser() != isManual) {
       cluster.perform(new Step.SetManual(isManual));
     }
   }
@@ -522,14 +553,39 @@ public final class LessonPlayer {
     }
   }
 
+  /// Whether the student's task is open, and [#pass] plays a gossip round instead of solving it.
+  public boolean offersRound() {
+    var now = cluster.snapshot();
+    return now.rounds().isManual()
+        && takeBackFrom().isPresent()
+        && progress().unlocked(lesson).contains(Page.Control.GOSSIP)
+        && !Settling.isGossipOver(now);
+  }
+
+  /// A press during a round only ends it, because that round may reach the goal.
+  private void playRound() {
+    if (!cluster.isIdle()) {
+      return;
+    }
+    resume();
+    if (cluster.snapshot().rounds().isOpen()) {
+      cluster.finishRound();
+    } else {
+      cluster.perform(new Step.Round(null));
+    }
+  }
+
   /// Takes the next step on a page that is not complete, and stays on that page. An open question
   /// is revealed and a task is solved, and both count as skipped. A script makes its next move at
-  /// once. A wait is given up only if it is overdue or the solution has failed.
+  /// once. A wait is given up only if it is overdue or the solution has failed. See also
+  /// [#offersRound].
   public void pass() {
     if (progress().hasNext()) {
       return;
     }
-    if (phase == Phase.ASKING || (phase == Phase.TURN && attempt == Attempt.NONE)) {
+    if (offersRound()) {
+      playRound();
+    } else if (phase == Phase.ASKING || (phase == Phase.TURN && attempt == Attempt.NONE)) {
       boolean hasFailed = visits.getLast().isSkipped();
       updateVisit(PageVisit::skipped);
       if (!hasFailed) {
@@ -543,6 +599,9 @@ public final class LessonPlayer {
     } else {
       resume();
       movePauseNanos = 0;
+      if (isInManualRound(cluster.snapshot())) {
+        cluster.finishRound();
+      }
       runScript();
     }
   }

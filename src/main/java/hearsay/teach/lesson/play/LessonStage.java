@@ -5,8 +5,10 @@ import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
@@ -44,7 +46,7 @@ public final class LessonStage implements LessonCluster, AutoCloseable {
   /// @throws IOException if ports or write-ahead logs cannot be opened
   public static LessonStage headless(Lesson lesson, ClusterFactory engine, long hopNanos, long seed)
       throws IOException {
-    var setup = lesson.setup().withHopNanos(hopNanos).withSeed(seed);
+    var setup = lesson.setup().withHopNanos(hopNanos).withSeed(lesson.clusterSeed(seed));
     var cluster =
         engine.start(
             lesson.hasExternalNodes()
@@ -85,17 +87,45 @@ public final class LessonStage implements LessonCluster, AutoCloseable {
     }
   }
 
-  /// A lesson's `start over` returns to the initial setup, with the current consistency and mode.
+  @Override
+  public void finishRound() {
+    var round = new Step.Round(null);
+    run.actLive(
+        round + " …",
+        sides -> {
+          sides.all().forEach(side -> side.asCluster().rounds().finishRound());
+          return round;
+        },
+        callback(round, () -> {}));
+  }
+
+  /// A lesson's `start over` returns to the initial setup, with the current consistency, gossip and
+  /// mode.
   private ClusterSettings setupAgain(@Nullable Rule rule) {
     var now = snapshot();
-    var initial = run.script().live().scene().setup().withConsistency(now.consistency());
+    var initial =
+        run.script()
+            .live()
+            .scene()
+            .setup()
+            .withManual(false)
+            .withGossipMode(GossipMode.TREE) // which suits any consistency
+            .withConsistency(now.consistency())
+            .withGossipMode(now.rounds().mode());
     var setup = rule == null ? initial : initial.withRule(rule);
-    return setup.withManual(now.isManual() && setup.nodes() <= ClusterSettings.MAX_MANUAL_NODES);
+    boolean canWait =
+        setup.gossipMode().hasRounds() || setup.nodes() <= ClusterSettings.MAX_MANUAL_NODES;
+    return setup.withManual(now.waitsForUser() && canWait);
   }
 
   @Override
   public void reset(Lesson lesson) {
-    var setup = lesson.setup().withSurroundingsOf(run.settings()).withManual(lesson.startsManual());
+    var setup =
+        lesson
+            .setup()
+            .withSurroundingsOf(run.settings())
+            .withSeed(lesson.clusterSeed(run.settings().seed()))
+            .withManual(lesson.startsManual());
     run.begin(Scene.ofLesson(setup), callback(new Command.StartOver(null), onReset));
   }
 

@@ -27,7 +27,8 @@ public record Progress(
           Control.HEAL,
           Control.CRASH,
           Control.NODES,
-          Control.MESSAGES);
+          Control.MESSAGES,
+          Control.GOSSIP);
 
   public Progress {
     visits = List.copyOf(visits);

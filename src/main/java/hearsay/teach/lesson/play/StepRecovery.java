@@ -23,8 +23,8 @@ record StepRecovery(Lesson lesson, int page) {
     return (page == 0 && hasUpdates) || !now.links().keySet().containsAll(begin.links().keySet());
   }
 
-  /// Returns instructions that undo the student's faults and changes to clocks and consistency, and
-  /// resume a paused cluster.
+  /// Returns instructions that undo the student's faults and changes to clocks, gossip and
+  /// consistency, and resume a paused cluster.
   ///
   /// @param begin the snapshot taken when the student's task began
   List<Instruction> repair(ClusterSnapshot begin, ClusterSnapshot now) {
@@ -34,6 +34,10 @@ record StepRecovery(Lesson lesson, int page) {
     }
     if (!now.consistency().equals(begin.consistency())) {
       commands.add(new Step.SetConsistency(begin.consistency()));
+    }
+    var gossip = begin.rounds().mode();
+    if (!now.rounds().mode().equals(gossip)) { // rounds and quorums must not overlap
+      commands.add(gossip.hasRounds() ? commands.size() : 0, new Step.SetGossip(gossip));
     }
     for (var node : now.down()) {
       var restart = new Step.Restart(node.name());

@@ -48,7 +48,8 @@ public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
     pages.add(step(scenario.commands(), Expression.ALWAYS));
     pages.add(step(commands(actions.subList(before.size(), actions.size())), settledAs(end)));
     var rule = scenario.rule() == null ? end.rule() : scenario.rule();
-    return new AlternativeSetup(rule, scenario.isLogged(), scenario.topology(), List.of())
+    return new AlternativeSetup(
+            rule, scenario.isLogged(), scenario.topology(), scenario.gossip(), List.of())
         .applyTo(lesson.with(lesson.setup(), pages));
   }
 

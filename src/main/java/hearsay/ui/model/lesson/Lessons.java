@@ -32,6 +32,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -81,6 +83,7 @@ public final class Lessons {
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper mistake = new ReadOnlyStringWrapper("");
+  private final ReadOnlyBooleanWrapper offersRound = new ReadOnlyBooleanWrapper();
 
   private final ClassVotes votes = new ClassVotes();
   private final LessonReloader reloader = new LessonReloader();
@@ -133,6 +136,11 @@ public final class Lessons {
   /// The feedback on a wrong action in the task on screen; empty if there is none.
   public ReadOnlyStringProperty mistakeProperty() {
     return mistake.getReadOnlyProperty();
+  }
+
+  /// Whether [#next] plays a gossip round for the task on screen.
+  public ReadOnlyBooleanProperty offersRoundProperty() {
+    return offersRound.getReadOnlyProperty();
   }
 
   /// Returns the language tag for lessons. Lessons use the window's language, so that their
@@ -518,6 +526,7 @@ public final class Lessons {
       return;
     }
     missing.set(present.explainUnmet(language()));
+    offersRound.set(present.offersRound());
     mistake.set(present.mistake().map(this::text).orElse(""));
     var next = new View.Playing(requireNonNull(lesson), present.progress());
     if (!next.equals(view.get())) {

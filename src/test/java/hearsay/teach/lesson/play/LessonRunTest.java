@@ -82,7 +82,7 @@ class LessonRunTest {
 
   @Test
   void claimThatFailsUnderAnotherRuleIsNamed() throws IOException {
-    var part0 = new AlternativeSetup(Rule.VERSIONED, null, null, List.of());
+    var part0 = new AlternativeSetup(Rule.VERSIONED, null, null, null, List.of());
 
     var report = LessonRun.play(part0.applyTo(cutAndHeal(new Step.Heal(Set.of()))), 1);
 

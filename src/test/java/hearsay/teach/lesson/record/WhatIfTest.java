@@ -22,7 +22,7 @@ class WhatIfTest {
       long revealedAt = journal.end();
       run.tell("Reveal", "heal everything");
       var scenario =
-          new AlternativeSetup(Rule.VERSIONED, null, null, List.of(new Step.Crash("n2")));
+          new AlternativeSetup(Rule.VERSIONED, null, null, null, List.of(new Step.Crash("n2")));
 
       var script = new WhatIf(lesson, 0, journal, revealedAt).scriptFor(scenario);
 

@@ -73,7 +73,7 @@ class LessonRecoveryTest {
   @Tag("long")
   void huntIsAnsweredAfterDecrements(String id) throws IOException {
     var signed =
-        new AlternativeSetup(Rule.PN, null, null, List.of()); // only this rule goes below 0
+        new AlternativeSetup(Rule.PN, null, null, null, List.of()); // only this rule goes below 0
     try (var user = new LessonDriver(signed.applyTo(LessonDriver.builtIn(id)))) {
       user.skipTo(0);
       user.model.operations().operate("n4", -5);
