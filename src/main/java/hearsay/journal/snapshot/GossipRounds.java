@@ -80,6 +80,12 @@ public record GossipRounds(
     return isOn() && !curves.isEmpty() ? Optional.of(curves.getLast()) : Optional.empty();
   }
 
+  /// Returns the number that the user sees for the latest round, even if it is still open. It
+  /// counts from the latest update or, before the first, from the start of the scene.
+  public int shownRound() {
+    return curve().map(it -> it.rounds() + (isOpen ? 1 : 0)).orElse(round);
+  }
+
   /// Returns the running nodes whose state no running node's state would change.
   public static List<NodeSnapshot> upToDate(Collection<NodeSnapshot> nodes) {
     var running = nodes.stream().filter(NodeSnapshot::isRunning).toList();

@@ -44,7 +44,10 @@ public final class EventText {
     return switch (event) {
       case JournalEvent.BytesRejected _, JournalEvent.Warned _, JournalEvent.RuleFailed _ ->
           Kind.TROUBLE;
-      case JournalEvent.AmnesiaChanged _, JournalEvent.NodeEvent _, JournalEvent.GossipEvent _ ->
+      case JournalEvent.AmnesiaChanged _,
+          JournalEvent.UselessRounds _,
+          JournalEvent.NodeEvent _,
+          JournalEvent.GossipEvent _ ->
           Kind.NODE;
       case JournalEvent.ConsistencyChanged _ -> Kind.OPERATION;
       case JournalEvent.Moved _ -> Kind.MESSAGE;
@@ -159,6 +162,7 @@ public final class EventText {
       case JournalEvent.TreeChanged changed -> List.of(changed.node(), changed.peer());
       case JournalEvent.RoundStarted round ->
           Stream.concat(Stream.of(round.node()), round.targets().stream()).toList();
+      case JournalEvent.UselessRounds useless -> List.of(useless.node());
       case JournalEvent.DiscoveryListed listed -> List.of(listed.node());
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,

@@ -1,6 +1,8 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.engine.protocol.FrameFieldMap;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
@@ -290,8 +292,22 @@ record MessageInspection(
         : part.value();
   }
 
-  private static String meaning(MessageKind kind) {
+  /// In a round, the meaning of a message depends on the style under which it was sent.
+  private String meaning(MessageKind kind) {
+    var mode = modeWhenSent();
+    if (mode.hasRounds() && (kind == MessageKind.STATE || kind == MessageKind.PUSH)) {
+      return TEXTS.get(mode.isReply(kind) ? "round.reply" : "round.push");
+    }
+    if (mode.hasRounds() && (kind == MessageKind.REQUEST || kind == MessageKind.PULL)) {
+      return TEXTS.get(mode.style() == GossipStyle.PULL ? "round.pull" : "round.exchange");
+    }
     return TEXTS.get("meaning." + kind.name().toLowerCase(Locale.ROOT));
+  }
+
+  private GossipMode modeWhenSent() {
+    return context.snapshot().rounds().round() == 0
+        ? GossipMode.TREE
+        : context.journal().snapshotAt(story.sent().position()).rounds().mode();
   }
 
   private static String effect(JournalEvent.FrameDelivered delivery) {

@@ -65,7 +65,10 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     }
     sections.add(SocketsSection.of(context, node));
     if (!node.isExternal()) {
-      sections.add(peers());
+      sections.add(
+          context.snapshot().rounds().isOn()
+              ? GossipSection.of(context.snapshot(), node)
+              : peers());
     }
     sections.add(lastMessage());
     if (!node.isExternal()) {

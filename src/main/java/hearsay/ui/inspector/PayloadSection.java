@@ -45,7 +45,8 @@ record PayloadSection(
       case Message.Delta(var entries) -> List.of(carried.entries(entries));
       case Message.State(var entries) -> List.of(carried.entries(entries));
       case Message.Quorum quorum -> List.of(carried.entries(quorum.entries()));
-      case Message.OfRounds _ -> List.of();
+      case Message.Query(var known) -> List.of(carried.stated(known));
+      case Message.Feedback _ -> List.of();
       case Message.Prune(var actors) -> List.of(carried.actors(actors));
       case Message.Graft(var actors) -> List.of(carried.actors(actors));
       case Message.OfOperations its -> {
@@ -78,6 +79,12 @@ record PayloadSection(
       rows.add(Row.text(TEXTS.get("carried.none")));
     }
     return Section.of(title("carried.learnt"), SectionColumn.VECTOR, rows);
+  }
+
+  /// Lists entries that the receiver only compares with its own.
+  private Section stated(PnCounter known) {
+    var rows = new PayloadSection(null, receiver, replicas).entries(known).rows();
+    return Section.of(TEXTS.get("carried.stated"), SectionColumn.VECTOR, rows);
   }
 
   static Row timestampRow(long nanos) {

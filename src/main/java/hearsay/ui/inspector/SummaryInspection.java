@@ -12,6 +12,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.text.GossipText;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
@@ -76,6 +77,9 @@ final class SummaryInspection {
     var counts = QuorumSummary.counts(snapshot.requests());
     if (!counts.isEmpty()) {
       rows.add(Row.labelled(TEXTS.get("field.requests"), counts));
+    }
+    if (snapshot.rounds().isOn()) {
+      rows.add(Row.labelled(TEXTS.get("field.mode"), GossipText.of(snapshot.rounds().mode())));
     }
     rows.add(Row.labelled(TEXTS.get("make.topology"), StoredText.translate(snapshot.topology())));
     rows.add(Row.labelled(TEXTS.get("make.nodes"), nodes(context)));
