@@ -60,6 +60,7 @@ public final class Arrow {
   private String name = "";
   private String arrivalText = "";
   private boolean isManual;
+  private boolean isInRound;
   private @Nullable String origin;
   private @Nullable String payload;
   private List<StampedOperation> operations = List.of();
@@ -110,6 +111,7 @@ public final class Arrow {
     copy.start = start;
     copy.name = name;
     copy.isManual = isManual;
+    copy.isInRound = isInRound;
     copy.origin = origin;
     copy.payload = payload;
     copy.operations = operations;
@@ -200,6 +202,15 @@ public final class Arrow {
 
   void setManual() {
     isManual = true;
+  }
+
+  /// Whether the message is a call or a reply in a round of gossip.
+  boolean isInRound() {
+    return isInRound;
+  }
+
+  void setInRound(boolean value) {
+    isInRound = value;
   }
 
   void dueAt(long nanos) {

@@ -72,6 +72,8 @@ public final class DiagramIndex {
   private final Map<FrameFilter, Long> lastSteps = new EnumMap<>(FrameFilter.class);
 
   private boolean isManual;
+  private boolean isInRound;
+  private boolean hasRounds;
   private boolean hasHiddenDeliveries;
   private boolean isRedundant;
 
@@ -97,6 +99,8 @@ public final class DiagramIndex {
     waits.inherit(base);
     readRule(base);
     isManual = base.isManual();
+    isInRound = base.rounds().isOpen();
+    hasRounds = isInRound;
     baseNanos = base.atNanos();
     hopNanos = base.hopNanos();
     end = base.position();
@@ -111,6 +115,7 @@ public final class DiagramIndex {
               flight.dueNanos(),
               flight.isExternal());
       arrow.setSource(flight.message());
+      arrow.setInRound(isInRound);
       hold(arrow, flight.name());
       earlierArrows.add(arrow);
       open.add(arrow);
@@ -142,6 +147,11 @@ public final class DiagramIndex {
   /// Whether any quorum message has been indexed.
   public boolean hasQuorums() {
     return hasQuorums;
+  }
+
+  /// Whether any round of gossip has been indexed.
+  public boolean hasRounds() {
+    return hasRounds;
   }
 
   /// Whether the nodes broadcast operations instead of states.
@@ -223,7 +233,7 @@ public final class DiagramIndex {
     if (blocks.isEmpty() || blocks.getLast().isFull()) {
       blocks.add(new IndexBlock(end));
     }
-    isRedundant = redundantReplies.accept(entry.event()) && !isManual(entry.event());
+    isRedundant = redundantReplies.accept(entry.event()) && !isManual(entry.event()) && !isInRound;
     isIgnoredUpdate = ignoredUpdates.accept(entry) && !isRedundant;
     var start = grouping.accept(entry, isManual);
     updateSteps += !isRedundant && recordActivity(entry, start, FrameFilter.UPDATES) ? 1 : 0;
@@ -244,7 +254,11 @@ public final class DiagramIndex {
   /// on top of the previous event.
   private boolean recordActivity(
       JournalEntry entry, EventGrouping.Start start, FrameFilter filter) {
-    var isShown = isIgnoredUpdate || filter.isShown(entry.event()) || isManual(entry.event());
+    var isShown =
+        isIgnoredUpdate
+            || filter.isShown(entry.event())
+            || isManual(entry.event())
+            || (isInRound && entry.event() instanceof JournalEvent.FrameDelivered);
     if (isShown || entry.event() instanceof JournalEvent.LinkFaultsChanged) {
       idlePeriods(filter).recordEvent(entry.atNanos(), entry.wallMillis(), defaultSpanNanos());
     }
@@ -282,6 +296,11 @@ public final class DiagramIndex {
       }
       case JournalEvent.PaceChanged event -> hopNanos = event.hopNanos();
       case JournalEvent.DeliveryChanged event -> isManual = event.isManual();
+      case JournalEvent.GossipRoundBegan _ -> {
+        isInRound = true;
+        hasRounds = true;
+      }
+      case JournalEvent.GossipRoundEnded _ -> isInRound = false;
       case JournalEvent.FrameSent event -> sent(entry, event, start);
       case JournalEvent.FrameHeld event -> {
         var arrow = find(event.frame());
@@ -383,6 +402,7 @@ public final class DiagramIndex {
     arrow.setCarriesUpdate(arrow.carriesUpdate() && !isRedundant);
     hasQuorums |= arrow.isQuorum();
     arrow.setSource(event.message());
+    arrow.setInRound(isInRound);
     arrow.startAt(start);
     if (isManual) {
       arrow.setManual();

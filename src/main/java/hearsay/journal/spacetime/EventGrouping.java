@@ -105,8 +105,10 @@ final class EventGrouping {
     } else if (event instanceof JournalEvent.FrameDelivered delivered) {
       var isNews = delivered.reception() == Reception.CHANGED || delivered.kind().isQuorum();
       trigger(delivered.link().to(), isNews ? entry : null);
-    } else if (event instanceof JournalEvent.LinkFaultsChanged || NodeMark.isMark(event)) {
-      // An arrow must not start before the heal or restart that allowed it.
+    } else if (event instanceof JournalEvent.LinkFaultsChanged
+        || event instanceof JournalEvent.GossipRoundBegan
+        || NodeMark.isMark(event)) {
+      // An arrow must not start before the heal, restart or round that allowed it.
       triggers.clear();
       broadcasts.clear();
     }

@@ -7,13 +7,14 @@ import hearsay.journal.event.JournalEvent;
 /// The filter that selects which messages the diagram shows.
 public enum FrameFilter {
   /// Messages that changed the receiver's state or may still do so, updates that failed, quorum
-  /// messages, and those that the user delivers.
+  /// messages, those of gossip in rounds, and those that the user delivers.
   UPDATES,
   ALL;
 
   public boolean isShown(Arrow arrow) {
     return this == ALL
         || arrow.isManual()
+        || arrow.isInRound()
         || switch (arrow.outcome()) {
           case CHANGED, BUFFERED, IN_FLIGHT -> true;
           case LOST, REFUSED, UNKNOWN -> arrow.carriesUpdate();
@@ -22,7 +23,8 @@ public enum FrameFilter {
   }
 
   /// Whether the event takes up a step on the event-order axis. Under [#UPDATES], a send does so
-  /// only in an imported trace. [DiagramIndex] adds the steps of manual delivery.
+  /// only in an imported trace. [DiagramIndex] adds the steps of manual delivery, and the arrivals
+  /// in rounds.
   public boolean isShown(JournalEvent event) {
     return switch (event) {
       case JournalEvent.FrameSent sent -> this == ALL || sent.note() != null;
@@ -32,7 +34,7 @@ public enum FrameFilter {
               || (carriesUpdate(delivered.kind()) && delivered.reception() != Reception.KNEW)
               || delivered.reception() == Reception.CHANGED;
       case JournalEvent.FrameLost _ -> this == ALL;
-      case JournalEvent.Paused _, JournalEvent.Resumed _ -> true;
+      case JournalEvent.Paused _, JournalEvent.Resumed _, JournalEvent.GossipRoundBegan _ -> true;
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,

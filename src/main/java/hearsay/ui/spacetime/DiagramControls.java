@@ -246,7 +246,7 @@ final class DiagramControls extends FoldingBar {
     if (index.hasQuorums()) {
       signs.add(new Sign("legend.reply", "reply"));
     }
-    if (filter == FrameFilter.ALL && !index.isManual()) {
+    if ((filter == FrameFilter.ALL || index.hasRounds()) && !index.isManual()) {
       signs.add(new Sign("legend.old", "quiet"));
     }
     signs.add(new Sign("legend.ignored", "quiet"));
