@@ -63,7 +63,7 @@ final class InferredSteps {
             case Step.Together it -> new Step.Together(it.operations(), clockMillis);
             case Step other -> other;
           };
-      return new TakenStep(timed, begin, end, note, "");
+      return new TakenStep(timed, begin, end, note, "", 0);
     }
 
     boolean isRefused() {

@@ -4,6 +4,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,13 +60,22 @@ public final class StepLog {
   private void read(JournalEntry entry) {
     if (entry.event() instanceof JournalEvent.Stepped(var step, long begin)) {
       mayInfer = false;
-      steps.add(new TakenStep(step, begin, entry.position() + 1));
+      steps.add(new TakenStep(step, begin, entry.position() + 1, "", "", round(step, entry)));
     } else if (entry.event() instanceof JournalEvent.EventNamed(_, var name) && !steps.isEmpty()) {
       var last = steps.removeLast();
-      steps.add(new TakenStep(last.step(), last.begin(), entry.position() + 1, "", name));
+      steps.add(
+          new TakenStep(last.step(), last.begin(), entry.position() + 1, "", name, last.round()));
     } else if (entry.event() instanceof JournalEvent.Continued) {
       inferBefore(entry.position());
     }
+  }
+
+  private int round(Step step, JournalEntry entry) {
+    if (!(step instanceof Step.Round)) {
+      return 0;
+    }
+    var rounds = journal.snapshotAt(entry.position() + 1).rounds();
+    return rounds.isOn() ? rounds.shownRound() : 0;
   }
 
   private void inferBefore(long end) {

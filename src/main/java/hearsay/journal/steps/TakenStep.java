@@ -10,9 +10,10 @@ import hearsay.journal.text.StepText;
 /// @param note for a local event of an imported trace, its description. `step` is then an update
 ///   that only names the node. Otherwise empty.
 /// @param name the name that a story gave to the step's event, or empty
-public record TakenStep(Step step, long begin, long end, String note, String name) {
+/// @param round the number shown for the round of gossip that the step began, or 0 if it began none
+public record TakenStep(Step step, long begin, long end, String note, String name, int round) {
   public TakenStep(Step step, long begin, long end) {
-    this(step, begin, end, "", "");
+    this(step, begin, end, "", "", 0);
   }
 
   /// Returns one line.

@@ -23,6 +23,11 @@ public final class GossipText {
     return mode.stops() ? TEXTS.get("gossip.stop", text, mode.stopAfter()) : text;
   }
 
+  /// Names a round by its number, or just "Round" if the number is 0 because it is not known yet.
+  public static String round(int number) {
+    return TEXTS.get("gossip.round", number);
+  }
+
   static String of(JournalEvent.RoundEvent event) {
     return switch (event) {
       case JournalEvent.GossipChanged it ->

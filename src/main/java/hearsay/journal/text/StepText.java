@@ -19,7 +19,8 @@ public final class StepText {
 
   private StepText() {}
 
-  /// Returns a few words for the list of steps, in the notation of stories where that is shorter.
+  /// Returns a few words for the list of steps, in the notation of stories where that is shorter. A
+  /// round is taken to be one of anti-entropy; [GossipText#round] names those of gossip.
   public static String label(Step step) {
     return Printable.line(
         switch (step) {
@@ -30,6 +31,7 @@ public final class StepText {
           case Step.Send _, Step.Deliver _, Step.DeliverCopy _, Step.Merge _ ->
               step.toString().replace(">", " > ");
           case Step.Local(var node, var name) -> node + " = " + ProcessNames.verbatim(name);
+          case Step.Round(var node) when node == null -> TEXTS.get("move.round.all");
           case Step _ -> of(step);
         });
   }
@@ -59,7 +61,7 @@ public final class StepText {
               TEXTS.get("move.local", node, ProcessNames.verbatim(name));
           case Step.Read(var node) -> TEXTS.get("move.read", node);
           case Step.Round(var node) ->
-              node == null ? TEXTS.get("move.round.all") : TEXTS.get("move.round", node);
+              node == null ? TEXTS.get("move.round.any") : TEXTS.get("move.round", node);
           case Step.Cut(var links) -> TEXTS.get("move.cut", links(links));
           case Step.Split(var groups) ->
               TEXTS.get("move.split", groups.stream().map(NodeNames::list).collect(joining(" | ")));

@@ -179,10 +179,11 @@ public final class Steps {
           Stream.concat(
               done.stream().map(it -> named(it.step(), it.name())),
               upcoming.stream().map(it -> named(it.command(), it.name())));
+      var rounds = RoundNumbers.of(done, timeline.run().journal().latest(), upcoming);
       list.set(
           isSecret
-              ? new StepList(List.of(), Map.of(), names, 0, isManual)
-              : new StepList(steps.toList(), notes(done), names, taken, isManual));
+              ? new StepList(List.of(), Map.of(), Map.of(), names, 0, isManual)
+              : new StepList(steps.toList(), notes(done), rounds, names, taken, isManual));
     }
   }
 
