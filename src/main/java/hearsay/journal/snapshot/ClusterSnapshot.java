@@ -441,6 +441,11 @@ public record ClusterSnapshot(
         .toList();
   }
 
+  /// Whether the nodes' timers start anti-entropy, which repairs whatever they have missed.
+  public boolean runsAntiEntropy() {
+    return rule().hasAntiEntropy() && !isManual() && !rounds().isOn();
+  }
+
   /// Returns the links from the given nodes over which a running replica can answer a request.
   public Stream<Link> answeringLinks(Set<String> from) {
     return links.values().stream()

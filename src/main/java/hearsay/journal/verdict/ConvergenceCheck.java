@@ -3,6 +3,7 @@ package hearsay.journal.verdict;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.Collections;
@@ -21,10 +22,11 @@ final class ConvergenceCheck {
       return new Verdict.NotChecked();
     }
     var verdict = checkRunning(snapshot);
-    if (verdict instanceof Verdict.Spreading(int upToDate, int nodes)
+    if (verdict instanceof Verdict.Spreading(_, int nodes)
         && snapshot.rounds().isOn()
         && Settling.isGossipOver(snapshot)) {
-      return new Verdict.Stalled(nodes - upToDate, nodes, snapshot.rounds().mode().stops());
+      int behind = nodes - GossipRounds.upToDate(snapshot.running()).size();
+      return new Verdict.Stalled(behind, nodes, snapshot.rounds().mode().stops());
     }
     var failed = snapshot.failed().stream().map(NodeSnapshot::name).toList();
     return failed.isEmpty() ? verdict : withFailedNodes(verdict, failed);

@@ -31,7 +31,7 @@ public sealed interface Verdict {
   record Spreading(int upToDate, int nodes) implements Verdict {}
 
   /// The verdict when [the gossip in rounds is over][Settling#isGossipOver], although no partition
-  /// separates the nodes that are [behind][Lag] from the updates.
+  /// separates the nodes that are behind from the updates.
   ///
   /// @param hasDiedOut whether all nodes have stopped pushing. Otherwise they pull, and the links
   ///   that could help are open in one direction only.

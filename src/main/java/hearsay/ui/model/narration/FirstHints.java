@@ -87,6 +87,7 @@ public final class FirstHints {
         && now.consistency().isEventual()
         && now.environment().bug() == InjectedBug.NONE
         && !now.isManual()
+        && !now.rounds().isOn()
         && !now.links().isEmpty()
         && now.nodes().values().stream().allMatch(NodeSnapshot::isRunning);
   }

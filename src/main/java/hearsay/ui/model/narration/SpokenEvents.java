@@ -196,6 +196,9 @@ public final class SpokenEvents {
       case JournalEvent.RequestStarted(var request) -> request.required() > 1;
       case JournalEvent.OperationClicked _,
           JournalEvent.Stepped _,
+          JournalEvent.GossipRoundBegan _,
+          JournalEvent.GossipRoundEnded _,
+          JournalEvent.UselessRounds _,
           JournalEvent.RequestProgressed _,
           JournalEvent.LogAppended _,
           JournalEvent.FrameSent _,

@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.narration.cart.CartClaim;
 import hearsay.ui.model.narration.claim.Claim;
@@ -12,6 +13,7 @@ import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.counter.CounterClaim;
 import hearsay.ui.model.narration.custom.CustomClaim;
 import hearsay.ui.model.narration.manual.ManualClaim;
+import hearsay.ui.model.narration.rounds.RoundClaim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +60,13 @@ public record Status(
     return names.in(claim::text);
   }
 
+  /// Returns the gossip that the line recommends for nodes that are left behind.
+  Optional<GossipMode> remedy() {
+    return line.orElse(null) instanceof RoundClaim.LeftBehind it
+        ? Optional.of(it.remedy())
+        : Optional.empty();
+  }
+
   /// Whether the line spells out a merge.
   public boolean showsMerge() {
     return line.filter(
@@ -71,7 +80,8 @@ public record Status(
   }
 
   /// What speech says of this status; empty while it is changing too fast to follow. The reasons
-  /// for a cart, a defect or a manual step are included, since no event states them.
+  /// for a cart, a defect, a manual step or the end of rounds are included, since no event states
+  /// them.
   String announcement() {
     var text = text();
     if (event.isPresent()) {
@@ -83,7 +93,11 @@ public record Status(
     var isStep = line.filter(ManualClaim.class::isInstance).isPresent();
     var reason =
         line.filter(
-            it -> isStep || it instanceof CartClaim.Outcome || it instanceof CustomClaim.Evidence);
+            it ->
+                isStep
+                    || it instanceof RoundClaim.Outcome
+                    || it instanceof CartClaim.Outcome
+                    || it instanceof CustomClaim.Evidence);
     return headline.kind() == Kind.IN_PROGRESS && !isStep
         ? ""
         : text.text() + reason.map(it -> ". " + say(it)).orElse("");

@@ -132,7 +132,7 @@ public final class StatusFollower {
               .orElse(UpdateSummary.NONE));
       setIfChanged(
           cost,
-          audience.isStatusHidden() || now.isManual() || event.isPresent()
+          audience.isStatusHidden() || now.isManual() || now.rounds().isOn() || event.isPresent()
               ? CostText.NONE
               : CostText.of(spreads, now));
     }

@@ -29,6 +29,7 @@ import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.manual.ManualNarrator;
 import hearsay.ui.model.narration.operations.OperationFacts;
 import hearsay.ui.model.narration.operations.OperationNarrator;
+import hearsay.ui.model.narration.rounds.RoundNarrator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,6 +102,9 @@ final class StatusRules {
           case PN, VERSIONED, CUSTOM_COUNTER -> new CounterNarrator(situation);
           case CART -> new CartNarrator(situation);
         };
+    if (situation.now().rounds().isOn()) {
+      return new RoundNarrator(situation, ofType);
+    }
     return OperationFacts.of(situation.now())
         .<DataNarrator>map(facts -> new OperationNarrator(situation, facts, ofType))
         .orElseGet(() -> rule.isCustom() ? new CustomNarrator(situation, ofType) : ofType);

@@ -3,12 +3,14 @@ package hearsay.ui.model.narration;
 import static hearsay.ui.model.narration.StatusFollower.setIfChanged;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.Map;
+import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -24,6 +26,8 @@ public final class VerdictViewModel {
   private final ReadOnlyObjectWrapper<String> totals = new ReadOnlyObjectWrapper<>("");
   private final ReadOnlyObjectWrapper<String> announcement = new ReadOnlyObjectWrapper<>("");
   private final ReadOnlyObjectWrapper<String> restart = new ReadOnlyObjectWrapper<>("");
+  private final ReadOnlyObjectWrapper<Optional<GossipMode>> remedy =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
   private final ReadOnlyObjectWrapper<Map<String, Badge>> badges =
       new ReadOnlyObjectWrapper<>(Map.of());
   private final ReadOnlyObjectWrapper<WhyText> why = new ReadOnlyObjectWrapper<>(WhyText.NONE);
@@ -72,6 +76,11 @@ public final class VerdictViewModel {
     return restart.getReadOnlyProperty();
   }
 
+  /// The gossip to which the bar offers to switch.
+  public ReadOnlyObjectProperty<Optional<GossipMode>> remedyProperty() {
+    return remedy.getReadOnlyProperty();
+  }
+
   public ReadOnlyObjectProperty<Map<String, Badge>> badgesProperty() {
     return badges.getReadOnlyProperty();
   }
@@ -98,6 +107,7 @@ public final class VerdictViewModel {
       setIfChanged(lineTopic, status.lineTopic());
       setIfChanged(totals, status.totalsText());
       setIfChanged(restart, showing.isLive() ? status.restart().orElse("") : "");
+      setIfChanged(remedy, status.remedy().filter(_ -> showing.isLive()));
       setIfChanged(announcement, status.announcement());
       setIfChanged(badges, status.badges());
       setIfChanged(hidden, status.headline() instanceof ClusterClaim.Withheld);

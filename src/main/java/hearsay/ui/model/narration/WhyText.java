@@ -23,6 +23,7 @@ import hearsay.ui.model.narration.custom.CustomWhy;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.operations.OperationClaim;
 import hearsay.ui.model.narration.operations.OperationFacts;
+import hearsay.ui.model.narration.rounds.RoundOutcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -123,6 +124,8 @@ public record WhyText(List<String> lines, List<String> nodes) {
     lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
     if (snapshot.isManual() && verdict instanceof Verdict.Spreading) {
       lines.add(MANUAL.get("why.manual"));
+    } else if (snapshot.rounds().isOn()) {
+      lines.addAll(RoundOutcome.explain(verdict, snapshot));
     }
     var why = new WhyText(lines, nodes(verdict, examples, snapshot));
     return OperationFacts.of(snapshot).map(why::withOperations).orElse(why);
@@ -199,7 +202,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
 
   private static Optional<String> remedy(Verdict.Partitioned cut, ClusterSnapshot snapshot) {
     var bug = snapshot.environment().bug();
-    if (!cut.heal().isEmpty() && (snapshot.isManual() || !snapshot.rule().hasAntiEntropy())) {
+    if (!cut.heal().isEmpty() && !snapshot.runsAntiEntropy()) {
       return Optional.of(MANUAL.get("why.heal", NodeNames.links(cut.heal())));
     } else if (!cut.heal().isEmpty()) {
       var isEnough =
@@ -245,7 +248,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
       var key = lost.equals(Tally.ZERO) ? "why.unheld" : "why.unheld.lost";
       return isLost ? text : TEXTS.get(key, text, NodeNames.signed(lost));
     }
-    if (snapshot.isManual() || !snapshot.rule().hasAntiEntropy()) {
+    if (!snapshot.runsAntiEntropy()) {
       return text;
     }
     return heard == null

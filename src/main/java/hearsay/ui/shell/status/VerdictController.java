@@ -1,7 +1,9 @@
 package hearsay.ui.shell.status;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.text.GossipText;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
@@ -103,6 +105,7 @@ public final class VerdictController {
             viewModel.verdict().lineTopicProperty(),
             viewModel.snapshotProperty().map(ClusterSnapshot::names),
             viewModel.verdict().restartProperty(),
+            viewModel.verdict().remedyProperty(),
             viewModel.verdict().comparedProperty(),
             viewModel.hints().dueProperty(),
             viewModel.lessons().viewProperty(),
@@ -258,6 +261,21 @@ public final class VerdictController {
   }
 
   private Caption.Action action(Topic occupant) {
+    // A lesson has its own plan, and a switch would end the difference between compared styles.
+    var remedy =
+        viewModel
+            .verdict()
+            .remedyProperty()
+            .get()
+            .filter(
+                _ ->
+                    !viewModel.lessons().isPlaying()
+                        && !viewModel.verdict().comparedProperty().get());
+    if (occupant == statusTopic() && remedy.isPresent()) {
+      return new Caption.Run(
+          TEXTS.phrase("remedy.gossip", GossipText.of(remedy.get().style())),
+          () -> viewModel.gate().take(new Step.SetGossip(remedy.get())));
+    }
     var down = viewModel.verdict().restartProperty().get();
     if (occupant == statusTopic() && !down.isEmpty()) {
       return new Caption.Restart(down);

@@ -23,6 +23,7 @@ import hearsay.ui.model.narration.counter.MergeText;
 import hearsay.ui.model.narration.custom.CustomClaim;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.operations.OperationClaim;
+import hearsay.ui.model.narration.rounds.RoundClaim;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,6 +91,7 @@ final class ClaimChecker {
                 case ClusterClaim it -> check(it, status, now);
                 case CounterClaim it -> check(it, status, now);
                 case LinkClaim it -> check(it, now);
+                case RoundClaim _ -> assertThat(now.rounds().isOn()).isTrue();
                 case ManualClaim it -> throw new AssertionError("not manual: " + it);
                 case CartClaim it -> throw new AssertionError("not a cart: " + it);
                 case OperationClaim it -> throw new AssertionError("sends states: " + it);

@@ -43,7 +43,7 @@ public record Convergence(
     var verdict = verdict(now, !unconfirmed.isEmpty());
     var hasExternalNodes = now.nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
     var joining =
-        verdict instanceof Verdict.Spreading && now.rule().hasAntiEntropy()
+        verdict instanceof Verdict.Spreading && now.rule().hasAntiEntropy() && !now.rounds().isOn()
             ? now.joining()
             : List.<String>of();
     var wording =

@@ -137,6 +137,7 @@ public final class CounterNarrator implements DataNarrator {
   private Optional<Claim> total() {
     var isDiffering =
         convergence.verdict() instanceof Verdict.Spreading
+            || convergence.verdict() instanceof Verdict.Stalled
             || convergence.verdict() instanceof Verdict.Partitioned
             || convergence.verdict() instanceof Verdict.Miscounted;
     var total = convergence.total();
@@ -155,8 +156,7 @@ public final class CounterNarrator implements DataNarrator {
     if (now.environment().isLogged()) {
       return TEXTS.phrase("back.log", node, back.state().version());
     }
-    var willCatchUp =
-        !now.isManual() && now.rule().hasAntiEntropy() && isBehindItsPeers(node) ? 1 : 0;
+    var willCatchUp = now.runsAntiEntropy() && isBehindItsPeers(node) ? 1 : 0;
     if (!now.rule().type().hasHistory()) {
       return TEXTS.phrase("back.empty", node, willCatchUp);
     }

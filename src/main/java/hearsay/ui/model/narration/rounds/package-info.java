@@ -1,0 +1,2 @@
+/// What the message bar says while the nodes gossip in rounds.
+package hearsay.ui.model.narration.rounds;
