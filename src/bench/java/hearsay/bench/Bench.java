@@ -39,6 +39,7 @@ final class Bench {
     benchmarks.put("practice", new PracticeProblems(venue));
     probes = new ArrayList<>(Window.probes());
     probes.add(new WindowRushProbe());
+    probes.add(new RoundProbe());
     probes.add(new DiagramProbe());
   }
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 /// Whether a thousand TCP nodes in one process start, agree and stay small in the window.
 record Crowd(Venue venue) implements Benchmark {
   /// As much as the launcher gives the window.
-  private static final String WINDOW_HEAP = "-Xmx1g";
+  static final String WINDOW_HEAP = "-Xmx1g";
 
   @Override
   public List<Figure> run(Effort effort) throws IOException, InterruptedException {

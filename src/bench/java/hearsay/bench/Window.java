@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The frame rate of the window at one update per second, with the software renderer.
+/// The frame rate of the window at one update per second and in gossip rounds, with the software
+/// renderer.
 record Window(Venue venue) implements Benchmark {
   private static final List<WindowProbe> MANY =
       List.of(
@@ -34,6 +35,21 @@ record Window(Venue venue) implements Benchmark {
                   run.value("clicked-pictures"))
               .noting("%.0f ms of processor time a second".formatted(run.value("clicked-cpu"))));
     }
+    figures.add(rounds(effort));
     return figures;
+  }
+
+  private Figure rounds(Effort effort) throws IOException, InterruptedException {
+    var options = new ArrayList<>(venue.windowOptions());
+    options.add(Crowd.WINDOW_HEAP);
+    var run = ProbeRun.of(new RoundProbe().name(), effort, options);
+    return Figure.of(
+            "Push-pull rounds, %d nodes".formatted(RoundProbe.NODES),
+            Journalling.ON,
+            Unit.FRAMES_PER_SECOND,
+            run.value("rounds-pictures"))
+        .noting(
+            "%.0f in the slowest round, %.0f MiB of heap"
+                .formatted(run.value("slowest-round"), run.value("heap-mib")));
   }
 }

@@ -27,6 +27,9 @@ import javafx.util.Duration;
 final class DiscFace implements CardFace {
   private static final int MOST_DIGITS = 3;
 
+  /// The font size of a short value that is alone on its disc, as a fraction of the diameter.
+  private static final double SHORT_VALUE = 0.56;
+
   private static final int NAME_CHARACTERS = CardTitles.MIN_WIDTH;
 
   /// The tooltip delay. It is short because a small disc shows its node's name only in the tooltip.
@@ -73,7 +76,7 @@ final class DiscFace implements CardFace {
     name.setText((model.shortTitle(NAME_CHARACTERS) + " " + letter).strip());
     value.setText(model.shortValue());
     Visibility.set(name, metrics.fit() == CardFit.ROOMY);
-    value.setStyle(valueSize > 0 && valueSize < metrics.em() ? Styles.fontSize(valueSize) : "");
+    value.setStyle(valueSize > 0 && valueSize != metrics.em() ? Styles.fontSize(valueSize) : "");
     Styles.toggle(disc, "blank", valueSize == 0 && !model.isDown() && !model.isGone());
     Visibility.set(value, !model.isDown() && valueSize > 0);
     Visibility.set(down, model.isDown());
@@ -118,7 +121,8 @@ final class DiscFace implements CardFace {
   /// Returns the font size at which the value fits on the disc, or 0 if it would be illegible.
   static double valueSize(CardModel model, CardMetrics metrics) {
     var size = metrics.em() * Math.min(1, (double) MOST_DIGITS / model.shortValue().length());
-    return size >= CardMetrics.SMALLEST_VALUE ? size : 0;
+    var hasRoom = metrics.fit() != CardFit.ROOMY && model.shortValue().length() < MOST_DIGITS;
+    return size < CardMetrics.SMALLEST_VALUE ? 0 : hasRoom ? SHORT_VALUE * metrics.width() : size;
   }
 
   /// Creates the tooltip on first hover, because every tooltip allocates a window and a scene.

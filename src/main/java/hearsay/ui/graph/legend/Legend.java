@@ -6,6 +6,7 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.DataType;
 import hearsay.engine.crdt.DeliveryOrder;
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Description.Kind;
@@ -13,8 +14,7 @@ import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.GossipCall;
-import hearsay.journal.snapshot.GossipRounds;
+import hearsay.journal.snapshot.SpreadCurve;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.style.Styles;
 import java.util.ArrayList;
@@ -67,7 +67,16 @@ public final class Legend extends Pane {
       symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
     }
     var legend = new Legend();
-    legend.show(symbols, cluster, false, false);
+    if (cluster.rounds().isOn()) {
+      var earlier =
+          cluster.rounds().curves().stream()
+              .flatMap(curve -> curve.points().stream())
+              .map(SpreadCurve.Point::mode);
+      legend.setItems(
+          roundItems(symbols, Stream.concat(earlier, Stream.of(cluster.rounds().mode())).toList()));
+    } else {
+      legend.show(symbols, cluster, false, false);
+    }
     return Styles.styled(new StackPane(legend), "legend-row");
   }
 
@@ -77,7 +86,7 @@ public final class Legend extends Pane {
   public void show(
       Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden, boolean hasServer) {
     if (cluster.rounds().isOn() && !isSetupHidden) {
-      setItems(roundItems(seen, cluster.rounds()));
+      setItems(roundItems(seen, List.of(cluster.rounds().mode())));
       return;
     }
     var type = isSetupHidden || cluster.isTraced() ? null : cluster.rule().type();
@@ -101,17 +110,16 @@ public final class Legend extends Pane {
 
   /// Lists the symbols of gossip in rounds. The moving messages follow the arrows, and need no
   /// item.
-  private static List<Item> roundItems(Set<Symbol> seen, GossipRounds rounds) {
+  private static List<Item> roundItems(Set<Symbol> seen, List<GossipMode> modes) {
     var names = new ArrayList<>(List.of("behind", "spreading"));
-    if (rounds.mode().stops()) {
+    if (modes.stream().anyMatch(GossipMode::stops)) {
       names.add("stopped");
     }
-    if (rounds.mode().style() != GossipStyle.PUSH) {
+    if (modes.stream().anyMatch(mode -> mode.style() != GossipStyle.PUSH)) {
       names.add("asked");
     }
     names.addAll(List.of("useful", "plain"));
-    if (seen.contains(Symbol.LOST)
-        || rounds.calls().values().stream().anyMatch(it -> it.call() == GossipCall.Progress.LOST)) {
+    if (seen.contains(Symbol.LOST)) {
       names.add("lost");
     }
     return Stream.concat(

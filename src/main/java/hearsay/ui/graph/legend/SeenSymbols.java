@@ -5,6 +5,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.GossipCall.Progress;
 import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.EnumMap;
@@ -45,6 +46,9 @@ public final class SeenSymbols {
     var symbols = before(now.position(), journal);
     if (symbols.contains(Symbol.VERSION) && now.nodes().size() > 1) {
       symbols.add(Symbol.BEHIND); // the first update leaves all other nodes behind
+    }
+    if (now.rounds().calls().values().stream().anyMatch(it -> it.call() == Progress.LOST)) {
+      symbols.add(Symbol.LOST); // a call on a cut link is marked, although it was never sent
     }
     if (!shown.crossLinks(now)) {
       symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));

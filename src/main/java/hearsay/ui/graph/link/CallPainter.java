@@ -18,7 +18,7 @@ import java.util.stream.DoubleStream;
 /// way an update went, a dashed one asked for it, and a lost one has a ✕.
 public final class CallPainter {
   /// With more arrows than this, the plain ones get paler, so that the useful ones stand out.
-  private static final double OPACITY_BUDGET = 50;
+  private static final double OPACITY_BUDGET = 35;
 
   /// With more arrows than this, all get thinner.
   private static final int MAX_BOLD = 200;
