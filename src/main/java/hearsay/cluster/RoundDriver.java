@@ -81,9 +81,7 @@ public final class RoundDriver {
     }
     suspend();
     try {
-      if (!(step instanceof Step.Cut
-          || step instanceof Step.Split
-          || step instanceof Step.Isolate)) {
+      if (!step.interruptsRound()) {
         finishRound();
         delayNextRound(LEAD_HOPS);
       }

@@ -55,7 +55,9 @@ record Replay(Scene scene, int planned, List<Story.Entry> improvised) {
         && !end.hasSeenExternal()
         && run.scene().setup().at(end).rule() == end.rule()
         && run.steps().size() <= Story.MAX_STEPS
-        && end.nodes().size() + removedNodes(run) <= Story.MAX_NODES;
+        && (end.rounds().isOn()
+            ? Math.max(end.nodes().size(), removedNodes(run)) <= Story.MAX_NODES_IN_ROUNDS
+            : end.nodes().size() + removedNodes(run) <= Story.MAX_NODES);
   }
 
   private static int removedNodes(Run run) {

@@ -100,7 +100,7 @@ public final class StoryRecorder implements AutoCloseable {
     }
     int last = played + group.size() - 1;
     if (!gossip.settle(run.engines().getFirst().asCluster())) {
-      throw story.unsettled(last);
+      throw run.latest().rounds().isOn() ? story.outOfRounds(last) : story.unsettled(last);
     }
     var fault = run.latest().ruleFaults().values().stream().findFirst();
     if (fault.isPresent()) {

@@ -62,7 +62,7 @@ final class NodeCheck {
         .anyMatch(it -> it instanceof Step.SetGossip(var mode) && mode.hasRounds());
   }
 
-  private static List<String> nodes(int first, int last) {
+  static List<String> nodes(int first, int last) {
     return IntStream.rangeClosed(first, last).mapToObj(it -> "n" + it).toList();
   }
 }

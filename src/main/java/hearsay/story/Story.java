@@ -6,6 +6,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.GossipRounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -165,6 +166,11 @@ public record Story(
   /// Creates the error for the entry at `index`, whose gossip has not settled in time.
   public StoryException unsettled(int index) {
     return error(index, "live.unsettled");
+  }
+
+  /// Creates the error for the entry at `index`, whose gossip has used up its rounds.
+  public StoryException outOfRounds(int index) {
+    return error(index, "live.rounds", GossipRounds.MAX_PER_STEP);
   }
 
   /// Creates the error for the entry at `index`.

@@ -190,6 +190,29 @@ final class StoryBuilder {
             entries,
             sources);
     NodeCheck.check(story);
+    checkWaiting(story);
     return story;
+  }
+
+  /// Refuses a switch to rounds while a message is certain to wait. After any other kind of step,
+  /// such as a cut, only the cluster can tell.
+  private static void checkWaiting(Story story) throws StoryException {
+    int waiting = 0;
+    for (int i = 0; i < story.entries().size(); i++) {
+      switch (story.entries().get(i).command()) {
+        case Step.SetGossip(var mode) -> {
+          if (mode.hasRounds() && waiting > 0) {
+            throw story.error(i, "step.impossible", RuleFit.reason("refused.gossip.waiting"));
+          }
+        }
+        case Step.Update it -> waiting += it.receivers().size();
+        case Step.Send it -> waiting += it.receivers().size();
+        case Step.Deliver _, Step.Drop _ -> waiting--;
+        case Step.Duplicate _, Step.DeliverCopy _, Step.Merge _, Step.Local _ -> {}
+        case Command _ -> {
+          return;
+        }
+      }
+    }
   }
 }

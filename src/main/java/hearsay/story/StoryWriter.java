@@ -10,6 +10,7 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.steps.ExplicitRounds;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
 import hearsay.journal.verdict.Settling;
@@ -63,13 +64,11 @@ public final class StoryWriter {
     if (end.hasSeenExternal()) {
       throw StoryException.of("run.external");
     }
+    long seed = seed(journal, end);
+    var all = StepLog.of(journal).stream().filter(it -> it.begin() < position).toList();
     var taken =
-        StepLog.of(journal).stream()
-            .filter(it -> it.begin() < position)
-            .dropWhile(it -> isSetup(it.step()))
-            .toList();
+        ExplicitRounds.among(all.subList(countSetup(journal, all, seed), all.size()), journal);
     var start = taken.isEmpty() ? end : journal.snapshotAt(taken.getFirst().begin());
-    long seed = seed(journal);
     try {
       StoryBuilder.requireRoom(taken.size() - 1);
       var text = new StoryWriter(journal, taken).write(start, seed, end);
@@ -80,18 +79,47 @@ public final class StoryWriter {
     }
   }
 
+  /// Counts the first steps, which become the setup. A cluster that was resized for rounds starts
+  /// at its new size, if that gives the same names and links.
+  private static int countSetup(Journal journal, List<TakenStep> taken, long seed) {
+    var steps = taken.stream().map(TakenStep::step).toList();
+    int settings = (int) steps.stream().takeWhile(StoryWriter::isSetup).count();
+    int shaping =
+        (int)
+            steps.stream()
+                .takeWhile(it -> isSetup(it) || it instanceof Step.Join || it instanceof Step.Leave)
+                .count();
+    if (shaping == settings) {
+      return settings;
+    }
+    var shaped = journal.snapshotAt(taken.get(shaping - 1).end());
+    var names = NodeCheck.nodes(1, shaped.nodes().size());
+    boolean skipsNames =
+        steps.stream().limit(shaping).anyMatch(Step.Leave.class::isInstance)
+            && steps.stream().skip(shaping).anyMatch(Step.Join.class::isInstance);
+    boolean isAsNew =
+        !skipsNames
+            && shaped.nodes().keySet().containsAll(names)
+            && shaped
+                .links()
+                .keySet()
+                .equals(Set.copyOf(Topology.parse(shaped.topology()).links(names, seed)));
+    return shaped.rounds().isOn() && isAsNew ? shaping : settings;
+  }
+
   /// Whether the step belongs to the setup if no other comes before it.
   private static boolean isSetup(Step step) {
     return step instanceof Step.SetManual
+        || step instanceof Step.SetGossip
         || step instanceof Step.Rewire
         || step instanceof Step.SetConsistency;
   }
 
-  private static long seed(Journal journal) throws StoryException {
+  private static long seed(Journal journal, ClusterSnapshot end) throws StoryException {
     if (journal.begin() == 0 && !journal.isFork()) {
       for (var entry : journal.read(0, START_ENTRIES)) {
         if (entry.event() instanceof JournalEvent.ClusterStarted started) {
-          return started.seed();
+          return end.trackedRounds() == null ? started.seed() : end.rounds().seed();
         }
       }
     }
@@ -100,6 +128,8 @@ public final class StoryWriter {
 
   private boolean needsSeed(ClusterSettings setup) {
     return setup.topology() == Topology.RANDOM
+        || setup.gossipMode().hasRounds()
+        || taken.stream().anyMatch(it -> it.step() instanceof Step.SetGossip)
         || taken.stream().anyMatch(it -> it.step().equals(new Step.Rewire(Topology.RANDOM)));
   }
 
@@ -111,7 +141,8 @@ public final class StoryWriter {
     int first = 0;
     for (int i = 0; i < taken.size(); i++) {
       var it = taken.get(i);
-      if (it.step().equals(new Step.SetManual(false)) && isManual(it)) {
+      if (it.step().equals(new Step.SetManual(false))
+          && journal.snapshotAt(it.begin()).waitsForUser()) {
         writeSteps(taken.subList(first, i));
         first = i;
       }
@@ -161,6 +192,7 @@ public final class StoryWriter {
           add(new Step.Duplicate(message, to), "", isConcurrent);
           add(step, name, isConcurrent);
         }
+        case Step.Round _ when before.rounds().isOn() -> addLine("round", false, isConcurrent);
         case Step _ -> add(shortest(step, before), name, isConcurrent);
       }
       keepIfWaiting(step, later, before);
@@ -175,7 +207,7 @@ public final class StoryWriter {
   }
 
   private void add(Step step, String name, boolean isConcurrent) {
-    position++;
+
     if (!(step instanceof Step.Join)) {
       highestNode = Math.max(highestNode, StoryBuilder.highestNode(step.nodes()));
     }
@@ -185,10 +217,15 @@ public final class StoryWriter {
           case Step.Merge _, Step.Reset _, Step.Local _ -> true;
           case Step _ -> false;
         };
+    addLine(step.named(name), isShort, isConcurrent);
+  }
+
+  private void addLine(String step, boolean isShort, boolean isConcurrent) {
+    position++;
     lines.add(
         isConcurrent
-            ? new Line(StoryParser.CONCURRENT + " " + step.named(name), false)
-            : new Line(step.named(name), isShort));
+            ? new Line(StoryParser.CONCURRENT + " " + step, false)
+            : new Line(step, isShort));
   }
 
   private Step shortest(Step step, ClusterSnapshot before) {

@@ -17,13 +17,14 @@ final class Timing {
 
   /// Decides from the moments before the step and after its immediate effects.
   static boolean matters(Step step, ClusterSnapshot before, ClusterSnapshot after) {
-    if (!Settling.isSettled(before) || step instanceof Step.Intercept) {
+    if (isInMotion(before) || step instanceof Step.Intercept) {
       return true;
     }
     var environment = before.environment();
     if ((step instanceof Step.Crash || step instanceof Step.Reset)
         && environment.isLogged()
-        && (!before.isManual() || environment.bug() == InjectedBug.EARLY_ACK)) {
+        && (!(before.isManual() || before.rounds().isOn())
+            || environment.bug() == InjectedBug.EARLY_ACK)) {
       return true; // the log may not yet have all that the node knows
     }
     if (after.isManual()) {
@@ -44,7 +45,12 @@ final class Timing {
     return !Settling.isSettled(end)
         || journal.read(0, (int) end.position()).stream()
             .filter(entry -> entry.event() instanceof JournalEvent.Continued)
-            .anyMatch(entry -> !Settling.isSettled(journal.snapshotAt(entry.position())));
+            .anyMatch(entry -> isInMotion(journal.snapshotAt(entry.position())));
+  }
+
+  /// Between two rounds nothing moves, and a story says after which one a step comes.
+  private static boolean isInMotion(ClusterSnapshot cluster) {
+    return cluster.rounds().isOn() ? cluster.rounds().isOpen() : !Settling.isSettled(cluster);
   }
 
   private static boolean isUnreliable(LinkSnapshot link) {

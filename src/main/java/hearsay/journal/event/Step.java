@@ -39,6 +39,11 @@ public sealed interface Step extends Command {
     };
   }
 
+  /// Whether the step applies during a gossip round. Any other step first lets the round end.
+  default boolean interruptsRound() {
+    return this instanceof Cut || this instanceof Split || this instanceof Isolate;
+  }
+
   /// A step with at most one message. Manual mode executes every update and every step on messages
   /// as such moves, and journals each in [JournalEvent.Moved].
   sealed interface Move extends Step {}

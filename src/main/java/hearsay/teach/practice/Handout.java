@@ -91,7 +91,9 @@ public record Handout(
 
   /// Whether nodes send by themselves, so that another run may give another figure.
   public static boolean hasGossip(Story story) {
-    return !story.opening().isManual() || has(story, new Step.SetManual(false));
+    return !story.opening().hasManualDelivery()
+        || story.entries().stream().anyMatch(it -> it.command() instanceof Step.SetGossip)
+        || has(story, new Step.SetManual(false));
   }
 
   private static boolean has(Story story, Step step) {

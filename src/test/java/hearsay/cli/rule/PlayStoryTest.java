@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cli.RootCommand;
 import hearsay.engine.net.http.Json;
 import hearsay.journal.file.SessionFile;
+import hearsay.story.GossipNotation;
+import hearsay.verify.simulation.scale.GossipSimulation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,6 +150,49 @@ class PlayStoryTest {
     assertThat(run("export", file("n1+7>m1; crash n1; m1>n2"), "--as", "jsonl")).isZero();
 
     assertThat(directory.resolve("demo.jsonl")).content().contains("n2", "m1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"push", "pull", "push-pull fanout 2", "push stop after 1"})
+  @Tag("long")
+  void automaticAndExplicitRoundsGiveTheSimulatorsCurve(String mode) {
+    var curve = new GossipSimulation(GossipNotation.parse(mode), 30, 0).run(7).informed();
+    var setup = "nodes 30; seed 7; gossip " + mode;
+
+    for (var steps :
+        List.of(
+            "; manual off; n1+1",
+            "; n1+1" + "; round".repeat(curve.size() - 1),
+            "; manual off; n1+1; meanwhile round; meanwhile round")) {
+      var informed = json("rule", "play", "pn", setup + steps, "--json").get("informed");
+      assertThat(informed.valueStream().map(JsonNode::asInt))
+          .as(steps)
+          .containsExactlyElementsOf(curve);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "n2+1; round | ''",
+        "gossip push; n2+1 | [1]",
+        "gossip push; round | []",
+        "gossip push; n2+1; round; gossip tree | [1,2]",
+        "gossip push; n2+1; round; gossip tree; n1+1 | ''"
+      })
+  @Tag("long")
+  void onlyAnUpdateInRoundsHasACurve(String story, String informed) {
+    assertThat(json("rule", "play", "pn", story, "--json").path("informed")).hasToString(informed);
+  }
+
+  @Test
+  @Tag("long")
+  void aLargeClusterHasOneLineForEachValue() {
+    assertThat(run("rule", "play", "pn", "nodes 20; gossip push; n2+5")).isZero();
+
+    assertThat(out.toString().lines())
+        .containsExactly("n1, n3-n20: 0", "n2: 5", RuleTexts.get("play.informed", 0, "1"));
   }
 
   @Test

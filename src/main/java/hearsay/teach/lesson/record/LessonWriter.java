@@ -67,15 +67,25 @@ final class LessonWriter {
     line("");
     var hop = BigDecimal.valueOf(last().hopNanos(), 9).setScale(3, RoundingMode.HALF_UP);
     line(
-        "needs: {rule: %s, nodes: %d, topology: %s, log: %s, hop: %s s}",
+        "needs: {rule: %s, nodes: %d, topology: %s, log: %s, hop: %s s%s}",
         start.rule().listedAs().keyword()
             + start.rule().deliveryOrder().map(it -> ", delivery: " + it.keyword()).orElse(""),
         pages.getFirst().before().nodes().size(),
         start.topology(),
         start.isLogged() ? "on" : "off",
-        hop.stripTrailingZeros().toPlainString());
+        hop.stripTrailingZeros().toPlainString(),
+        gossipKeys());
     line("");
     line("steps:");
+  }
+
+  private String gossipKeys() {
+    return last().trackedRounds() == null
+        ? ""
+        : ", gossip: "
+            + pages.getFirst().before().rounds().mode()
+            + ", seed: "
+            + last().rounds().seed();
   }
 
   private static String title(String id) {

@@ -4,6 +4,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.steps.ExplicitRounds;
 import hearsay.journal.steps.StepLog;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +17,7 @@ record RecordedAction(long begin, Command command) {
   /// Returns the steps and pauses of a run, after the settings that a lesson's setup cannot hold.
   static List<RecordedAction> of(Journal journal) {
     var actions = new ArrayList<RecordedAction>();
-    for (var taken : StepLog.of(journal)) {
+    for (var taken : ExplicitRounds.among(StepLog.of(journal), journal)) {
       for (var command : new StepCommands(journal.snapshotAt(taken.begin())).of(taken.step())) {
         actions.add(new RecordedAction(taken.begin(), command));
       }
@@ -31,7 +32,7 @@ record RecordedAction(long begin, Command command) {
     actions.sort(Comparator.comparingLong(RecordedAction::begin));
     if (!actions.isEmpty()) {
       var start = journal.snapshotAt(actions.getFirst().begin());
-      if (start.isManual()) {
+      if (start.waitsForUser()) {
         actions.addFirst(new RecordedAction(start.position(), new Step.SetManual(true)));
       }
       if (!start.consistency().isEventual()) {

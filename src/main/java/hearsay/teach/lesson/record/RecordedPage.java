@@ -38,9 +38,14 @@ record RecordedPage(
         var before = journal.snapshotAt(act.begin());
         var isTimingRelevant =
             act.command() instanceof Step.Read
+                || act.command() instanceof Step.SetGossip
+                || before.rounds().isOn()
                 || !before.consistency().isEventual()
                 || !before.rule().isStateBasedCounter();
-        if (isTimingRelevant && !commands.isEmpty() && !before.isManual() && isSettled(before)) {
+        if (isTimingRelevant
+            && !commands.isEmpty()
+            && !before.waitsForUser()
+            && isSettled(before)) {
           commands.add(new Command.Wait());
         }
         commands.add(act.command());
@@ -80,13 +85,15 @@ record RecordedPage(
 
   /// Whether the lesson must run this page's commands itself, because a goal would not cover them.
   boolean isDemonstration() {
-    return after.isManual()
-        || before.isManual()
+    return after.waitsForUser()
+        || before.waitsForUser()
         || commands.stream()
             .anyMatch(
                 it ->
                     it instanceof Step.Read
                         || it instanceof Step.SetManual
+                        || it instanceof Step.SetGossip
+                        || it instanceof Step.Round
                         || it instanceof Step.SetConsistency
                         || it instanceof Step.SetFaults
                         || it instanceof Step.SetClock);

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.record;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
@@ -8,12 +9,15 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.JournalCopy;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.steps.ExplicitRounds;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
+import hearsay.journal.verdict.Settling;
 import hearsay.journal.verdict.Verdict;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
@@ -54,7 +58,7 @@ public final class Rerun {
   private Rerun(ClusterStarted start, Journal journal) {
     this.start = start;
     this.journal = journal;
-    this.steps = StepLog.of(journal);
+    this.steps = ExplicitRounds.among(StepLog.of(journal), journal);
     this.end = journal.latest();
   }
 
@@ -72,7 +76,12 @@ public final class Rerun {
   public Outcome play() throws IOException, InterruptedException {
     var beginning = journal.snapshotAt(steps.isEmpty() ? journal.end() : steps.getFirst().begin());
     var settings =
-        new ClusterSettings(1, start.rule(), Topology.MESH, start.hopNanos(), start.seed())
+        new ClusterSettings(
+                1,
+                start.rule(),
+                Topology.MESH,
+                start.hopNanos(),
+                end.trackedRounds() == null ? start.seed() : end.rounds().seed())
             .withLog(start.isLogged())
             .withGossip(beginning.environment().gossip());
     var cluster = Cluster.resume(journal, beginning.position(), settings);
@@ -107,8 +116,21 @@ public final class Rerun {
       run.act("", sides -> sides.take(step.step()), new Callback<>(_ -> {}, failure::set));
       Callback.rethrow(failure.get());
     }
-    cluster.time().resume();
+    if (end.rounds().isOn() && !Settling.isSettled(end)) {
+      playLastRounds(cluster);
+    } else {
+      waitUntil(cluster, end, 0);
+      cluster.time().resume();
+    }
     return taken;
+  }
+
+  /// Stops after the recording's last round, although the gossip is not over by then.
+  private void playLastRounds(Cluster cluster) throws IOException {
+    while (cluster.journal().latest().rounds().round() < end.rounds().round()) {
+      StepRunner.perform(cluster, new Step.Round(null));
+    }
+    cluster.rounds().finishRound();
   }
 
   /// Whether a step adds links that are cut at once, which keeps a partition. Simulations and some
@@ -121,9 +143,14 @@ public final class Rerun {
 
   /// Lets as much cluster time pass as the recording did before it reached `recorded`. If that is
   /// less than the message delay, no message arrives, so that concurrent steps remain concurrent.
+  /// Rounds need no time, because those before an early step are steps themselves.
   private void waitUntil(Cluster cluster, ClusterSnapshot recorded, long nanos)
       throws InterruptedException {
-    if (nanos > recorded.hopNanos() * recorded.clockRate()) {
+    if (recorded.rounds().isOn()) {
+      if (Settling.isSettled(recorded)) {
+        cluster.rounds().finishGossip();
+      }
+    } else if (nanos > recorded.hopNanos() * recorded.clockRate()) {
       cluster.time().resume();
       TimeUnit.NANOSECONDS.sleep(Math.min(nanos, MAX_GAP_NANOS));
       // On a busy machine, real nodes take longer to agree.
