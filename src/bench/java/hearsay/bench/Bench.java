@@ -37,6 +37,7 @@ final class Bench {
     benchmarks.put("diagram", new DiagramScrolling(venue));
     benchmarks.put("story", new StorySteps());
     benchmarks.put("practice", new PracticeProblems(venue));
+    benchmarks.put("simulate", new SimulatedGossip(venue));
     probes = new ArrayList<>(Window.probes());
     probes.add(new WindowRushProbe());
     probes.add(new RoundProbe());

@@ -29,7 +29,7 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "Only these: visible, repair, durable, restart, recover, window, package, cost, crowd,"
-              + " rule, diagram, story, practice.")
+              + " rule, diagram, story, practice, simulate.")
   private Set<String> only = Set.of();
 
   @Option(names = "--json", description = "One JSON object instead of the table.")
@@ -47,7 +47,7 @@ final class BenchCommand implements Callable<Integer> {
       names = "--launcher",
       paramLabel = "FILE",
       description =
-          "For restart, package, cost and rule: the packaged program, as"
+          "For restart, package, cost and whole commands: the packaged program, as"
               + " target/dist/hearsay/bin/hearsay.")
   private @Nullable Path launcher;
 

@@ -134,6 +134,8 @@ class LauncherTest {
   void onlyARumourAmongManyTakesTheMachinesMemory() throws Exception {
     assertThat(options("simulate --schedules 10"))
         .noneMatch(word -> word.contains("RAMPercentage"));
+    assertThat(options("simulate --dissemination --gossip push")).contains("-Xmx8g");
+    assertThat(options("simulate --gossip=push --dissemination")).contains("-Xmx8g");
     assertThat(options("simulate --seed 1 --dissemination"))
         .contains("-XX:MaxRAMPercentage=75")
         .noneMatch(word -> word.contains("AOTCache"));

@@ -177,17 +177,8 @@ final class CampaignOptions implements CommandFiles.User {
     }
   }
 
-  /// Throws a usage error if a fault schedule option was combined with `--dissemination`.
-  void checkUnused() {
-    if (schedules != null
-        || rule != null
-        || bug != InjectedBug.NONE
-        || isRunWanted()
-        || isJson
-        || hasQuorums
-        || isMinimal) {
-      throw Usage.error(spec, "simulate.other");
-    }
+  boolean isJson() {
+    return isJson;
   }
 
   private boolean isRunWanted() {

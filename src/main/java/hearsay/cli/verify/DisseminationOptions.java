@@ -54,13 +54,6 @@ final class DisseminationOptions implements CommandFiles.User {
     files.writes(csv, ".csv");
   }
 
-  /// Throws a usage error if `--kill` or `--csv` was given without `--dissemination`.
-  void checkUnused() {
-    if (percent != null || csv != null) {
-      throw Usage.error(spec, "simulate.dissemination", percent != null ? "--kill" : "--csv");
-    }
-  }
-
   void run(@Nullable NumberRange wanted, long chosenSeed) throws IOException {
     nodes = wanted;
     seed = chosenSeed;
@@ -71,8 +64,6 @@ final class DisseminationOptions implements CommandFiles.User {
       } else {
         kill(percent, workers);
       }
-    } catch (OutOfMemoryError e) {
-      throw new IOException(CommandTexts.get("simulate.memory"), e);
     }
   }
 
@@ -85,7 +76,7 @@ final class DisseminationOptions implements CommandFiles.User {
       throw Usage.error(spec, "range.lies", "--kill", 1, 99, percent);
     }
     if (percent != null && nodes != null && nodes.from() < nodes.to()) {
-      throw Usage.error(spec, "simulate.one", nodes);
+      throw Usage.error(spec, "simulate.one", nodes, "--kill");
     }
     // Fail early: the JVM would collect garbage for minutes before running out of memory.
     if (nodes != null
@@ -101,13 +92,17 @@ final class DisseminationOptions implements CommandFiles.User {
     var range = Objects.requireNonNullElse(nodes, NODES);
     var out = spec.commandLine().getOut();
     out.println(
-        "Cost of spreading one update to all nodes (theory in brackets). Random gossip can pick any"
-            + " node.");
+        "Cost of spreading one update to all nodes (theory in brackets). Hearsay floods at fan-out"
+            + " 7.");
+    out.println(
+        "Random gossip calls any one node per round (fan-out 1); its messages are all calls and"
+            + " replies.");
     out.println(
         "    nodes   hops           msgs   bytes  msgs,    random        random       reached"
-            + " with");
+            + " with   random        msgs/node");
     out.println(
-        "            (8 links)     /node   /node  next     push-pull     push         fanout 3");
+        "            (8 links)     /node   /node  next     push-pull     push         fanout 3     "
+            + "  pull          push-pull   push   pull");
     var points = new ArrayList<ScalePoint>();
     var progress = new ProgressLine(spec.commandLine().getErr());
     ScaleSweep.between(range.from(), range.to(), seed)
@@ -149,11 +144,19 @@ final class DisseminationOptions implements CommandFiles.User {
     var line = new StringBuilder();
     line.append(format("%9d", point.nodes()))
         .append(rounds(point, Dissemination.HEARSAY))
-        .append(format("%8.2f %7.0f %7.2f", point.deltas(), point.bytes(), point.nextDeltas()))
+        .append(
+            format(
+                "%8.2f %7.0f %7.2f",
+                point.messages(Dissemination.HEARSAY), point.bytes(), point.nextDeltas()))
         .append(rounds(point, Dissemination.PUSH_PULL))
         .append(rounds(point, Dissemination.PUSH));
     double theory = ScalePoint.blindTheory(point.nodes());
-    return line.append(format("%6.0f %% (%.0f %%)", 100 * point.blindShare(), 100 * theory))
+    var reached = format("%6.0f %% (%.0f %%)", 100 * point.blindShare(), 100 * theory);
+    return line.append(format("%-15s", reached))
+        .append(rounds(point, Dissemination.PULL))
+        .append(format("%12.2f", point.messages(Dissemination.PUSH_PULL)))
+        .append(format("%7.2f", point.messages(Dissemination.PUSH)))
+        .append(format("%7.2f", point.messages(Dissemination.PULL)))
         .toString();
   }
 
@@ -167,6 +170,7 @@ final class DisseminationOptions implements CommandFiles.User {
           case HEARSAY -> "Hearsay";
           case PUSH_PULL -> "Random push-pull";
           case PUSH -> "Random push";
+          case PULL -> "Random pull";
         };
     return from.isPresent()
         ? format(

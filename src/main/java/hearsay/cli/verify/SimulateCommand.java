@@ -2,6 +2,7 @@ package hearsay.cli.verify;
 
 import hearsay.cli.option.NumberRange;
 import hearsay.cli.support.CommandTexts;
+import hearsay.cli.support.Usage;
 import hearsay.cli.support.Version;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -14,6 +15,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
@@ -26,6 +28,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private CampaignOptions campaign;
   @Mixin private DisseminationOptions dissemination;
+  @Mixin private GossipOptions gossip;
 
   @Option(names = "--nodes", paramLabel = "A..B", converter = NumberRange.Converter.class)
   private @Nullable NumberRange nodes;
@@ -48,13 +51,50 @@ public final class SimulateCommand implements Callable<Integer> {
       var warning = CommandTexts.get("simulate.commit", reported.commit(), Version.commit());
       spec.commandLine().getErr().println(spec.qualifiedName() + ": " + warning);
     }
+    for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+      checkApplies(option);
+    }
     if (!dissemination.isWanted()) {
-      dissemination.checkUnused();
       return campaign.run(nodes, seed);
     }
-    campaign.checkUnused();
-    dissemination.run(nodes, Objects.requireNonNullElse(seed, FIRST_SEED));
+    disseminate(Objects.requireNonNullElse(seed, FIRST_SEED));
     return ExitCode.OK;
+  }
+
+  private void disseminate(long seed) throws IOException {
+    try {
+      if (gossip.isWanted()) {
+        gossip.run(nodes, seed, campaign.isJson());
+      } else {
+        dissemination.run(nodes, seed);
+      }
+    } catch (OutOfMemoryError e) {
+      throw new IOException(CommandTexts.get("simulate.memory"), e);
+    }
+  }
+
+  /// Throws a usage error if the chosen simulation would ignore the option.
+  private void checkApplies(OptionSpec option) {
+    var name = option.names()[0];
+    boolean isForSweep = name.equals("--kill") || name.equals("--csv");
+    if (!dissemination.isWanted()) {
+      if (isForSweep || isIn("gossip", option)) {
+        throw Usage.error(spec, "simulate.dissemination", name);
+      }
+    } else if (name.equals("--json") || isIn("gossip", option)) {
+      if (!gossip.isWanted()) {
+        throw Usage.error(spec, "simulate.gossip", name);
+      }
+    } else if (isIn("campaign", option)) {
+      throw Usage.error(spec, "simulate.other", name, "--dissemination");
+    } else if (isForSweep && gossip.isWanted()) {
+      throw Usage.error(spec, "simulate.other", name, "--gossip");
+    }
+  }
+
+  private boolean isIn(String mixin, OptionSpec option) {
+    return Objects.requireNonNull(spec.mixins().get(mixin)).findOption(option.longestName())
+        != null;
   }
 
   /// A seed as printed in a failure report, with an optional Git commit: `25` or `25@354cb4f1e2d0`.

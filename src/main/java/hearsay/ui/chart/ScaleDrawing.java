@@ -23,7 +23,7 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
 
   private static final double COLUMN_EMS = 5.4;
 
-  private static final double ROW_EMS = 1.7;
+  private static final double ROW_EMS = 1.45;
 
   /// The ratio of the vertical axis's maximum to the predicted number of rounds. The extra space is
   /// for runs that are slower than predicted.
@@ -31,7 +31,10 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
 
   private static final List<Row> ROWS =
       List.of(
-          new Row("row.news", ScalePoint::deltas, 1),
+          new Row("row.push", point -> point.messages(Dissemination.PUSH), 1),
+          new Row("row.pull", point -> point.messages(Dissemination.PULL), 1),
+          new Row("row.push_pull", point -> point.messages(Dissemination.PUSH_PULL), 1),
+          new Row("row.news", point -> point.messages(Dissemination.HEARSAY), 1),
           new Row("row.next", ScalePoint::nextDeltas, 1),
           new Row("row.bytes", ScalePoint::bytes, 0),
           new Row("row.blind", point -> 100 * point.blindShare(), 0),
@@ -42,12 +45,12 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
   @Override
   public void draw(ChartSurface surface, Palette colors) {
     double em = surface.em();
-    var rowNames = Stream.of("row.news", "row.next", "row.bytes", "row.blind").map(TEXTS::get);
+    var rowNames = ROWS.stream().map(Row::key).map(TEXTS::get);
     double left = 3 * em + ExperimentChart.widest(rowNames, em);
-    var curveNames = Stream.of("way.hearsay", "way.push_pull", "way.push").map(TEXTS::get);
+    var curveNames = Stream.of(Dissemination.values()).map(ScaleDrawing::label);
     double right = 2 * em + ExperimentChart.widest(curveNames, em);
     double top = 2.4 * em;
-    double height = surface.height() - top - 6 * ROW_EMS * em - 0.6 * em;
+    double height = surface.height() - top - (ROWS.size() + 1) * ROW_EMS * em - 0.6 * em;
     var plot =
         new Area(left, top, Math.max(1, surface.width() - left - right), Math.max(1, height));
     double most = HEADROOM * Dissemination.PUSH.theory(maxNodes);
@@ -71,11 +74,16 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
     return TEXTS.get("way." + strategy.name().toLowerCase(Locale.ROOT));
   }
 
+  private static String label(Dissemination strategy) {
+    return TEXTS.get("scale.curve", name(strategy), strategy.fanout());
+  }
+
   private static int color(Dissemination strategy, Palette colors) {
     return switch (strategy) {
       case HEARSAY -> colors.ink();
       case PUSH_PULL -> colors.node(3);
       case PUSH -> colors.node(4);
+      case PULL -> colors.node(1);
     };
   }
 
@@ -103,7 +111,7 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
       nodes = next;
     }
     surface.writeBold(
-        name(strategy),
+        label(strategy),
         plot.right() + surface.em(),
         axis.y(strategy.theory(maxNodes)),
         Anchor.START,
@@ -168,9 +176,9 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
       return "";
     }
     var last = points.getLast();
-    var summary = new StringJoiner(", ").add(TEXTS.get("scale.nodes", last.nodes()));
+    var summary = new StringJoiner("; ").add(TEXTS.get("scale.nodes", last.nodes()));
     for (var strategy : Dissemination.values()) {
-      summary.add(name(strategy) + " " + ExperimentChart.format(last.rounds(strategy), 1));
+      summary.add(label(strategy) + ": " + ExperimentChart.format(last.rounds(strategy), 1));
     }
     return summary.toString();
   }

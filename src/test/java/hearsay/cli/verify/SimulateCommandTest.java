@@ -61,7 +61,7 @@ class SimulateCommandTest {
     assertThat(out.toString()).contains("       10 ", "       30 ", "Hearsay: within a round");
     assertThat(Files.readAllLines(file))
         .hasSize(3)
-        .allSatisfy(line -> assertThat(line.split(",")).hasSize(12));
+        .allSatisfy(line -> assertThat(line.split(",")).hasSize(17));
   }
 
   @Test
@@ -274,11 +274,11 @@ class SimulateCommandTest {
     "--nodes 5..2, @CLI range.backwards 5..2",
     "--kill 10, @CLI simulate.dissemination --kill",
     "--csv figures.csv, @CLI simulate.dissemination --csv",
-    "--dissemination --open, @CLI simulate.other",
-    "--dissemination --json, @CLI simulate.other",
+    "--dissemination --open, @CLI simulate.other --open --dissemination",
+    "--dissemination --json, @CLI simulate.gossip --json",
     "--dissemination --nodes many, @CLI range.none many",
     "--dissemination --kill 100, 1..99",
-    "--dissemination --kill 10 --nodes 10..100, @CLI simulate.one 10..100"
+    "--dissemination --kill 10 --nodes 10..100, @CLI simulate.one 10..100 --kill"
   })
   void whatIsWrongIsSaidBeforeAnythingStarts(String arguments, String said) {
     assertThat(run(arguments)).isEqualTo(2);

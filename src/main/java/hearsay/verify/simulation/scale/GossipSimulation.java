@@ -36,6 +36,13 @@ public record GossipSimulation(GossipMode mode, int nodes, double loss) {
     }
   }
 
+  /// Hears of each round. Runs and rounds count from 1.
+  public interface Progress {
+    Progress IGNORED = (_, _, _) -> {};
+
+    void roundEnded(int run, int round, int informed);
+  }
+
   public GossipSimulation {
     require(mode.hasRounds(), "the tree has no rounds");
     require(nodes >= 2, "gossip needs two nodes");
@@ -43,15 +50,19 @@ public record GossipSimulation(GossipMode mode, int nodes, double loss) {
   }
 
   public Outcome run(long seed) {
-    return new Mesh(seed).run();
+    return new Mesh(seed).run(1, Progress.IGNORED);
   }
 
   /// Averages the runs with the seeds `seed`, `seed + 1` and so on.
   public GossipMeans means(long seed, int runs) {
+    return means(seed, runs, Progress.IGNORED);
+  }
+
+  public GossipMeans means(long seed, int runs, Progress progress) {
     require(runs >= 1, "a mean needs a run");
-    var sum = new GossipMeans.Sum(nodes, run(seed));
-    for (int i = 1; i < runs; i++) {
-      sum.add(run(seed + i));
+    var sum = new GossipMeans.Sum(nodes, new Mesh(seed).run(1, progress));
+    for (int run = 2; run <= runs; run++) {
+      sum.add(new Mesh(seed + run - 1).run(run, progress));
     }
     return sum.means();
   }
@@ -76,12 +87,13 @@ public record GossipSimulation(GossipMode mode, int nodes, double loss) {
       Arrays.setAll(gossipers, node -> new Gossiper(mode, replicas[node], 0));
     }
 
-    Outcome run() {
+    Outcome run(int number, Progress progress) {
       var curve = new ArrayList<>(List.of(informed));
       while (mode.stops()
           ? Stream.of(gossipers).anyMatch(Gossiper::isSpreading)
           : informed < nodes) {
         play(curve.size());
+        progress.roundEnded(number, curve.size(), informed);
         curve.add(informed);
       }
       return new Outcome(seed, List.copyOf(curve), states, messages);

@@ -8,14 +8,14 @@ import java.util.OptionalInt;
 ///
 /// @param rounds the rounds needed to reach every node or, for Hearsay, the hops on the longest
 ///   path
-/// @param deltas the number of deltas per node for the first rumour
-/// @param nextDeltas the same figure for the second rumour, which uses the broadcast tree
+/// @param messages the calls and replies per node or, for Hearsay, the deltas of the first rumour
+/// @param nextDeltas the deltas per node for the second rumour, which uses the broadcast tree
 /// @param bytes the number of bytes sent per node while the first rumour spread
 /// @param blindShare the fraction of runs in which a fanout of [#BLIND_FANOUT] reached every node
 public record ScalePoint(
     int nodes,
     Map<Dissemination, Double> rounds,
-    double deltas,
+    Map<Dissemination, Double> messages,
     double nextDeltas,
     double bytes,
     double blindShare) {
@@ -30,6 +30,7 @@ public record ScalePoint(
 
   public ScalePoint {
     rounds = Map.copyOf(rounds);
+    messages = Map.copyOf(messages);
   }
 
   /// Returns the probability that forwarding to [#BLIND_FANOUT] random peers reaches every node
@@ -41,6 +42,10 @@ public record ScalePoint(
 
   public double rounds(Dissemination strategy) {
     return rounds.getOrDefault(strategy, Double.NaN);
+  }
+
+  public double messages(Dissemination strategy) {
+    return messages.getOrDefault(strategy, Double.NaN);
   }
 
   public boolean matchesTheory(Dissemination strategy) {

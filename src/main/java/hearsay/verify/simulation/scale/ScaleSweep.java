@@ -5,10 +5,10 @@ import static hearsay.base.contract.Contract.require;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
-import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /// An experiment that measures rumour spreading at ascending cluster sizes.
@@ -27,10 +27,13 @@ public record ScaleSweep(List<Integer> sizes, long seed) {
 
   private static final int MAX_RUNS = 20;
 
-  /// The equivalent of `NODES_IN_ALL_RUNS` for uniform random gossip, which is much cheaper to run.
+  /// The equivalent of `NODES_IN_ALL_RUNS` for [UniformGossip], which is much cheaper to run.
   private static final int NODES_IN_ALL_BLIND_RUNS = 500_000;
 
   private static final int MAX_BLIND_RUNS = 1_000;
+
+  /// Divided by √n, the number of runs of gossip in rounds: 160 on 100 nodes, and one on a million.
+  private static final int GOSSIP_RUNS_FACTOR = 1_600;
 
   public ScaleSweep {
     sizes = List.copyOf(sizes);
@@ -62,12 +65,14 @@ public record ScaleSweep(List<Integer> sizes, long seed) {
     double done = 0;
     for (int size : sizes) {
       double before = done;
-      found.accept(measure(size, workers, part -> progress.accept((before + part * size) / all)));
+      double each = (double) size / Dissemination.values().length;
+      found.accept(measure(size, workers, part -> progress.accept((before + part * each) / all)));
       done += size;
     }
     progress.accept(1);
   }
 
+  /// Measures one size. `progress` rises by 1 for each strategy.
   private ScalePoint measure(int nodes, Workers workers, DoubleConsumer progress) {
     int runs = Math.clamp(NODES_IN_ALL_RUNS / nodes, 1, MAX_RUNS);
     var random = new SplittableRandom(seed);
@@ -89,24 +94,36 @@ public record ScaleSweep(List<Integer> sizes, long seed) {
       nextDeltas += next.deltas();
       bytes += first.bytes();
     }
-    var rounds = new EnumMap<Dissemination, Double>(Dissemination.class);
-    rounds.put(Dissemination.HEARSAY, hops / runs);
-    var blind = new UniformGossip(nodes, random);
-    rounds.put(Dissemination.PUSH_PULL, meanOfBlind(nodes, () -> blind.rounds(true)));
-    rounds.put(Dissemination.PUSH, meanOfBlind(nodes, () -> blind.rounds(false)));
     double all = (double) runs * nodes;
+    var rounds = new EnumMap<>(Map.of(Dissemination.HEARSAY, hops / runs));
+    var messages = new EnumMap<>(Map.of(Dissemination.HEARSAY, deltas / all));
+    for (var strategy : List.of(Dissemination.PUSH_PULL, Dissemination.PUSH, Dissemination.PULL)) {
+      int measured = rounds.size();
+      Runnable task =
+          () -> {
+            var means = gossip(strategy, nodes, part -> progress.accept(measured + part));
+            rounds.put(strategy, means.rounds());
+            messages.put(strategy, means.messages());
+          };
+      workers.run(List.of(task)); // which throws if the sweep was cancelled
+    }
     return new ScalePoint(
-        nodes,
-        rounds,
-        deltas / all,
-        nextDeltas / all,
-        bytes / all,
-        meanOfBlind(nodes, () -> blind.reachesAll(ScalePoint.BLIND_FANOUT) ? 1 : 0));
+        nodes, rounds, messages, nextDeltas / all, bytes / all, blindShare(nodes, random));
   }
 
-  private static double meanOfBlind(int nodes, IntSupplier run) {
+  private GossipMeans gossip(Dissemination strategy, int nodes, DoubleConsumer progress) {
+    int runs = (int) (GOSSIP_RUNS_FACTOR / Math.sqrt(nodes));
+    return new GossipSimulation(strategy.mode(), nodes, 0)
+        .means(
+            seed,
+            runs,
+            (run, _, informed) -> progress.accept((run - 1 + (double) informed / nodes) / runs));
+  }
+
+  private static double blindShare(int nodes, SplittableRandom random) {
+    var blind = new UniformGossip(nodes, random);
     return IntStream.range(0, Math.clamp(NODES_IN_ALL_BLIND_RUNS / nodes, 1, MAX_BLIND_RUNS))
-        .map(_ -> run.getAsInt())
+        .map(_ -> blind.reachesAll(ScalePoint.BLIND_FANOUT) ? 1 : 0)
         .average()
         .orElseThrow();
   }

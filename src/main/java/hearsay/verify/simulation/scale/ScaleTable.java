@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 public final class ScaleTable {
   private static final String HEAD =
       "nodes,hearsay_hops,hearsay_theory,push_pull_rounds,push_pull_theory,push_rounds,push_theory,"
-          + "news_per_node,next_news_per_node,bytes_per_node,blind_share,blind_theory\n";
+          + "news_per_node,next_news_per_node,bytes_per_node,blind_share,blind_theory,"
+          + "pull_rounds,pull_theory,push_pull_messages_per_node,push_messages_per_node,"
+          + "pull_messages_per_node\n";
 
   private static final String FAILURE_HEAD =
       "killed_percent,survivors,first_pushed_share,first_repaired_share,all_heard_seconds,"
@@ -39,17 +41,24 @@ public final class ScaleTable {
   }
 
   private static String line(ScalePoint point) {
-    var line = new StringBuilder(Integer.toString(point.nodes()));
-    for (var strategy : Dissemination.values()) {
-      line.append(number(point.rounds(strategy))).append(number(strategy.theory(point.nodes())));
-    }
-    return line.append(number(point.deltas()))
-        .append(number(point.nextDeltas()))
-        .append(number(point.bytes()))
-        .append(number(point.blindShare()))
-        .append(number(ScalePoint.blindTheory(point.nodes())))
-        .append('\n')
-        .toString();
+    return point.nodes()
+        + rounds(point, Dissemination.HEARSAY)
+        + rounds(point, Dissemination.PUSH_PULL)
+        + rounds(point, Dissemination.PUSH)
+        + number(point.messages(Dissemination.HEARSAY))
+        + number(point.nextDeltas())
+        + number(point.bytes())
+        + number(point.blindShare())
+        + number(ScalePoint.blindTheory(point.nodes()))
+        + rounds(point, Dissemination.PULL)
+        + number(point.messages(Dissemination.PUSH_PULL))
+        + number(point.messages(Dissemination.PUSH))
+        + number(point.messages(Dissemination.PULL))
+        + "\n";
+  }
+
+  private static String rounds(ScalePoint point, Dissemination strategy) {
+    return number(point.rounds(strategy)) + number(strategy.theory(point.nodes()));
   }
 
   private static String number(double value) {

@@ -3,28 +3,8 @@ package hearsay.verify.simulation.scale;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Textbook gossip for comparison: nodes contact uniformly random peers and keep no peer state.
+/// A model for comparison, in which each node forwards a rumour only once, to random peers.
 record UniformGossip(int nodes, SplittableRandom random) {
-
-  int rounds(boolean isPushPull) {
-    var informedIn = new int[nodes];
-    Arrays.fill(informedIn, 1, nodes, Integer.MAX_VALUE);
-    int round = 0;
-    for (int reached = 1; reached < nodes; ) {
-      round++;
-      for (int caller = 0; caller < nodes; caller++) {
-        int called = another(caller);
-        if (informedIn[caller] < round && informedIn[called] > round) {
-          informedIn[called] = round;
-          reached++;
-        } else if (isPushPull && informedIn[called] < round && informedIn[caller] > round) {
-          informedIn[caller] = round;
-          reached++;
-        }
-      }
-    }
-    return round;
-  }
 
   /// Returns whether a rumour reaches all nodes when each node forwards it once to `fanout` peers.
   boolean reachesAll(int fanout) {

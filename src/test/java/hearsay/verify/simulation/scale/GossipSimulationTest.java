@@ -8,6 +8,7 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.verify.simulation.scale.GossipSimulation.Outcome;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,30 @@ class GossipSimulationTest {
     assertThat(rounds(GossipStyle.PUSH, nodes, loss)).isCloseTo(push, withinPercentage(3));
     assertThat(rounds(GossipStyle.PULL, nodes, loss)).isCloseTo(pull, withinPercentage(3));
     assertThat(rounds(GossipStyle.PUSH_PULL, nodes, loss)).isCloseTo(pushPull, withinPercentage(3));
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({"5, 0.5", "30, 0.73", "100, 0.88"})
+  void pullWinsOnlySomeRaces(int nodes, double share) {
+    var push = new GossipSimulation(GossipMode.of(GossipStyle.PUSH), nodes, 0);
+    var pull = new GossipSimulation(GossipMode.of(GossipStyle.PULL), nodes, 0);
+
+    long wins =
+        IntStream.range(0, 1000)
+            .filter(seed -> pull.run(seed).rounds() < push.run(seed).rounds())
+            .count();
+
+    assertThat(wins / 1000.0).isCloseTo(share, within(0.05));
+  }
+
+  /// The scale lab says so.
+  @Test
+  void atTheSameFanoutPushIsAboutAsFastAsFlooding() {
+    var mode = new GossipMode(GossipStyle.PUSH, Dissemination.HEARSAY.fanout(), 0);
+
+    assertThat(new GossipSimulation(mode, 1000, 0).means(1, 5).rounds())
+        .isCloseTo(Dissemination.HEARSAY.theory(1000), within(1.0));
   }
 
   private static double rounds(GossipStyle style, int nodes, double loss) {

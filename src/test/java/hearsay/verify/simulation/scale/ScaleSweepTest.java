@@ -29,7 +29,8 @@ class ScaleSweepTest {
 
     assertThat(point.matchesTheory(Dissemination.HEARSAY)).isTrue();
     assertThat(point.matchesTheory(Dissemination.PUSH_PULL)).isTrue();
-    assertThat(point.deltas()).isCloseTo(ScalePoint.LINKS - 1, within(0.1));
+    assertThat(point.matchesTheory(Dissemination.PULL)).isTrue();
+    assertThat(point.messages(Dissemination.HEARSAY)).isCloseTo(ScalePoint.LINKS - 1, within(0.1));
     assertThat(point.nextDeltas()).isCloseTo(1, within(0.01));
   }
 
@@ -74,6 +75,6 @@ class ScaleSweepTest {
 
   private static ScalePoint pushed(int nodes, double beyondTheory) {
     var rounds = Dissemination.PUSH.theory(nodes) + beyondTheory;
-    return new ScalePoint(nodes, Map.of(Dissemination.PUSH, rounds), 7, 1, 400, 0);
+    return new ScalePoint(nodes, Map.of(Dissemination.PUSH, rounds), Map.of(), 1, 400, 0);
   }
 }
