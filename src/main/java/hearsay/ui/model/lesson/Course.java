@@ -35,7 +35,10 @@ public final class Course {
           new Unit(
               "conflicts",
               List.of("last-writer", "wrong-clock", "version-vectors", "removed-item", "or-set")),
-          new Unit("gossip", List.of("one-way", "lossy", "late-joiner", "rumour")),
+          new Unit(
+              "gossip",
+              List.of(
+                  "push-and-pull", "when-to-stop", "one-way", "lossy", "late-joiner", "rumour")),
           new Unit("systems", List.of("crash-and-recover", "never-forgets", "own-node")),
           new Unit(
               "challenges",
@@ -73,7 +76,8 @@ public final class Course {
           "last-writer",
           "version-vectors",
           "removed-item",
-          "or-set");
+          "or-set",
+          "push-and-pull");
 
   /// A group of lessons on one topic.
   public record Unit(String key, List<String> lessons) {
