@@ -21,8 +21,6 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
 
   private static final int CURVE_SEGMENTS = 60;
 
-  private static final double COLUMN_EMS = 5.4;
-
   private static final double ROW_EMS = 1.45;
 
   /// The ratio of the vertical axis's maximum to the predicted number of rounds. The extra space is
@@ -49,7 +47,7 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
     double left = 3 * em + ExperimentChart.widest(rowNames, em);
     var curveNames = Stream.of(Dissemination.values()).map(ScaleDrawing::label);
     double right = 2 * em + ExperimentChart.widest(curveNames, em);
-    double top = 2.4 * em;
+    double top = 1.8 * em;
     double height = surface.height() - top - (ROWS.size() + 1) * ROW_EMS * em - 0.6 * em;
     var plot =
         new Area(left, top, Math.max(1, surface.width() - left - right), Math.max(1, height));
@@ -59,8 +57,9 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
     axis.draw(surface, colors, 0.6 * em);
     surface.writeBold(TEXTS.get("scale.rounds"), plot.left(), 0.9 * em, Anchor.START, colors.ink());
     if (ChartBackground.textWidth(TEXTS.get("scale.rounds") + TEXTS.get("scale.legend"), 1.1 * em)
-        < plot.width()) {
-      surface.write(TEXTS.get("scale.legend"), plot.right(), 0.9 * em, Anchor.END, colors.muted());
+        < plot.width() + right) {
+      surface.write(
+          TEXTS.get("scale.legend"), surface.width() - em, 0.9 * em, Anchor.END, colors.muted());
     }
     for (var strategy : Dissemination.values()) {
       curve(strategy, surface, axis, color(strategy, colors));
@@ -150,13 +149,11 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
     double em = surface.em();
     double y = row(number, plot, em);
     surface.write(TEXTS.get(row.key()), plot.left() - 2.5 * em, y, Anchor.END, colors.muted());
-    double free = Double.NEGATIVE_INFINITY;
     for (var point : points) {
       double x = x(point.nodes(), plot);
-      if (x - free >= 0) {
+      if (Math.log10(point.nodes()) % 1 == 0) { // only powers of ten have a heading
         var text = ExperimentChart.format(row.figure().applyAsDouble(point), row.digits());
         surface.write(text, x, y, Anchor.MIDDLE, colors.ink());
-        free = x + COLUMN_EMS * em;
       }
     }
   }

@@ -42,7 +42,7 @@ public final class ScalePane extends VBox {
   private static final Texts TEXTS = Texts.of(ScalePane.class);
 
   /// The minimum pane width in ems. In a narrower pane, the font shrinks so that the plot fits.
-  private static final double WIDTH_EMS = 56;
+  private static final double WIDTH_EMS = 60;
 
   private static final double HEIGHT_EMS = 38;
 
