@@ -33,6 +33,9 @@ public record NodeSettings(
   public static final int DEFAULT_FANOUT = 3;
   public static final int DEFAULT_MAX_SYNC_PEERS = 2;
 
+  /// A higher fan-out acts as this one, because a tree's first links come from a sample of peers.
+  public static final int MAX_EFFECTIVE_FANOUT = PeerSample.SIZE;
+
   /// A node gossips with every reachable peer if there are at most this many.
   public static final int FEW_PEERS = 16;
 
