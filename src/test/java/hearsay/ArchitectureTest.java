@@ -175,7 +175,7 @@ class ArchitectureTest {
             "teach.lesson",
             "base.contract engine.crdt engine.protocol engine.fault base.text base.file"
                 + " base.concurrent journal cluster story run verify.simulation verify.rule"
-                + " engine.node.quorum"),
+                + " engine.node.quorum engine.node.gossip"),
         Room.of(
             "teach.practice",
             "base engine.crdt engine.rule engine.protocol engine.node journal cluster story"

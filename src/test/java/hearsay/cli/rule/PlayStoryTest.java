@@ -195,6 +195,16 @@ class PlayStoryTest {
         .containsExactly("n1, n3-n20: 0", "n2: 5", RuleTexts.get("play.informed", 0, "1"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"csv", "jsonl", "shiviz", "dot", "graphml"})
+  @Tag("long")
+  void exportsAStoryInRounds(String format) throws IOException {
+    var story = file("gossip pull; n2+1; round");
+
+    assertThat(run("export", story, "--as", format, "--out", "-")).as(err::toString).isZero();
+    assertThat(out.toString()).contains("n1", "n2");
+  }
+
   @Test
   void windowRefusesAnOptionThatContradictsTheStory() throws IOException {
     var file = file("n1+milk n1>n2");
