@@ -27,7 +27,8 @@ public record GossipCall(Progress call, Progress reply) {
     return reply == Progress.NONE ? 1 : 2;
   }
 
-  GossipCall advanced(boolean isReply, Progress next) {
+  /// Returns this call after it, or its reply, has got at least as far as `next`.
+  public GossipCall advanced(boolean isReply, Progress next) {
     return isReply
         ? new GossipCall(call, later(reply, next))
         : new GossipCall(later(call, next), reply);

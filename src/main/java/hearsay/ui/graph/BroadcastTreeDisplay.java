@@ -77,7 +77,7 @@ final class BroadcastTreeDisplay {
 
   /// Returns the latest round's calls, unless a lesson hides what messages carry.
   List<CallArrow> calls(ClusterSnapshot snapshot) {
-    return question.isStateHidden() ? List.of() : CallArrow.of(snapshot.rounds().calls());
+    return question.isStateHidden() ? List.of() : CallArrow.of(snapshot);
   }
 
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {

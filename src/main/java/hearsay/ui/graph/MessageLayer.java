@@ -8,6 +8,7 @@ import hearsay.ui.graph.discovery.ServerPainter;
 import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.GraphPainter;
+import hearsay.ui.graph.flight.MessageEffect;
 import hearsay.ui.graph.flight.MessageEffects;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.flight.MessageLabels;
@@ -15,6 +16,7 @@ import hearsay.ui.graph.flight.MessagePainter;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.pulse.ShownMessages;
@@ -93,13 +95,15 @@ final class MessageLayer {
     }
     var clusterNanos = now.clusterNanos();
     var wallNanos = now.wallNanos();
+    var isInRounds = now.snapshot().rounds().isOn();
+    // Between discs, the arrows of a round show each outcome, and effects would cover their heads.
     var visible =
-        treeDisplay.visibleEffects(
-            effects.visible(now.snapshot().position(), wallNanos, shown), flights);
+        isInRounds && plan.metrics().size() == CardSize.DOT
+            ? List.<MessageEffect>of()
+            : treeDisplay.visibleEffects(
+                effects.visible(now.snapshot().position(), wallNanos, shown), flights);
     var showsActiveLinks =
-        links.isThinned()
-            && !now.snapshot().rounds().isOn()
-            && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
+        links.isThinned() && !isInRounds && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     pixels.draw(
         surface -> {
           server.paintExchanges(surface, serverPainter, wallNanos);

@@ -19,7 +19,7 @@ import javafx.scene.Scene;
 import javafx.scene.image.Image;
 
 /// The renderer of animated exports. Recordings play in real time, except that long recordings are
-/// sped up and a [QuickRun] is slowed down.
+/// sped up and quick gossip rounds and a [QuickRun] are slowed down.
 final class AnimationExport {
   static final long MAX_MILLIS = 20_000;
 
@@ -31,6 +31,9 @@ final class AnimationExport {
 
   /// The maximum playback duration of an idle period. The timeline uses the same limit.
   private static final long MAX_IDLE_MILLIS = 2_000;
+
+  /// The least time for a gossip round, on average, unless that would exceed [#MAX_MILLIS].
+  static final long ROUND_MILLIS = 2_000;
 
   private static final int SAMPLES = 5;
 
@@ -46,6 +49,7 @@ final class AnimationExport {
   private final long from;
   private final List<Long> changes;
   private final long millis;
+  private final long playedMillis;
   private final int frames;
 
   private AnimationExport(Session session, PictureExport.View view, PictureExport.Options options) {
@@ -60,7 +64,8 @@ final class AnimationExport {
         changes.isEmpty()
             ? Math.max(1, duration(session.journal(), from, options.to()))
             : MAX_MILLIS;
-    frames = 1 + (int) (Math.min(millis, MAX_MILLIS) / (10 * FRAME_CENTIS));
+    playedMillis = playedMillis(session.journal(), from, options.to(), millis);
+    frames = 1 + (int) (playedMillis / (10 * FRAME_CENTIS));
   }
 
   /// Returns the encoded file, reporting progress from 0 to 1.
@@ -86,6 +91,13 @@ final class AnimationExport {
     return millis;
   }
 
+  /// How long the animation of a journal range lasts, if the range itself took `millis`.
+  static long playedMillis(Journal journal, long from, long to, long millis) {
+    int rounds =
+        journal.snapshotAt(to).rounds().round() - journal.snapshotAt(from).rounds().round();
+    return Math.min(MAX_MILLIS, Math.max(millis, rounds * ROUND_MILLIS));
+  }
+
   private byte[] render(PictureExport.Format format, DoubleConsumer progress) throws IOException {
     try (var file =
         format == PictureExport.Format.GIF ? new GifWriter(palette()) : new ApngWriter()) {
@@ -99,7 +111,7 @@ final class AnimationExport {
 
   private void renderGraph(AnimationWriter file, DoubleConsumer progress) throws IOException {
     var offscreen = FxThread.get(() -> new OffscreenGraph(session, options));
-    var speed = changes.isEmpty() ? Math.max(1, (double) millis / MAX_MILLIS) : Playback.ONE_BY_ONE;
+    var speed = changes.isEmpty() ? (double) millis / playedMillis : Playback.ONE_BY_ONE;
     // If not all changes fit anyway, show the first ones at normal speed.
     var speedup =
         changes.size() == QuickRun.MAX_CHANGES ? 1 : 1 + changes.size() / CHANGES_AT_NORMAL_SPEED;

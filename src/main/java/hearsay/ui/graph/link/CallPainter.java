@@ -18,7 +18,7 @@ import java.util.stream.DoubleStream;
 /// way an update went, a dashed one asked for it, and a lost one has a ✕.
 public final class CallPainter {
   /// With more arrows than this, the plain ones get paler, so that the useful ones stand out.
-  private static final double OPACITY_BUDGET = 35;
+  private static final double OPACITY_BUDGET = 10;
 
   /// With more arrows than this, all get thinner.
   private static final int MAX_BOLD = 200;
@@ -45,7 +45,7 @@ public final class CallPainter {
     var metrics = plan.metrics();
     var width = metrics.size() == CardSize.DOT ? metrics.width() / 11 : metrics.em() / 3.5;
     bold = Math.clamp(arrows.size() > MAX_BOLD ? 0.6 * width : width, 1, 8);
-    plainOpacity = Math.clamp(OPACITY_BUDGET / Math.max(1, arrows.size()), 0.12, 1);
+    plainOpacity = Math.clamp(Math.sqrt(OPACITY_BUDGET / Math.max(1, arrows.size())), 0.12, 1);
   }
 
   public void paint(Surface surface, ProcessNames names) {
@@ -64,6 +64,9 @@ public final class CallPainter {
 
   /// Returns where a line that leaves a card comes out from under the labels on its edges.
   private Point pastLabels(Segment line, Box card) {
+    if (plan.metrics().size() == CardSize.DOT) {
+      return line.start();
+    }
     var labels = plan.labelColumn(card);
     return DoubleStream.iterate(MAX_HIDDEN, fraction -> fraction > 0, fraction -> fraction - 0.01)
         .mapToObj(line::at)

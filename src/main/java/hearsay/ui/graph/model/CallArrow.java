@@ -2,10 +2,12 @@ package hearsay.ui.graph.model;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipCall;
 import hearsay.journal.snapshot.GossipCall.Progress;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,23 +26,42 @@ public record CallArrow(Link link, Kind kind, boolean isReply, double lane) {
 
   /// What has become of the message. Later kinds are drawn on top.
   public enum Kind {
-    /// A call that has taught neither node anything so far.
+    /// A call that brings nothing new, and has no useful reply.
     PLAIN,
     LOST,
     /// A call that brought nothing new, but whose reply did.
     ASKED,
-    /// A call or reply that brought an update.
+    /// A call or reply that brings an update.
     USEFUL
   }
 
-  /// Returns an arrow for every call, and for every reply that was useful or lost, back to front.
-  public static List<CallArrow> of(Map<Link, GossipCall> calls) {
+  /// Returns an arrow for every call, and for every reply that was useful or lost, back to front. A
+  /// moving message counts as useful for as long as it would change its receiver.
+  public static List<CallArrow> of(ClusterSnapshot snapshot) {
+    var rounds = snapshot.rounds();
+    if (!rounds.isOpen()) {
+      return of(rounds.calls());
+    }
+    var calls = new HashMap<>(rounds.calls());
+    for (var flight : snapshot.flights().values()) {
+      if (snapshot.wouldChangeReceiver(flight)) {
+        var isReply = rounds.mode().isReply(flight.message().kind());
+        calls.computeIfPresent(
+            isReply ? flight.link().reversed() : flight.link(),
+            (_, call) -> call.advanced(isReply, Progress.USEFUL));
+      }
+    }
+    return of(calls);
+  }
+
+  static List<CallArrow> of(Map<Link, GossipCall> calls) {
     var arrows = new ArrayList<CallArrow>();
     calls.forEach(
         (link, call) -> {
           var hasReply = call.reply() == Progress.USEFUL || call.reply() == Progress.LOST;
           // Two nodes that call each other keep to their right, each with its reply further out.
-          var lane = calls.containsKey(link.reversed()) ? 0.5 : hasReply ? -0.5 : 0;
+          // Otherwise the latest message has the middle, along which it moves.
+          var lane = calls.containsKey(link.reversed()) ? 0.5 : hasReply ? -1 : 0;
           var isAnswered = call.call() == Progress.ARRIVED && call.isUseful();
           arrows.add(
               new CallArrow(link, isAnswered ? Kind.ASKED : kindOf(call.call()), false, lane));

@@ -63,11 +63,9 @@ public record CardPlan(
   public Box labelColumn(Box card) {
     var width = BADGE_WIDTH_EM * metrics.em();
     var label = BADGE_HEIGHT_EM * metrics.em();
-    return switch (metrics.size()) {
-      case FULL -> Box.around(card.center(), width, card.height() + 2 * label);
-      case SMALL -> new Box(card.center().x() - width / 2, card.bottom(), width, label);
-      case DOT -> Box.around(card.center(), 0, 0);
-    };
+    return metrics.size() == CardSize.FULL
+        ? Box.around(card.center(), width, card.height() + 2 * label)
+        : new Box(card.center().x() - width / 2, card.bottom(), width, label);
   }
 
   /// The room below each card that the label of a request may take, which is a quarter wider.

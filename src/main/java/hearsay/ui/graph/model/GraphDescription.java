@@ -50,7 +50,7 @@ public final class GraphDescription {
   }
 
   private static String calls(ClusterSnapshot now) {
-    return CallArrow.of(now.rounds().calls()).stream()
+    return CallArrow.of(now).stream()
         .map(arrow -> " " + now.names().in(arrow.text()) + ".")
         .collect(Collectors.joining());
   }

@@ -2,9 +2,12 @@ package hearsay.ui.graph.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.protocol.MessageKind;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.GossipCall;
 import hearsay.journal.snapshot.GossipCall.Progress;
+import hearsay.ui.graph.RoundStories;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +33,25 @@ class CallArrowTest {
         .allMatch(arrow -> arrow.isReply() != arrow.link().equals(CALL))
         .map(arrow -> arrow.link().from() + " " + arrow.kind())
         .containsExactly(expected.split("; ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"push", "pull"})
+  void updateHasItsArrowFromTheMomentItIsSent(String style) throws Exception {
+    var journal = RoundStories.play("nodes 2; gossip " + style + "; n1+1; round");
+    var sent =
+        journal.read(0, Integer.MAX_VALUE).stream()
+            .filter(
+                it ->
+                    it.event() instanceof JournalEvent.FrameSent frame
+                        && frame.message().kind() == MessageKind.STATE)
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(CallArrow.of(journal.snapshotAt(sent.position() + 1)))
+        .filteredOn(arrow -> arrow.kind() == CallArrow.Kind.USEFUL)
+        .map(CallArrow::link)
+        .containsExactly(CALL);
   }
 
   @Test
