@@ -16,7 +16,7 @@ import java.util.Map;
 /// @param link from the message's sender to its receiver
 /// @param lane how far the arrow lies to the right of the line between the two nodes, in lanes
 public record CallArrow(Link link, Kind kind, boolean isReply, double lane) {
-  private static final Texts TEXTS = Texts.of(CallArrow.class, "rounds");
+  private static final Texts ROUNDS = Texts.of(CallArrow.class, "rounds");
 
   private static final Comparator<CallArrow> BACK_TO_FRONT =
       Comparator.comparing(CallArrow::kind)
@@ -89,6 +89,6 @@ public record CallArrow(Link link, Kind kind, boolean isReply, double lane) {
           case LOST -> isReply ? "reply.lost" : "call.lost";
           case USEFUL -> isReply ? "reply.useful" : "call.useful";
         };
-    return TEXTS.get(key, link.from(), link.to());
+    return ROUNDS.get(key, link.from(), link.to());
   }
 }

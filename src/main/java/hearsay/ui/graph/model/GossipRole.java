@@ -11,7 +11,7 @@ public enum GossipRole {
   SPREADING,
   STOPPED;
 
-  private static final Texts TEXTS = Texts.of(GossipRole.class, "rounds");
+  private static final Texts ROUNDS = Texts.of(GossipRole.class, "rounds");
 
   /// Whether nodes show their roles. Nodes that never stop would seem to spread an update for ever,
   /// so they show none once they agree.
@@ -31,8 +31,8 @@ public enum GossipRole {
   public String text() {
     return switch (this) {
       case NONE -> "";
-      case SPREADING -> TEXTS.get("spreading");
-      case STOPPED -> TEXTS.get("stopped");
+      case SPREADING -> ROUNDS.get("spreading");
+      case STOPPED -> ROUNDS.get("stopped");
     };
   }
 }
