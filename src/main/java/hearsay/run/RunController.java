@@ -364,6 +364,11 @@ public final class RunController implements AutoCloseable {
           var replay =
               replay()
                   .filter(_ -> variant.otherEngine().isEmpty())
+                  // The quorums would apply from the start, where rounds do not allow them.
+                  .filter(
+                      it ->
+                          setup.consistency().isEventual()
+                              || !it.scene().setup().gossipMode().hasRounds())
                   .map(it -> it.comparing(setup, variant.otherSettings(setup)))
                   .filter(
                       it ->

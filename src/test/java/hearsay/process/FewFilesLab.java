@@ -63,7 +63,7 @@ final class FewFilesLab {
           lab,
           "during a restart",
           () -> {
-            choice.gossip(choice.gossipProperty().get());
+            choice.gossip().changeTree(same -> same);
             choice.shape().setNodes(13);
           });
       tell(

@@ -33,7 +33,7 @@ record ValueAxis(Area area, double low, double high, double step) {
   }
 
   /// Rounds up to the next number in the sequence 1, 2, 5, 10, 20 and so on.
-  private static double step(double smallest) {
+  static double step(double smallest) {
     double power = Math.pow(10, Math.floor(Math.log10(smallest)));
     for (double factor : new double[] {1, 2, 5}) {
       if (factor * power >= smallest) {

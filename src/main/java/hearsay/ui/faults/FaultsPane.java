@@ -16,7 +16,6 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -32,8 +31,6 @@ public final class FaultsPane extends VBox {
 
   private final FaultsViewModel model;
 
-  @FXML private ScrollPane faultsScroll;
-  @FXML private VBox faultSections;
   @FXML private VBox faultEditor;
   @FXML private FlowPane faultScopes;
   @FXML private Label faultsHint;
@@ -52,20 +49,14 @@ public final class FaultsPane extends VBox {
   @FXML private Button dropFrame;
   @FXML private Button duplicateFrame;
 
-  public FaultsPane(FaultsViewModel model, GossipForm gossip) {
+  public FaultsPane(FaultsViewModel model) {
     this.model = model;
     FxmlForm.load(this, "faults.fxml", TEXTS);
-    faultSections.getChildren().add(gossip);
     addScopes();
     bindEditor();
     bindList();
     bindPickedFrame();
     bindOrHide(faultsObstacle, model.obstacleProperty());
-  }
-
-  /// Scrolls to the gossip settings, which are the last section.
-  public void showGossip() {
-    faultsScroll.setVvalue(faultsScroll.getVmax());
   }
 
   private void addScopes() {

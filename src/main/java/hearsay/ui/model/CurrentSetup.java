@@ -25,6 +25,7 @@ record CurrentSetup(Appearance appearance, ClusterChoice choice) {
         .withRule(setup.rule())
         .withTopology(setup.topology())
         .withHopNanos(setup.hopNanos())
+        .withGossipMode(setup.gossipMode())
         .withLog(setup.isLogged());
   }
 }

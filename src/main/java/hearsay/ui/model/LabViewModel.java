@@ -19,6 +19,7 @@ import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.PartitionOffers;
+import hearsay.ui.model.gossip.GossipViewModel;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
 import hearsay.ui.model.lesson.LessonMessages;
@@ -108,6 +109,7 @@ public final class LabViewModel implements AutoCloseable {
   private final DiscoveryControl discovery;
   private final Amnesia amnesia;
   private final Twin twin;
+  private final GossipViewModel gossip;
   private final StartChoice start;
   private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
@@ -182,6 +184,7 @@ public final class LabViewModel implements AutoCloseable {
     twin = new Twin(run, timeline, appearance, selection.treeShownProperty(), positions);
     var savedRule = settings.start().cluster().rule();
     choice = new ClusterChoice(run, twin, gate, captions, notices, pace, savedRule);
+    gossip = new GossipViewModel(panes, twin, question, links, run.settings().host().scheduler());
     delivery = new DeliveryMode(run, gate, captions);
     storyPlayer = new StoryPlayer(run, timeline, choice, notices, captions);
     rules = new RuleFiles(run, choice, storyPlayer, captions, notices);
@@ -257,6 +260,7 @@ public final class LabViewModel implements AutoCloseable {
     appearance.stageProperty().set(StageView.GRAPH);
     appearance.allMessagesProperty().set(false);
     panes.reset();
+    gossip.endSeries();
     positions.clear();
   }
 
@@ -283,6 +287,7 @@ public final class LabViewModel implements AutoCloseable {
     partitions.setLessonHalves(page.halves());
     if (view instanceof Lessons.View.Starting(var lesson)) {
       appearance.beginLesson(lesson.kind());
+      gossip.endSeries();
     }
   }
 
@@ -391,6 +396,10 @@ public final class LabViewModel implements AutoCloseable {
     return delivery;
   }
 
+  public GossipViewModel gossip() {
+    return gossip;
+  }
+
   public Steps steps() {
     return steps;
   }
@@ -495,6 +504,7 @@ public final class LabViewModel implements AutoCloseable {
     return isBusy()
         || lessons.isPlaying()
         || rules.hasNews()
+        || gossip.awaitsMeans()
         || twin.shownProperty().get() != null
         || !sessions.progressProperty().get().isEmpty()
         || rate.isDue(realNanos, reader.unread(timeline.liveRun().journal(), PulseRate.MAX_UNREAD));
@@ -534,6 +544,7 @@ public final class LabViewModel implements AutoCloseable {
     choice.onFrame(basis);
     amnesia.onFrame(basis, reading.fresh());
     links.onFrame(showing);
+    gossip.onFrame(timeline.run(), showing.snapshot());
     steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
     var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
     updateShownParts(paced);

@@ -170,7 +170,7 @@ public final class Presets {
     captions.showText(TEXTS.phrase("preset.shown", new ProcessNames.Verbatim(name)));
     if (lesson.isPresent()) {
       choice.askToEndRun(() -> lessons.start(lesson.get(), seed));
-    } else if (!isSame) {
+    } else if (!isSame && choice.gossip().isAvailable(start.cluster().gossipMode())) {
       choice.askToEndRun(() -> choice.start(start.cluster()));
     }
   }

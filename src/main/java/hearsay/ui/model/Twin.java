@@ -125,7 +125,7 @@ public final class Twin implements Comparison {
     }
     var settings = run.setup();
     var offers = TwinVariant.offers(settings, run.basis().nodes().size());
-    return Rule.COUNTERS.contains(settings.rule())
+    return Rule.COUNTERS.contains(settings.rule()) && !settings.gossipMode().hasRounds()
         ? Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList()
         : offers;
   }

@@ -50,8 +50,7 @@ class FaultsPaneTest {
                 lab.gate(),
                 lab.selection(),
                 lab.snapshotProperty(),
-                lab.pulses()),
-            new GossipForm(lab.choice(), lab.gate()));
+                lab.pulses()));
     pulsed.pulse();
     stage.setScene(new Scene(pane, 340, 700));
     stage.setX(0);

@@ -72,7 +72,7 @@ class ResumedRunTest {
       incrementAt(lab, saved.end(), 1);
 
       var tuned = new GossipSettings(3, 300, 2);
-      assertThat(lab.model().choice().gossipProperty().get()).isEqualTo(tuned);
+      assertThat(lab.model().choice().setup().gossip()).isEqualTo(tuned);
       assertThat(Rerun.of(saved).play().journal().latest().environment().gossip()).isEqualTo(tuned);
     }
   }
@@ -136,8 +136,8 @@ class ResumedRunTest {
 
   private static void resume(PulsedLab lab, int intervalMillis) {
     var wanted = new GossipSettings(3, intervalMillis, 2);
-    lab.model().choice().gossip(wanted);
-    lab.until(() -> lab.model().choice().gossipProperty().get().equals(wanted));
+    lab.model().choice().gossip().changeTree(_ -> wanted);
+    lab.until(() -> lab.model().choice().setup().gossip().equals(wanted));
     lab.pulse();
   }
 }

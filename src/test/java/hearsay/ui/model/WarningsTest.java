@@ -36,7 +36,7 @@ class WarningsTest {
       lab.model().nodes().crash("n1");
       lab.until(() -> lab.lifecycle("n1") == Lifecycle.CRASHED);
 
-      choice.gossip(choice.gossipProperty().get());
+      choice.gossip().changeTree(same -> same);
       assertThat(lab.caption().text()).startsWith(LAB.text("choice.gossip.wait", "+1"));
       lab.model().timeline().seek(lab.now().position());
       lab.pulse();

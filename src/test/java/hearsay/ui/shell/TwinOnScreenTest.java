@@ -200,7 +200,7 @@ class TwinOnScreenTest {
     var before = twin();
     var wanted = new GossipSettings(2, 500, 1);
 
-    lab.run(() -> lab.viewModel().choice().gossip(wanted));
+    lab.run(() -> lab.viewModel().choice().gossip().changeTree(_ -> wanted));
 
     lab.until(() -> !before.equals(lab.viewModel().twin().shownProperty().get()));
     assertThat(twin().cluster().settings().gossip()).isEqualTo(wanted);
@@ -214,7 +214,7 @@ class TwinOnScreenTest {
 
     lab.run(
         () -> {
-          lab.viewModel().choice().gossip(new GossipSettings(2, 500, 1));
+          lab.viewModel().choice().gossip().changeTree(_ -> new GossipSettings(2, 500, 1));
           lab.viewModel().operations().operate("n1", 1);
           before.operations().operate("n1", 2);
           lab.viewModel().links().isolate("n5");

@@ -127,7 +127,8 @@ public final class NodeCommands {
     return UpdatesAtRisk.find(Set.of(node), gate.snapshots());
   }
 
-  /// Starts an anti-entropy round on a node, or on all running nodes if the name is empty.
+  /// Starts an anti-entropy round on a node, or on all running nodes if the name is empty. With
+  /// gossip in rounds, it plays one round, in which all nodes take part.
   public void runRound(String node) {
     gate.press(() -> roundOrRefuse(node));
   }
@@ -137,7 +138,9 @@ public final class NodeCommands {
     if (!rounds.isOpen()) {
       return;
     }
-    if (!gate.snapshots().stream().allMatch(side -> side.rule().hasAntiEntropy())) {
+    if (gate.latest().rounds().isOn()) {
+      rounds.take(new Step.Round(null));
+    } else if (!gate.snapshots().stream().allMatch(side -> side.rule().hasAntiEntropy())) {
       captions.showText(TEXTS.phrase("round.none"));
     } else if (gate.latest().isManual()) {
       captions.showText(TEXTS.phrase("round.manual"));

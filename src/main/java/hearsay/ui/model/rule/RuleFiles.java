@@ -3,6 +3,7 @@ package hearsay.ui.model.rule;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.journal.event.Topology;
 import hearsay.run.Callback;
@@ -90,7 +91,12 @@ public final class RuleFiles implements AutoCloseable {
 
   /// Starts over with the rule in a file. Asks first if the run has updates or cut links.
   public void askToOpen(Path file) {
-    askToEndRun(() -> load(RuleSource.ofFile(file, python), this::startFresh));
+    run.submit(
+        () -> {
+          if (choice.gossip().allows(Rule.CUSTOM_COUNTER)) {
+            askToEndRun(() -> load(RuleSource.ofFile(file, python), this::startFresh));
+          }
+        });
   }
 
   /// Starts over with the saved version of the open file. Like *Start over*, it does not ask.

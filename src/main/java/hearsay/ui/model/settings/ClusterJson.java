@@ -4,11 +4,17 @@ import static hearsay.ui.model.settings.LabSettings.check;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
+import hearsay.story.GossipNotation;
+import hearsay.story.syntax.SyntaxException;
 import hearsay.ui.model.format.PaceScale;
 
 /// The `cluster` object of the settings file. The components' names are its keys.
-record ClusterJson(int count, Rule rule, Topology topology, long hopNanos, boolean isLogged) {
+record ClusterJson(
+    int count, Rule rule, Topology topology, long hopNanos, boolean isLogged, String gossip) {
   ClusterJson {
     check(rule != null && topology != null, "rule and topology are required");
     check(!rule.isCustom(), "the rule must be a built-in one");
@@ -19,6 +25,15 @@ record ClusterJson(int count, Rule rule, Topology topology, long hopNanos, boole
         count >= 1 && count <= rule.maxNodes(),
         "the node count must be from 1 to " + rule.maxNodes());
     check(!isLogged || rule.supportsLog(), "the write-ahead log requires a counter");
+    ClusterSettings.checkGossip(mode(gossip), rule, InjectedBug.NONE, Consistency.EVENTUAL);
+  }
+
+  private static GossipMode mode(String notation) {
+    try {
+      return GossipNotation.parse(notation);
+    } catch (SyntaxException wrong) {
+      throw new IllegalArgumentException("gossip: " + wrong.getMessage(), wrong);
+    }
   }
 
   static ClusterJson of(ClusterSettings cluster) {
@@ -27,7 +42,8 @@ record ClusterJson(int count, Rule rule, Topology topology, long hopNanos, boole
         cluster.rule(),
         cluster.topology(),
         cluster.hopNanos(),
-        cluster.isLogged());
+        cluster.isLogged(),
+        cluster.gossipMode().toString());
   }
 
   ClusterSettings settings() {
@@ -35,6 +51,7 @@ record ClusterJson(int count, Rule rule, Topology topology, long hopNanos, boole
         .withRule(rule)
         .withTopology(topology)
         .withHopNanos(hopNanos)
+        .withGossipMode(mode(gossip))
         .withLog(isLogged);
   }
 }

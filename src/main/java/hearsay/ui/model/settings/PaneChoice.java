@@ -15,7 +15,7 @@ import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
-/// Visibility and preferred sizes of the right and bottom panes. The Lecture level has no panes.
+/// Visibility and preferred sizes of the panes. The Lecture level has only the Gossip panel.
 /// Application thread only.
 public final class PaneChoice {
   public static final int INSPECTOR_TAB = 0;
@@ -24,6 +24,7 @@ public final class PaneChoice {
   private final ReadOnlyObjectProperty<DetailLevel> level;
   private final BooleanProperty right = new SimpleBooleanProperty();
   private final BooleanProperty bottom = new SimpleBooleanProperty();
+  private final BooleanProperty gossip = new SimpleBooleanProperty();
   private final BooleanProperty cramped = new SimpleBooleanProperty();
   private final DoubleProperty rightWidth = new SimpleDoubleProperty();
   private final DoubleProperty bottomHeight = new SimpleDoubleProperty();
@@ -105,6 +106,7 @@ public final class PaneChoice {
     load(LabSettings.Panes.DEFAULT);
     remember(LabSettings.Panes.DEFAULT);
     rightTab.set(0);
+    gossip.set(false);
     diagramLabels.set(EventLabels.NONE);
   }
 
@@ -116,6 +118,11 @@ public final class PaneChoice {
   /// Whether the timeline pane is enabled; ignored at the Lecture detail level.
   public BooleanProperty bottomProperty() {
     return bottom;
+  }
+
+  /// Whether the Gossip panel is open, at any detail level. It is not saved between launches.
+  public BooleanProperty gossipProperty() {
+    return gossip;
   }
 
   public BooleanExpression allowed() {

@@ -21,7 +21,20 @@ public final class PaneSizes {
   /// The largest share of the width that the right pane takes in a window too narrow for it.
   private static final double MAX_RIGHT_SHARE = 0.6;
 
+  private static final double GOSSIP_WIDTH = 400;
+
+  /// The largest share of the width that the Gossip panel takes beside one graph, and beside two.
+  private static final double MAX_GOSSIP_SHARE = 0.36;
+
+  private static final double MAX_GOSSIP_SHARE_COMPARING = 0.29;
+
   private PaneSizes() {}
+
+  /// Returns the width of the Gossip panel.
+  public static double gossip(double width, boolean isComparing, double zoom) {
+    var share = isComparing ? MAX_GOSSIP_SHARE_COMPARING : MAX_GOSSIP_SHARE;
+    return Math.floor(Math.min(GOSSIP_WIDTH * zoom, share * width));
+  }
 
   /// Returns the width of the right pane, which shrinks to its minimum for the sake of the stage.
   ///

@@ -7,6 +7,11 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.journal.event.Consistency;
+import hearsay.story.GossipNotation;
+import hearsay.story.syntax.SyntaxException;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.settings.LabSettings.Panes;
 import hearsay.ui.model.settings.LabSettings.Start;
@@ -40,6 +45,7 @@ record PresetText(Map<String, Line> entries) {
           "rule",
           "delivery",
           "topology",
+          "gossip",
           "hop",
           "log",
           "lesson");
@@ -84,6 +90,15 @@ record PresetText(Map<String, Line> entries) {
     DetailLevel level() {
       var keywords = Stream.of(DetailLevel.values()).map(DetailLevel::keyword).toList();
       return DetailLevel.parse(value).orElseThrow(() -> unknown(keywords, value));
+    }
+
+    GossipMode gossip() {
+      try {
+        return GossipNotation.parse(value);
+      } catch (SyntaxException wrong) {
+        throw new IllegalArgumentException(
+            TEXTS.get("preset.line", "" + number, String.valueOf(wrong.getMessage())), wrong);
+      }
     }
 
     int nodes() {
@@ -187,7 +202,17 @@ record PresetText(Map<String, Line> entries) {
         .withNodes(count)
         .withTopology(word("topology", usual.topology()))
         .withHopNanos(find("hop").map(Line::hopNanos).orElse(usual.hopNanos()))
+        .withGossipMode(gossip(rule))
         .withLog(isLogged);
+  }
+
+  private GossipMode gossip(Rule rule) {
+    var mode = find("gossip").map(Line::gossip).orElse(GossipMode.TREE);
+    var refusal = ClusterSettings.gossipRefusal(mode, rule, InjectedBug.NONE, Consistency.EVENTUAL);
+    if (refusal.isPresent()) {
+      throw unsupported("gossip", refusal.get());
+    }
+    return mode;
   }
 
   /// As on the command line, a delivery order implies the rule `operations`.
@@ -268,6 +293,7 @@ record PresetText(Map<String, Line> entries) {
     var isDark = start.isDark();
     return text
         + cluster.rule().deliveryOrder().map(order -> "delivery: " + word(order) + "\n").orElse("")
+        + (cluster.gossipMode().hasRounds() ? "gossip: " + cluster.gossipMode() + "\n" : "")
         + (panes.bottomTab() == Panes.NO_TAB ? "" : "tab: " + TABS.get(panes.bottomTab()) + "\n")
         + (isDark == null ? "" : "dark: " + yes(isDark) + "\n")
         + (hidden.isEmpty() ? "" : "hide: " + String.join(", ", hidden) + "\n")

@@ -7,18 +7,16 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
-import hearsay.journal.event.GossipSettings;
+import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
 import hearsay.run.Scene;
-import hearsay.run.Script;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.PaceControl;
-import hearsay.ui.model.command.UpdatesAtRisk;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
@@ -31,8 +29,8 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// The cluster's rule, gossip settings and durability. A change starts over without asking, because
-/// *Back* returns to the earlier run. Application thread only.
+/// The cluster's rule and durability. A change starts over without asking, because *Back* returns
+/// to the earlier run. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
   private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
@@ -45,6 +43,7 @@ public final class ClusterChoice {
   private final CommandGate gate;
   private final ClusterShape shape;
   private final ConsistencyChoice consistency;
+  private final GossipChoice gossip;
   private final LastCounter lastCounter;
   private final Captions captions;
   private final Notices notices;
@@ -53,7 +52,6 @@ public final class ClusterChoice {
   private final ReadOnlyBooleanWrapper logged = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<InjectedBug> bug =
       new ReadOnlyObjectWrapper<>(InjectedBug.NONE);
-  private final ReadOnlyObjectWrapper<GossipSettings> gossip = new ReadOnlyObjectWrapper<>();
 
   /// The latest built-in rule, which stands in for a custom rule wherever a setup is kept.
   private Rule builtInRule;
@@ -70,7 +68,8 @@ public final class ClusterChoice {
     this.twin = twin;
     this.gate = gate.requiring(Control.EVERYTHING);
     shape = new ClusterShape(run, gate, captions, notices);
-    consistency = new ConsistencyChoice(run, this.gate, captions);
+    gossip = new GossipChoice(run, this.gate, captions);
+    consistency = new ConsistencyChoice(run, this.gate, gossip, captions);
     this.captions = captions;
     this.notices = notices;
     this.pace = pace;
@@ -79,7 +78,6 @@ public final class ClusterChoice {
     rule.set(settings.rule());
     builtInRule = settings.rule().isCustom() ? savedRule : settings.rule();
     logged.set(settings.isLogged());
-    gossip.set(settings.gossip());
   }
 
   public ReadOnlyObjectProperty<Rule> ruleProperty() {
@@ -108,8 +106,8 @@ public final class ClusterChoice {
     return logged.getReadOnlyProperty();
   }
 
-  public ReadOnlyObjectProperty<GossipSettings> gossipProperty() {
-    return gossip.getReadOnlyProperty();
+  public GossipChoice gossip() {
+    return gossip;
   }
 
   public DiscoveryChoice discovery() {
@@ -128,7 +126,7 @@ public final class ClusterChoice {
               && now.rule().isOperationBased()
               && now.isManual()) {
             run.replayUnder(wanted, () -> change(setupWith(wanted)));
-          } else {
+          } else if (gossip.allows(wanted)) {
             change(setupWith(wanted));
           }
         });
@@ -137,7 +135,26 @@ public final class ClusterChoice {
   /// Starts over with a bug injected.
   public void askFor(InjectedBug nextBug) {
     ifReplaceable(
-        () -> change(setupWith(Rule.PN).withLog(run.setup().isLogged()).withBug(nextBug)));
+        () -> {
+          if (gossip.allows(Rule.PN, nextBug, Consistency.EVENTUAL)) {
+            change(setupWith(Rule.PN).withLog(run.setup().isLogged()).withBug(nextBug));
+          }
+        });
+  }
+
+  /// Starts over with another number of nodes. Unlike [ClusterShape#setNodes(int)], it leaves no
+  /// earlier update for the new nodes to catch up on.
+  public void askForNodes(int count) {
+    ifReplaceable(
+        () -> {
+          var now = run.setup();
+          int most = now.hasManualDelivery() ? ClusterSettings.MAX_MANUAL_NODES : shape.maxNodes();
+          if (count > most) {
+            captions.showText(TEXTS.phrase("nodes.most", "" + most));
+          } else {
+            change(now.withNodes(count).withTopology(now.topology().grownTo(count)));
+          }
+        });
   }
 
   /// Plays the scene again with a comparison cluster beside the main cluster.
@@ -304,30 +321,6 @@ public final class ClusterChoice {
     }
   }
 
-  /// Restarts the nodes with new gossip settings, keeping their state. A restart drops in-flight
-  /// messages, so it is refused while an update exists only in such messages.
-  public void gossip(GossipSettings wanted) {
-    gate.press(() -> restartIfSafe(wanted));
-  }
-
-  private void restartIfSafe(GossipSettings wanted) {
-    if (gate.isOpenNow()) {
-      gate.snapshots().stream()
-          .flatMap(now -> UpdatesAtRisk.inFlight(now).stream())
-          .findFirst()
-          .ifPresentOrElse(
-              held -> captions.showText(TEXTS.phrase("choice.gossip.wait", held)),
-              () -> restart(wanted));
-    }
-  }
-
-  private void restart(GossipSettings wanted) {
-    run.continueFrom(
-        Script.END,
-        it -> it.withGossip(wanted),
-        () -> captions.showText(TEXTS.phrase("choice.gossip")));
-  }
-
   /// Follows the state from which a step would start.
   public void onFrame(ClusterSnapshot snapshot) {
     if (snapshot.position() == 0) {
@@ -336,7 +329,6 @@ public final class ClusterChoice {
     rule.set(snapshot.rule());
     bug.set(snapshot.environment().bug());
     logged.set(snapshot.environment().isLogged());
-    gossip.set(snapshot.environment().gossip());
     shape.onFrame(snapshot);
   }
 

@@ -1,6 +1,7 @@
 package hearsay.ui.model.setup;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
 import hearsay.run.RunController;
@@ -14,11 +15,13 @@ public final class ConsistencyChoice {
 
   private final RunController run;
   private final CommandGate gate;
+  private final GossipChoice gossip;
   private final Captions captions;
 
-  ConsistencyChoice(RunController run, CommandGate gate, Captions captions) {
+  ConsistencyChoice(RunController run, CommandGate gate, GossipChoice gossip, Captions captions) {
     this.run = run;
     this.gate = gate;
+    this.gossip = gossip;
     this.captions = captions;
   }
 
@@ -28,7 +31,12 @@ public final class ConsistencyChoice {
 
   /// Sets the level of later requests.
   public void set(Consistency wanted) {
-    gate.pressStep(() -> change(wanted));
+    gate.press(
+        () -> {
+          if (gossip.allows(gate.latest().rule(), InjectedBug.NONE, wanted)) {
+            change(wanted);
+          }
+        });
   }
 
   private void change(Consistency wanted) {

@@ -8,11 +8,13 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.text.GossipText;
 import hearsay.run.Variant;
 import hearsay.ui.model.format.ConsistencyText;
 import java.util.ArrayList;
@@ -46,7 +48,8 @@ public record TwinVariant(
     CONSISTENCY,
     LOG,
     TOPOLOGY,
-    FANOUT;
+    FANOUT,
+    GOSSIP;
 
     public String text(ClusterSettings settings) {
       return switch (this) {
@@ -62,6 +65,7 @@ public record TwinVariant(
         case CONSISTENCY -> ConsistencyText.name(settings.consistency(), settings.nodes());
         case TOPOLOGY -> ClusterChoice.name(settings.topology());
         case FANOUT -> TEXTS.get("difference.fanout", settings.gossip().fanout());
+        case GOSSIP -> TEXTS.get("difference.gossip", GossipText.of(settings.gossipMode()));
       };
     }
   }
@@ -73,10 +77,13 @@ public record TwinVariant(
 
   /// Whether a main cluster with these settings can be compared with this variant. The two must
   /// differ, and a rule of another family must not have the size or a bug as a second difference.
+  /// Nor may the other side have to give up the rounds or their stopping.
   @Override
   public boolean suits(ClusterSettings settings) {
     var other = change.apply(settings);
+    boolean isRace = other.gossipMode().hasRounds() && other.rule() == settings.rule();
     return (engine != null || !other.equals(settings))
+        && (isRace || other.gossipMode().equals(settings.gossipMode()))
         && (other.rule().family() == settings.rule().family()
             || (other.nodes() == settings.nodes() && settings.bug() == InjectedBug.NONE));
   }
@@ -142,7 +149,23 @@ public record TwinVariant(
   }
 
   public static TwinVariant of(Consistency consistency) {
-    return new TwinVariant(Aspect.CONSISTENCY, settings -> settings.withConsistency(consistency));
+    return new TwinVariant(
+        Aspect.CONSISTENCY, onTree(settings -> settings.withConsistency(consistency)));
+  }
+
+  /// Creates a race against another style of gossip in rounds.
+  public static TwinVariant of(GossipStyle style) {
+    return new TwinVariant(
+        Aspect.GOSSIP,
+        own ->
+            own.gossipMode().hasRounds()
+                ? own.withGossipMode(own.gossipMode().withStyle(style))
+                : own);
+  }
+
+  /// Limits a change to the tree. In rounds it changes nothing, so its variant does not suit.
+  private static UnaryOperator<ClusterSettings> onTree(UnaryOperator<ClusterSettings> change) {
+    return own -> own.gossipMode().hasRounds() ? own : change.apply(own);
   }
 
   public static TwinVariant of(Topology topology) {
@@ -178,13 +201,14 @@ public record TwinVariant(
     if (nodes > NodeSettings.FEW_PEERS && rule.sendsStates()) {
       var usual = settings.gossip();
       var fanoutOne = new GossipSettings(1, usual.syncIntervalMillis(), usual.maxSyncPeers());
-      offers.add(new TwinVariant(Aspect.FANOUT, own -> own.withGossip(fanoutOne)));
+      offers.add(new TwinVariant(Aspect.FANOUT, onTree(own -> own.withGossip(fanoutOne))));
     }
     return offers.stream().filter(offer -> offer.suits(settings)).toList();
   }
 
   private static List<TwinVariant> ofCounters() {
     var offers = new ArrayList<TwinVariant>();
+    GossipStyle.IN_ROUNDS.forEach(style -> offers.add(of(style)));
     Rule.COUNTERS.forEach(rule -> offers.add(of(rule)));
     offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));
     EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));

@@ -54,7 +54,7 @@ final class ConsistencyMenu {
         Action.named(
                 TEXTS.get("consistency.compare", ConsistencyText.name(other, replicas)),
                 () -> choice.askFor(TwinVariant.of(other)))
-            .enabledIf(choice.setup()::supportsQuorums));
+            .enabledIf(() -> TwinVariant.of(other).suits(choice.setup())));
   }
 
   private Action preset(String key, Consistency consistency) {

@@ -2,13 +2,13 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
+import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
-import hearsay.ui.faults.FaultsPane;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.command.PartitionOffer;
 import hearsay.ui.model.format.PaceScale;
@@ -27,9 +27,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.stage.Stage;
 
-/// The actions of the Network menu: message delivery, partitions, links and topology.
+/// The actions of the Network menu: message delivery, partitions, links, topology and gossip.
 record NetworkMenu(
     LabViewModel lab, ClusterMenus cluster, PaneActions panes, Overlays overlays, Stage stage) {
+  private static final Texts TEXTS = Texts.of(NetworkMenu.class);
+
   /// The most links that a submenu lists, which is a full mesh of ten nodes.
   private static final int MAX_LINKS = 45;
 
@@ -44,7 +46,6 @@ record NetworkMenu(
     var pace = lab.pace();
     var links = lab.links();
     var twinHasCuts = lab.twin().somethingToHeal();
-    BooleanSupplier gossips = () -> cluster.can(Capability.GOSSIP);
     var partitions = cluster.allows(Control.PARTITION);
     var faultsTab = panes.rightTab("network.faults", PaneActions.FAULTS_TAB);
     return ActionGroup.of(
@@ -73,13 +74,9 @@ record NetworkMenu(
         ActionGroup.dynamic("name.topology", this::topologies)
             .enabledIf(
                 () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
-        ActionGroup.of(
-                "gossip",
-                Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()))
-                    .enabledIf(gossips)
-                    .enabledIf(() -> cluster.isUnlocked(Control.EVERYTHING)),
-                Action.of("network.gossip", () -> showGossip(faultsTab)).enabledIf(gossips))
-            .enabledIf(gossips),
+        Action.of("network.gossip", () -> lab.panes().gossipProperty().set(true))
+            .enabledIf(() -> lab.engine().can(Capability.GOSSIP)),
+        round(),
         faultsTab.enabledIf(() -> cluster.can(Capability.FAULTS)));
   }
 
@@ -99,14 +96,15 @@ record NetworkMenu(
         cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(blocks));
   }
 
-  private void showGossip(Action faultsTab) {
-    faultsTab.run();
-    var root = stage.getScene().getRoot();
-    root.applyCss();
-    root.layout(); // creates the pane, if it is shown for the first time
-    if (root.lookup("#faultsPane") instanceof FaultsPane pane) {
-      pane.showGossip();
-    }
+  private Action round() {
+    var round = Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()));
+    return round
+        .withText(
+            () ->
+                lab.snapshotProperty().get().rounds().isOn()
+                    ? TEXTS.get("network.round")
+                    : round.text().get())
+        .enabledIf(() -> cluster.can(Capability.GOSSIP) && cluster.isUnlocked(Control.EVERYTHING));
   }
 
   private String selectedNode() {

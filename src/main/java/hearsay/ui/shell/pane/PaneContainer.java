@@ -23,9 +23,9 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// A split layout for the stage, the right pane and the bottom pane. Dividers respond to the mouse
-/// and arrow keys. The right pane collapses when the stage would become too narrow. JavaFX thread
-/// only.
+/// A split layout for the stage, the Gossip panel, the right pane and the bottom pane. Dividers
+/// respond to the mouse and arrow keys. The right pane collapses when the stage would become too
+/// narrow. JavaFX thread only.
 final class PaneContainer extends Region {
   private static final Texts TEXTS = Texts.of(PaneContainer.class);
 
@@ -40,12 +40,18 @@ final class PaneContainer extends Region {
   private final PaneChoice choice;
   private final BooleanExpression isAllowed;
   private @Nullable Sides sides;
+  private @Nullable Region gossip;
   private double zoom = 1;
 
   private record Sides(Region right, Region bottom, Region rightDivider, Region bottomDivider) {}
 
   /// Creates the layout. The bottom pane's minimum height must equal that of the timeline slider.
-  PaneContainer(Region center, Supplier<Region> right, Supplier<Region> bottom, PaneChoice choice) {
+  PaneContainer(
+      Region center,
+      Supplier<Region> right,
+      Supplier<Region> bottom,
+      Supplier<Region> gossipPanel,
+      PaneChoice choice) {
     this.center = center;
     this.choice = choice;
     isAllowed = choice.allowed();
@@ -58,6 +64,7 @@ final class PaneContainer extends Region {
             choice.rightWidthProperty(),
             choice.bottomHeightProperty(),
             choice.bottomTabProperty(),
+            choice.gossipProperty(),
             twinned,
             projector,
             predicting,
@@ -71,6 +78,16 @@ final class PaneContainer extends Region {
             sides = sides(right.get(), bottom.get());
           }
         });
+    choice
+        .gossipProperty()
+        .subscribe(
+            isOpen -> {
+              if (isOpen && gossip == null) {
+                gossip = gossipPanel.get();
+                gossip.visibleProperty().bind(choice.gossipProperty());
+                getChildren().add(1, gossip);
+              }
+            });
   }
 
   private Sides sides(Region right, Region bottom) {
@@ -157,19 +174,33 @@ final class PaneContainer extends Region {
   protected void layoutChildren() {
     choice.crampedProperty().set(PaneSizes.isCramped(getWidth() - reservedWidth(), zoom));
     if (sides == null) {
-      center.resizeRelocate(0, 0, getWidth(), getHeight());
+      layoutCenter(getWidth(), getHeight());
     } else {
       layout(sides);
     }
   }
 
-  /// Returns the width that the stage needs beyond that of one graph of ordinary size.
+  private void layoutCenter(double width, double height) {
+    var stageWidth = width - gossipWidth(width);
+    center.resizeRelocate(0, 0, stageWidth, height);
+    if (gossip != null && gossip.isVisible()) {
+      gossip.resizeRelocate(stageWidth, 0, width - stageWidth, height);
+    }
+  }
+
+  private double gossipWidth(double available) {
+    return choice.gossipProperty().get() ? PaneSizes.gossip(available, twinned.get(), zoom) : 0;
+  }
+
+  /// Returns the width that the stage and the Gossip panel need beyond that of one graph of
+  /// ordinary size.
   private double reservedWidth() {
     var reserved =
         (twinned.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
             + (projector.get() ? PaneSizes.PROJECTOR_GRAPH_WIDTH : 0);
     var lessonWidth = getScene() == null ? 0 : getScene().getWidth() - getWidth();
-    return Math.max(reserved * zoom, PaneSizes.extraWidthBeside(lessonWidth, zoom));
+    return gossipWidth(getWidth())
+        + Math.max(reserved * zoom, PaneSizes.extraWidthBeside(lessonWidth, zoom));
   }
 
   private void layout(Sides sides) {
@@ -187,7 +218,7 @@ final class PaneContainer extends Region {
             : sides.bottom().minHeight(getWidth());
     var width = getWidth() - (hasRight ? right : 0);
     var height = getHeight() - (hasBottom ? bottom : 0);
-    center.resizeRelocate(0, 0, width, height);
+    layoutCenter(width, height);
     sides.right().resizeRelocate(width, 0, right, height);
     sides.rightDivider().resizeRelocate(width - DIVIDER_WIDTH / 2, 0, DIVIDER_WIDTH, height);
     sides.bottom().resizeRelocate(0, height, getWidth(), bottom);

@@ -12,15 +12,14 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.faults.FaultsPane;
 import hearsay.ui.faults.FaultsViewModel;
-import hearsay.ui.faults.GossipForm;
 import hearsay.ui.inspector.view.InspectorPane;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.shell.gossip.GossipPane;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.timeline.EventList;
 import hearsay.ui.timeline.TimelinePane;
 import java.util.List;
 import java.util.function.Supplier;
-import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -30,12 +29,14 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A factory for the tabbed panes around the stage. JavaFX thread only.
+/// A factory for the panes around the stage. JavaFX thread only.
 public record PaneFactory(LabViewModel model, FileMenu files) {
   private static final Texts TEXTS = Texts.of(PaneFactory.class);
 
   public Region around(Region middle) {
-    var frame = new PaneContainer(middle, this::right, this::bottom, model.panes());
+    var frame =
+        new PaneContainer(
+            middle, this::right, this::bottom, () -> new GossipPane(model), model.panes());
     model.appearance().textSize().subscribe(size -> frame.fit(size.doubleValue()));
     var twin = model.twin();
     frame.twinnedProperty().bind(twin.shownProperty().isNotNull().and(twin.visibleProperty()));
@@ -92,7 +93,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
                 new Tab(
                     () -> TEXTS.get("tab.faults"),
                     "faults",
-                    () -> new SelectedClusterPane(model, "faultySide", this::faults),
+                    () -> new SelectedClusterPane(model, "faultySide", PaneFactory::faults),
                     hasFaults)),
             model.panes().rightTabProperty());
     // Let the tabs wrap in a narrow pane.
@@ -123,13 +124,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     return close;
   }
 
-  private Region faults(LabViewModel side) {
-    // Gossip settings belong to the main cluster, which passes them on to a compared one.
-    var gossip = new GossipForm(model.choice(), model.gate());
-    Visibility.bind(
-        gossip,
-        BooleanExpression.booleanExpression(model.engine().offers(Capability.GOSSIP))
-            .and(model.sessions().recordingProperty().isEmpty()));
+  private static Region faults(LabViewModel side) {
     return new FaultsPane(
         new FaultsViewModel(
             side.links(),
@@ -137,7 +132,6 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
             side.gate(),
             side.selection(),
             side.snapshotProperty(),
-            side.pulses()),
-        gossip);
+            side.pulses()));
   }
 }

@@ -215,7 +215,7 @@ class SessionsTest {
   void continuingKeepsTheEarlierBookmarksAndBackRestoresTheLaterOnes() {
     var timeline = lab.model().timeline();
     timeline.bookmarkModel().put(1, "early");
-    lab.model().choice().gossip(new GossipSettings(2, 500, 1));
+    lab.model().choice().gossip().changeTree(_ -> new GossipSettings(2, 500, 1));
     lab.model().operations().operate("n1", 1);
     lab.until(() -> lab.value("n3") == 2);
     timeline.bookmarkModel().put(lab.now().position(), "late");

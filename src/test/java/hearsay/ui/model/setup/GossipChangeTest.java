@@ -28,9 +28,9 @@ class GossipChangeTest {
     lab.until(() -> lab.value("n3") == 1);
     var wanted = new GossipSettings(2, 500, 1);
 
-    lab.model().choice().gossip(wanted);
+    lab.model().choice().gossip().changeTree(_ -> wanted);
 
-    lab.until(() -> lab.model().choice().gossipProperty().get().equals(wanted));
+    lab.until(() -> lab.model().choice().setup().gossip().equals(wanted));
     assertThat(lab.model().cluster().settings().gossip()).isEqualTo(wanted);
     lab.until(() -> lab.value("n1") == 1 && lab.value("n3") == 1);
   }
@@ -38,10 +38,10 @@ class GossipChangeTest {
   @Test
   void updatesDuringTheChangeAreApplied() {
     lab.model().operations().operate("n1", 1);
-    lab.model().choice().gossip(new GossipSettings(2, 500, 1));
+    lab.model().choice().gossip().changeTree(_ -> new GossipSettings(2, 500, 1));
     lab.model().operations().operate("n2", 1);
 
-    lab.until(() -> lab.model().choice().gossipProperty().get().fanout() == 2);
+    lab.until(() -> lab.model().choice().setup().gossip().fanout() == 2);
     lab.until(() -> lab.value("n1") == 2 && lab.value("n3") == 2);
   }
 
@@ -52,8 +52,8 @@ class GossipChangeTest {
     lab.until(() -> !lab.now().cutLinks().isEmpty());
     model.operations().operate("n1", 1);
     lab.until(() -> lab.value("n1") == 1);
-    model.choice().gossip(new GossipSettings(2, 500, 1));
-    lab.until(() -> model.choice().gossipProperty().get().fanout() == 2 && !model.isBusy());
+    model.choice().gossip().changeTree(_ -> new GossipSettings(2, 500, 1));
+    lab.until(() -> model.choice().setup().gossip().fanout() == 2 && !model.isBusy());
     model.links().healAll();
     lab.until(() -> lab.now().cutLinks().isEmpty() && lab.now().isAgreed());
 
@@ -75,8 +75,8 @@ class GossipChangeTest {
     lab.until(() -> !lab.now().down().isEmpty());
 
     for (int fanout : new int[] {1, 2}) {
-      model.choice().gossip(new GossipSettings(fanout, 500, 1));
-      lab.until(() -> model.choice().gossipProperty().get().fanout() == fanout && !model.isBusy());
+      model.choice().gossip().changeTree(_ -> new GossipSettings(fanout, 500, 1));
+      lab.until(() -> model.choice().setup().gossip().fanout() == fanout && !model.isBusy());
     }
 
     assertThat(model.steps().listProperty().get().steps())

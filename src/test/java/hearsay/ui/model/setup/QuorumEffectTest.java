@@ -85,7 +85,7 @@ class QuorumEffectTest {
     model.operations().operate("n1", 1);
     lab.until(() -> lab.now().requests().pending() == 1);
 
-    choice.gossip(choice.gossipProperty().get());
+    choice.gossip().changeTree(same -> same);
     lab.pulse();
     assertThat(model.cluster()).isNotSameAs(cluster);
     assertThat(lab.now().requests().pending()).isEqualTo(1);

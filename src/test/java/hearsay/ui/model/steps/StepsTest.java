@@ -162,7 +162,7 @@ class StepsTest {
     model.operations().operate("n1", 1);
     var moment = now();
     var before = model.cluster();
-    model.choice().gossip(new GossipSettings(1, 5_000, 1));
+    model.choice().gossip().changeTree(_ -> new GossipSettings(1, 5_000, 1));
     assertThat(waiting(now())).isEqualTo(waiting(moment));
     assertThat(model.cluster()).isNotSameAs(before);
   }

@@ -18,7 +18,7 @@ class PaneContainerTest {
   private final PaneChoice choice =
       new PaneChoice(LabSettings.DEFAULT, new SimpleObjectProperty<>(DetailLevel.EXPLORE));
   private final PaneContainer container =
-      new PaneContainer(graph, () -> right, () -> bottom, choice);
+      new PaneContainer(graph, () -> right, () -> bottom, Region::new, choice);
 
   @BeforeAll
   static void startToolkit() throws Exception {

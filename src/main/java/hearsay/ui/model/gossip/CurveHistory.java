@@ -1,0 +1,91 @@
+package hearsay.ui.model.gossip;
+
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.GossipRounds;
+import hearsay.run.Run;
+import hearsay.run.Scene;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Remembers the curves of the scenes that were shown, so that they outlast *Start over*.
+///
+/// Scenes share their curves within a *series*: one lesson, one recording, or consecutive scenes of
+/// stories or of the user. Not thread-safe.
+final class CurveHistory {
+  static final int MAX_CURVES = 4;
+  private static final int MAX_SCENES = 16;
+
+  /// A scene as it was last shown.
+  private record Visit(Scene scene, Scene.Kind kind, int series, int nodes, GossipRounds rounds) {}
+
+  private final List<Visit> visits = new ArrayList<>();
+  private int current = -1;
+  private int lastSeries;
+  private boolean isSeriesOver;
+
+  /// Makes the next new scene begin a series.
+  void endSeries() {
+    isSeriesOver = true;
+  }
+
+  /// Notes the moment shown, and returns the number of its series.
+  ///
+  /// @param isLesson whether a lesson is playing, which may have taken over the user's scene
+  int follow(Run run, ClusterSnapshot shown, boolean isLesson) {
+    int index = indexOf(run.scene());
+    if (index < 0) {
+      add(run, isLesson ? Scene.Kind.LESSON : run.scene().kind());
+    } else {
+      current = index;
+    }
+    var visit = visits.get(current);
+    visits.set(
+        current,
+        new Visit(visit.scene, visit.kind, visit.series, shown.nodes().size(), shown.rounds()));
+    return visit.series;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Start over begins an equal scene
+  private int indexOf(Scene scene) {
+    int index = visits.size() - 1;
+    while (index >= 0 && visits.get(index).scene != scene) {
+      index--;
+    }
+    return index;
+  }
+
+  /// As in the script, a new scene replaces those after the one shown.
+  private void add(Run run, Scene.Kind kind) {
+    visits.subList(current + 1, visits.size()).clear();
+    if (visits.size() == MAX_SCENES) {
+      visits.removeFirst();
+    }
+    boolean continues =
+        !visits.isEmpty()
+            && !isSeriesOver
+            && run.title().isEmpty()
+            && visits.getLast().kind == kind;
+    int series = continues ? visits.getLast().series : ++lastSeries;
+    visits.add(new Visit(run.scene(), kind, series, 0, GossipRounds.NONE));
+    current = visits.size() - 1;
+    isSeriesOver = false;
+  }
+
+  /// Returns the latest curves up to the moment shown, oldest first. Those of a scene of another
+  /// size are left out, because they would need another axis.
+  List<ShownCurve> curves() {
+    if (visits.isEmpty()) {
+      return List.of();
+    }
+    var now = visits.get(current);
+    var earlier =
+        visits.subList(0, current).stream()
+            .filter(it -> it.series == now.series && it.nodes == now.nodes)
+            .flatMap(it -> ShownCurve.allOf(it.rounds).stream())
+            .filter(it -> it.rounds() > 0);
+    var all = Stream.concat(earlier, ShownCurve.allOf(now.rounds).stream()).toList();
+    // A scene that is played again has the same seed, and so repeats its curve.
+    return all.reversed().stream().distinct().limit(MAX_CURVES).toList().reversed();
+  }
+}

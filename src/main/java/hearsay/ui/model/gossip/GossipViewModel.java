@@ -1,0 +1,116 @@
+package hearsay.ui.model.gossip;
+
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.GossipRounds;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.run.Run;
+import hearsay.ui.model.command.LinkCommands;
+import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.settings.PaneChoice;
+import hearsay.ui.model.setup.Comparison;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/// What the Gossip panel shows, and when it opens by itself. Application thread only.
+public final class GossipViewModel {
+  private final PaneChoice panes;
+  private final Comparison twin;
+  private final OpenQuestion question;
+  private final LinkCommands links;
+  private final SimulatedMeans means;
+  private final CurveHistory history = new CurveHistory();
+  private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
+  private int series;
+  private boolean hadRounds;
+  private boolean awaitsMeans;
+
+  /// @param executor runs the simulations
+  public GossipViewModel(
+      PaneChoice panes,
+      Comparison twin,
+      OpenQuestion question,
+      LinkCommands links,
+      Executor executor) {
+    this.panes = panes;
+    this.twin = twin;
+    this.question = question;
+    this.links = links;
+    means = new SimulatedMeans(executor);
+  }
+
+  /// Leaves the curves so far behind when the next scene begins.
+  public void endSeries() {
+    history.endSeries();
+  }
+
+  /// Opens the panel when rounds begin, and closes it for a lesson, story or recording without any.
+  public void onFrame(Run run, ClusterSnapshot snapshot) {
+    shown = snapshot;
+    awaitsMeans = false;
+    int before = series;
+    series = history.follow(run, snapshot, question.isLessonPlaying());
+    boolean hasRounds = snapshot.rounds().isOn();
+    if (series != before) {
+      panes.gossipProperty().set(hasRounds || hasRoundsLater(run));
+    } else if (hasRounds && !hadRounds) {
+      panes.gossipProperty().set(true);
+    }
+    hadRounds = hasRounds;
+  }
+
+  private static boolean hasRoundsLater(Run run) {
+    return (run.title().isPresent() && run.journal().latest().rounds().round() > 0)
+        || run.scene().steps().stream()
+            .anyMatch(it -> it.command() instanceof Step.SetGossip(var mode) && mode.hasRounds());
+  }
+
+  /// Returns the curves to draw, oldest first. In a comparison, they are the latest of each side.
+  public List<ShownCurve> curves() {
+    if (!shown.rounds().isOn() || question.isStatusHidden()) {
+      return List.of();
+    }
+    return twin.snapshot().map(this::curvesBeside).orElseGet(history::curves);
+  }
+
+  private List<ShownCurve> curvesBeside(ClusterSnapshot other) {
+    boolean isRace = !shown.rounds().mode().equals(other.rounds().mode());
+    return Stream.concat(
+            latest(shown.rounds(), isRace ? "" : twin.mainTitle()),
+            latest(other.rounds(), isRace ? "" : twin.otherTitle()))
+        .toList();
+  }
+
+  private static Stream<ShownCurve> latest(GossipRounds rounds, String side) {
+    return rounds.curve().map(it -> ShownCurve.of(it, rounds.mode()).onSide(side)).stream();
+  }
+
+  /// Returns the simulated means once they are ready, if they apply to the cluster shown. A lesson
+  /// gets none, because they would answer its later questions.
+  public Optional<SimulatedMeans.Result> means() {
+    if (!shown.rounds().isOn()
+        || question.isLessonPlaying()
+        || question.isStatusHidden()
+        || !isHealthyMesh()) {
+      return Optional.empty();
+    }
+    var result = means.poll(shown.nodes().size(), shown.rounds().mode());
+    awaitsMeans = result.isEmpty();
+    return result;
+  }
+
+  /// Whether this frame has asked for [#means] that a later frame will have.
+  public boolean awaitsMeans() {
+    return awaitsMeans;
+  }
+
+  private boolean isHealthyMesh() {
+    return shown.nodes().size() > 1
+        && shown.topology().equals(Topology.MESH.text())
+        && shown.nodes().values().stream().allMatch(NodeSnapshot::isRunning)
+        && !links.somethingToHealProperty().get();
+  }
+}

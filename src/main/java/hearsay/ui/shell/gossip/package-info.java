@@ -1,0 +1,2 @@
+/// The Gossip panel beside the stage.
+package hearsay.ui.shell.gossip;
