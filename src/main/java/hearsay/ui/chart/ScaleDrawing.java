@@ -1,6 +1,7 @@
 package hearsay.ui.chart;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface.Anchor;
@@ -80,9 +81,9 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
   private static int color(Dissemination strategy, Palette colors) {
     return switch (strategy) {
       case HEARSAY -> colors.ink();
-      case PUSH_PULL -> colors.node(3);
-      case PUSH -> colors.node(4);
-      case PULL -> colors.node(1);
+      case PUSH_PULL -> SpreadDrawing.color(GossipStyle.PUSH_PULL, colors);
+      case PUSH -> SpreadDrawing.color(GossipStyle.PUSH, colors);
+      case PULL -> SpreadDrawing.color(GossipStyle.PULL, colors);
     };
   }
 

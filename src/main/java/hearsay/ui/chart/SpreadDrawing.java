@@ -11,6 +11,7 @@ import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.verify.simulation.scale.Dissemination;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// A chart of the nodes that are up to date, by round. A round has the colour of its style, and
 /// each curve has a marker of its own.
@@ -40,7 +41,7 @@ record SpreadDrawing(List<ShownCurve> curves, int nodes) {
             0.7 * em,
             Math.max(1, chart.width() - left - em),
             Math.max(1, chart.height() - 3.5 * em));
-    var axis = new ValueAxis(plot, 0, most, most % 2 == 0 ? most / 2.0 : most);
+    var axis = new ValueAxis(plot, 0, most, nodesPerTick(most));
     axis.draw(chart, colors, 0.6 * em);
     int rounds = axisRounds();
     double roundWidth = plot.width() / rounds;
@@ -64,9 +65,14 @@ record SpreadDrawing(List<ShownCurve> curves, int nodes) {
     }
   }
 
+  /// Divides the nodes evenly, so that the top line always stands for all of them.
+  private static int nodesPerTick(int most) {
+    return most / IntStream.of(2, 3, 5).filter(parts -> most % parts == 0).findFirst().orElse(1);
+  }
+
   /// Leaves room for a usual run of push, and for the longest curve.
   private int axisRounds() {
-    int usual = (int) Math.ceil(Dissemination.PUSH.theory(Math.max(2, nodes)));
+    int usual = (int) Math.round(Dissemination.PUSH.theory(Math.max(2, nodes)));
     int longest = curves.stream().mapToInt(ShownCurve::rounds).reduce(usual, Math::max);
     return Math.ceilDiv(longest, AXIS_GROWTH) * AXIS_GROWTH;
   }

@@ -133,8 +133,13 @@ public final class NodeCommands {
     gate.press(() -> roundOrRefuse(node));
   }
 
+  /// The control that a lesson must unlock for [#runRound].
+  public Control roundControl() {
+    return gate.latest().rounds().isOn() ? Control.GOSSIP : Control.EVERYTHING;
+  }
+
   private void roundOrRefuse(String node) {
-    var rounds = gate.requiring(Control.EVERYTHING);
+    var rounds = gate.requiring(roundControl());
     if (!rounds.isOpen()) {
       return;
     }

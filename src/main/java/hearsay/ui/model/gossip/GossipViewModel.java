@@ -53,11 +53,9 @@ public final class GossipViewModel {
     awaitsMeans = false;
     int before = series;
     series = history.follow(run, snapshot, question.isLessonPlaying());
-    boolean hasRounds = snapshot.rounds().isOn();
-    if (series != before) {
-      panes.gossipProperty().set(hasRounds || hasRoundsLater(run));
-    } else if (hasRounds && !hadRounds) {
-      panes.gossipProperty().set(true);
+    boolean hasRounds = snapshot.rounds().isOn() || hasRoundsLater(run);
+    if (series != before || (hasRounds && !hadRounds)) {
+      panes.gossipProperty().set(hasRounds);
     }
     hadRounds = hasRounds;
   }

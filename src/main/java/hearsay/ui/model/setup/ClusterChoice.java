@@ -68,7 +68,7 @@ public final class ClusterChoice {
     this.twin = twin;
     this.gate = gate.requiring(Control.EVERYTHING);
     shape = new ClusterShape(run, gate, captions, notices);
-    gossip = new GossipChoice(run, this.gate, captions);
+    gossip = new GossipChoice(run, gate, captions);
     consistency = new ConsistencyChoice(run, this.gate, gossip, captions);
     this.captions = captions;
     this.notices = notices;

@@ -11,6 +11,7 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Step;
 import hearsay.run.RunController;
 import hearsay.run.Script;
+import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.UpdatesAtRisk;
 import hearsay.ui.model.message.Captions;
@@ -24,6 +25,7 @@ public final class GossipChoice {
 
   private final RunController run;
   private final CommandGate gate;
+  private final CommandGate treeGate;
   private final Captions captions;
 
   /// Whether the window was started for other processes to join, as in a class network. Later
@@ -32,7 +34,8 @@ public final class GossipChoice {
 
   GossipChoice(RunController run, CommandGate gate, Captions captions) {
     this.run = run;
-    this.gate = gate;
+    this.gate = gate.requiring(Control.GOSSIP);
+    treeGate = gate.requiring(Control.EVERYTHING);
     this.captions = captions;
     isOpenToOthers =
         switch (run.settings().discovery()) {
@@ -97,7 +100,7 @@ public final class GossipChoice {
   }
 
   private void restartIfSafe(GossipSettings wanted) {
-    if (gate.isOpenNow()) {
+    if (treeGate.isOpenNow()) {
       gate.snapshots().stream()
           .flatMap(now -> UpdatesAtRisk.inFlight(now).stream())
           .findFirst()

@@ -2,6 +2,7 @@ package hearsay.ui.shell.gossip;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.GossipSettings;
@@ -9,6 +10,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.text.GossipText;
+import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
@@ -18,7 +20,9 @@ import hearsay.ui.model.setup.GossipChoice;
 import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionMenus;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -26,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ToggleButton;
@@ -68,6 +73,9 @@ final class GossipControls extends VBox {
   private final ObjectProperty<Settings> settings =
       new SimpleObjectProperty<>(Settings.of(ClusterSnapshot.EMPTY));
 
+  /// The controls that a lesson unlocks separately, and hides until then.
+  private final Map<Node, Control> lockable = new HashMap<>();
+
   GossipControls(LabViewModel lab) {
     this.lab = lab;
     choice = lab.choice().gossip();
@@ -86,6 +94,7 @@ final class GossipControls extends VBox {
   }
 
   void show(ClusterSnapshot shown) {
+    lockable.forEach((node, control) -> Visibility.set(node, !lab.nodes().isLocked(control)));
     var now = Settings.of(shown);
     if (!now.equals(settings.get())) {
       settings.set(now);
@@ -111,14 +120,13 @@ final class GossipControls extends VBox {
   }
 
   private VBox treeControls() {
-    var peers = upTo(GossipSettings.MAX_PEERS);
     return FormControls.column(
         "section",
         FormControls.label(() -> TEXTS.get("about.tree"), "about"),
         FormControls.label(() -> TEXTS.get("tree.others"), "about"),
         numberMenu(
             "treeFanout",
-            peers,
+            upTo(NodeSettings.MAX_EFFECTIVE_FANOUT),
             it -> it.tree.fanout(),
             count ->
                 choice.changeTree(
@@ -132,7 +140,7 @@ final class GossipControls extends VBox {
                     it -> new GossipSettings(it.fanout(), millis, it.maxSyncPeers()))),
         numberMenu(
             "syncPeers",
-            peers,
+            upTo(GossipSettings.MAX_PEERS),
             it -> it.tree.maxSyncPeers(),
             count ->
                 choice.changeTree(
@@ -156,6 +164,8 @@ final class GossipControls extends VBox {
         () -> settings.get().names.in(TEXTS.get("gossipUpdate", settings.get().origin)),
         settings);
     var race = menu("gossipRace", () -> TEXTS.get("gossipRace"), this::races);
+    lockable.putAll(
+        Map.of(update, Control.PLUS_MINUS, nodes, Control.EVERYTHING, race, Control.EVERYTHING));
     stop.disableProperty().bind(settings.map(it -> it.mode.style() != GossipStyle.PUSH));
     Stream.of(fanout, stop, nodes, update, race)
         .forEach(control -> Tooltips.describe(control, () -> TEXTS.get("tip." + control.getId())));

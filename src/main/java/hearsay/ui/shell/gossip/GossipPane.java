@@ -29,8 +29,8 @@ public final class GossipPane extends StackPane {
   private static final Texts TEXTS = Texts.of(GossipPane.class);
   private static final String SHEET = "/hearsay/assets/styles/gossip.css";
 
-  /// The widths, in ems, that the panel needs with and without its controls. The text of a narrower
-  /// panel shrinks.
+  /// The widths, in ems, that the panel needs with all its controls, and for the chart alone. The
+  /// text of a narrower panel shrinks.
   private static final double CONTROLS_EMS = 23;
 
   private static final double CHART_EMS = 15;
@@ -79,8 +79,10 @@ public final class GossipPane extends StackPane {
 
   private void refresh() {
     var shown = lab.snapshotProperty().get();
-    var isLocked = lab.nodes().isLocked(Control.EVERYTHING) || lab.question().isSetupHidden();
-    double fitting = Math.floor(getWidth() / (isLocked ? CHART_EMS : CONTROLS_EMS));
+    var isLocked = lab.nodes().isLocked(Control.GOSSIP) || lab.question().isSetupHidden();
+    double fitting =
+        Math.floor(
+            getWidth() / (lab.nodes().isLocked(Control.EVERYTHING) ? CHART_EMS : CONTROLS_EMS));
     double em =
         Math.min(lab.appearance().textSize().get(), Math.max(Appearance.DESK_TEXT, fitting));
     setStyle("-fx-font-size: " + em + "px;");
@@ -104,7 +106,8 @@ public final class GossipPane extends StackPane {
       return isLocked ? TEXTS.get("about.tree") : "";
     } else if (lab.question().isStatusHidden()) {
       return TEXTS.get("hint.hidden");
-    } else if (isLocked || curves.stream().anyMatch(it -> it.rounds() > 0)) {
+    } else if (lab.question().isLessonPlaying()
+        || curves.stream().anyMatch(it -> it.rounds() > 0)) {
       return "";
     }
     return TEXTS.get(rounds.isManual() ? "hint.manual" : "hint");

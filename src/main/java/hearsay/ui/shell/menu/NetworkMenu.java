@@ -104,7 +104,8 @@ record NetworkMenu(
                 lab.snapshotProperty().get().rounds().isOn()
                     ? TEXTS.get("network.round")
                     : round.text().get())
-        .enabledIf(() -> cluster.can(Capability.GOSSIP) && cluster.isUnlocked(Control.EVERYTHING));
+        .enabledIf(
+            () -> cluster.can(Capability.GOSSIP) && cluster.isUnlocked(lab.nodes().roundControl()));
   }
 
   private String selectedNode() {

@@ -1,7 +1,6 @@
 package hearsay.ui.shell.status;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.GossipText;
 import hearsay.ui.control.Clipboards;
@@ -274,7 +273,7 @@ public final class VerdictController {
     if (occupant == statusTopic() && remedy.isPresent()) {
       return new Caption.Run(
           TEXTS.phrase("remedy.gossip", GossipText.of(remedy.get().style())),
-          () -> viewModel.gate().take(new Step.SetGossip(remedy.get())));
+          () -> viewModel.choice().gossip().changeMode(_ -> remedy.get()));
     }
     var down = viewModel.verdict().restartProperty().get();
     if (occupant == statusTopic() && !down.isEmpty()) {

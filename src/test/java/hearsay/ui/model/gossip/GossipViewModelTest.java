@@ -8,11 +8,16 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Settling;
+import hearsay.story.Story;
+import hearsay.story.StoryException;
+import hearsay.teach.lesson.Page.Control;
+import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +119,47 @@ class GossipViewModelTest {
     press(() -> model.nodes().restart("n2"));
     press(() -> model.choice().shape().setTopology(Topology.RING));
     assertThat(model.gossip().means()).isEmpty();
+  }
+
+  @Test
+  void storyOpensThePanelOnlyIfItHasRounds() throws StoryException {
+    var later = Story.parse("nodes 3; crash n3; gossip pull");
+    var never = Story.parse("n1+1");
+
+    press(() -> model.storyPlayer().play(never));
+    assertThat(model.panes().gossipProperty().get()).isFalse();
+    press(() -> model.storyPlayer().play(later));
+    assertThat(model.panes().gossipProperty().get()).isTrue();
+  }
+
+  @Test
+  @Tag("long")
+  void lessonHidesTheCurveDuringItsQuestionAndUnlocksTheStyleLater() {
+    var lessons = model.lessons();
+    lessons.start(
+        LessonLibrary.open().find("when-to-stop", 1).orElseThrow().lesson().orElseThrow());
+    lab.until(() -> lab.now().rounds().curve().filter(it -> it.rounds() == 3).isPresent());
+    choose(GossipStyle.PULL);
+    assertThat(lab.now().rounds().mode().stops()).isTrue();
+    assertThat(styles()).containsExactly(GossipStyle.PUSH);
+
+    turnPagesUntil(model.question()::isOpen);
+    assertThat(styles()).isEmpty();
+
+    lessons.reveal();
+    turnPagesUntil(() -> !model.nodes().isLocked(Control.GOSSIP));
+    choose(GossipStyle.PULL);
+    assertThat(model.gossip().curves().getLast().points().getLast().informed()).isEqualTo(30);
+  }
+
+  private void turnPagesUntil(BooleanSupplier isThere) {
+    lab.until(
+        () -> {
+          if (!isThere.getAsBoolean()) {
+            model.lessons().next();
+          }
+          return isThere.getAsBoolean();
+        });
   }
 
   private List<GossipStyle> styles() {
