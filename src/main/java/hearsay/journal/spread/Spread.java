@@ -11,16 +11,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param request the user's request, or null if there was none or it is no longer retained
 /// @param receipts the first receipt at each node, including the origin
-/// @param directTargets the nodes to which the origin sent the operation directly
+/// @param directTargets the nodes to which the origin broadcast the operation
+/// @param repaired the nodes that first received it through anti-entropy
 public record Spread(
     JournalEvent.OperationsApplied operation,
     @Nullable OperationRequest request,
     Map<String, Rumour.Receipt> receipts,
     Set<String> directTargets,
+    Set<String> repaired,
     Cost cost) {
   public Spread {
     receipts = Map.copyOf(receipts);
     directTargets = Set.copyOf(directTargets);
+    repaired = Set.copyOf(repaired);
   }
 
   /// The messages used to spread an operation, excluding later retransmissions by anti-entropy.

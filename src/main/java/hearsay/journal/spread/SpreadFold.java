@@ -30,6 +30,9 @@ final class SpreadFold {
   private final RumourFold rumour;
   private final Set<String> directTargets = new HashSet<>();
   private final Set<FrameKey> inFlight = new HashSet<>();
+  private final AntiEntropyMessages antiEntropy = new AntiEntropyMessages();
+  private final Set<FrameKey> repairsInFlight = new HashSet<>();
+  private final Set<String> repaired = new HashSet<>();
   private long redundant;
   private final Set<String> present;
   private @Nullable Message originMessage;
@@ -66,8 +69,12 @@ final class SpreadFold {
 
   /// Whether the event ends the tracking of this operation. Tracking ends if a node joins after the
   /// operation has reached all nodes. It also ends if, before the operation's first delivery, the
-  /// origin node is removed or changes its replica ID.
+  /// origin node is removed or changes its replica ID. A return to the tree ends it too, since the
+  /// calls of rounds must not be taken for a broadcast.
   boolean isEndedBy(JournalEvent event) {
+    if (event instanceof JournalEvent.GossipChanged changed) {
+      return !changed.mode().hasRounds();
+    }
     var receivers = rumour.receipts().keySet();
     if (event instanceof JournalEvent.ActorRenewed renewed && renewed.moved() != null) {
       return receivers.equals(Set.of(renewed.node()));
@@ -91,6 +98,8 @@ final class SpreadFold {
       redundant++;
     }
     rumour.accept(next);
+    noteRepair(next.event());
+    boolean isRepair = antiEntropy.accept(next.event());
     if (next.event() instanceof JournalEvent.FrameSent sent
         && rumour.isCarried(sent)
         && isForwarded(next.atNanos(), sent)) {
@@ -100,7 +109,9 @@ final class SpreadFold {
       }
       frames++;
       bytes += sent.bytes();
-      if (sent.link().from().equals(operation.node())) {
+      if (isRepair && inFlight.contains(sent.frame())) {
+        repairsInFlight.add(sent.frame());
+      } else if (sent.link().from().equals(operation.node())) {
         directTargets.add(sent.link().to());
         originMessage = sent.message();
       }
@@ -110,6 +121,18 @@ final class SpreadFold {
     } else if (next.event() instanceof JournalEvent.FrameLost gone
         && inFlight.remove(gone.frame())) {
       lost++;
+    }
+  }
+
+  private void noteRepair(JournalEvent event) {
+    if (event instanceof JournalEvent.FrameLost gone) {
+      repairsInFlight.remove(gone.frame());
+    } else if (event instanceof JournalEvent.FrameDelivered delivered
+        && repairsInFlight.remove(delivered.frame().original())) {
+      var receipt = rumour.receipts().get(delivered.link().to());
+      if (receipt != null && delivered.frame().equals(receipt.frame())) {
+        repaired.add(delivered.link().to());
+      }
     }
   }
 
@@ -148,6 +171,7 @@ final class SpreadFold {
         request,
         rumour.receipts(),
         all,
+        repaired,
         new Spread.Cost(frames, bytes, inFlight.size(), lost, redundant));
   }
 }

@@ -18,6 +18,7 @@ import hearsay.journal.spread.Rumour;
 import hearsay.journal.spread.Spread;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -182,12 +183,13 @@ final class SpreadText {
     if (spread.isPartlyUnseen()) {
       return sentence("story.unseen", originName, namesUnlessAll(received), all(received));
     }
-    var hops = received.stream().mapToInt(node -> receipt(node).hop()).max().orElse(0);
-    if (hops > 2 || direct.isEmpty()) {
-      var first = direct.isEmpty() ? spread.directTargets() : direct;
-      return sentence("story.reached", originName, namesUnlessAll(received), all(received), hops)
+    if (isIndirect() || direct.isEmpty()) {
+      return sentence("story.reached", originName, namesUnlessAll(received), all(received), hops())
           .followedBy(
-              first.isEmpty() ? UpdateSummary.NONE : sentence("story.reached.more", names(first)));
+              spread.repaired().isEmpty()
+                  ? first(direct)
+                  : sentence("story.repaired", names(spread.repaired())))
+          .followedBy(cutOff());
     }
     var later = new HashSet<>(received);
     later.removeAll(direct);
@@ -203,7 +205,30 @@ final class SpreadText {
         .followedBy(cutOff());
   }
 
+  private int hops() {
+    return received.stream().mapToInt(node -> receipt(node).hop()).max().orElse(0);
+  }
+
+  /// Whether more has happened than that the origin told some nodes, and those told others.
+  private boolean isIndirect() {
+    return hops() > 2 || !spread.repaired().isEmpty();
+  }
+
+  /// Names those of the origin's own receivers that had the update before any other node.
+  private UpdateSummary first(Set<String> direct) {
+    var first =
+        received.stream()
+            .sorted(Comparator.comparingLong(node -> receipt(node).position()))
+            .takeWhile(direct::contains)
+            .toList();
+    return first.isEmpty() ? UpdateSummary.NONE : sentence("story.reached.more", names(first));
+  }
+
   private UpdateSummary inProgress() {
+    if (isIndirect() && !isSilent()) {
+      return sentence("story.reaching", originName, received.size(), others.size())
+          .followedBy(cutOff());
+    }
     var direct = receivedFrom(origin);
     return direct.isEmpty()
         ? beginning()
@@ -259,9 +284,10 @@ final class SpreadText {
     return now.environment().bug() == InjectedBug.SILENCE;
   }
 
+  /// Returns the nodes that the sender told, which excludes those that it repaired.
   private Set<String> receivedFrom(String sender) {
     return received.stream()
-        .filter(node -> sender.equals(receipt(node).from()))
+        .filter(node -> sender.equals(receipt(node).from()) && !spread.repaired().contains(node))
         .collect(Collectors.toSet());
   }
 
