@@ -10,9 +10,12 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.GossipRounds;
 import hearsay.run.PlayedStory;
 import hearsay.ui.model.format.JournalTimes;
+import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.rounds.Principle;
 import hearsay.ui.model.narration.rounds.RoundClaim;
+import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +32,7 @@ class RoundStatusTest {
       delimiter = '|',
       value = {
         "gossip pull; round | PULL",
+        "gossip push stop after 1; round | PUSH_UNTIL_STOPPED",
         "gossip push; n1+1 | PUSH",
         "gossip push; n1+1; round | PUSH_GROWS",
         "gossip push fanout 4; n1+1; round | PUSH_ENDS_SLOWLY",
@@ -53,6 +57,17 @@ class RoundStatusTest {
   }
 
   @Test
+  void aUserIsToldHowToPlayTheFirstRound() {
+    var journal = PlayedStory.of("nodes 3; gossip push; n1+1");
+    var now = journal.latest();
+    var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
+    var user = new Audience(true, false, false, false, Optional.empty());
+
+    assertThat(new StatusFollower(() -> journal).onFrame(moment, user).line())
+        .contains(new RoundClaim.PressNext());
+  }
+
+  @Test
   void nodesPushOnAfterAllAreReached() {
     var story = "nodes 3; gossip push fanout 2 stop after 1; n1+1; round";
 
@@ -69,7 +84,7 @@ class RoundStatusTest {
     assertThat(WhyText.of(journal.latest(), new JournalTimes(journal), 0).lines())
         .noneMatch(it -> it.matches(Wording.LAB.pattern("why.heal", Wording.ANY)))
         .anyMatch(it -> it.startsWith(new RoundClaim.StoppedApart().text()));
-    assertThat(after(story + "; heal all").remedy())
+    assertThat(after(story + "; heal everything").remedy())
         .contains(new GossipMode(GossipStyle.PULL, 2, 0));
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration.rounds;
 
+import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipRounds;
@@ -10,6 +11,7 @@ import java.util.stream.Collectors;
 /// Something that a round of gossip teaches.
 public enum Principle {
   PUSH,
+  PUSH_UNTIL_STOPPED,
   PULL,
   PUSH_PULL,
   /// A round multiplies the up-to-date nodes by at most the fan-out plus one.
@@ -25,10 +27,10 @@ public enum Principle {
   /// Calls also go to nodes that are down or cut off.
   BLIND_CALLS;
 
-  /// Returns the definition of a style that works in rounds.
-  static Principle of(GossipStyle style) {
-    return switch (style) {
-      case PUSH -> PUSH;
+  /// Returns the definition of a mode that works in rounds.
+  static Principle of(GossipMode mode) {
+    return switch (mode.style()) {
+      case PUSH -> mode.stops() ? PUSH_UNTIL_STOPPED : PUSH;
       case PULL -> PULL;
       case PUSH_PULL -> PUSH_PULL;
       case TREE -> throw new IllegalArgumentException("the tree has no rounds");
@@ -40,7 +42,7 @@ public enum Principle {
   static Principle at(ClusterSnapshot now) {
     var style = now.rounds().mode().style();
     if (now.rounds().shownRound() == 0) {
-      return of(style);
+      return of(now.rounds().mode());
     }
     var links = now.links().values();
     if (!now.down().isEmpty() || !links.stream().allMatch(LinkSnapshot::isPassable)) {
@@ -63,7 +65,9 @@ public enum Principle {
     boolean isLate = upToDate.size() > behind.size();
     if (style != GossipStyle.PUSH) {
       boolean isMesh = now.links().size() == running.size() * (running.size() - 1);
-      return style == GossipStyle.PULL && isLate && isMesh ? PULL_ENDS_QUICKLY : of(style);
+      return style == GossipStyle.PULL && isLate && isMesh
+          ? PULL_ENDS_QUICKLY
+          : of(now.rounds().mode());
     } else if (isLate) {
       return PUSH_ENDS_SLOWLY;
     }

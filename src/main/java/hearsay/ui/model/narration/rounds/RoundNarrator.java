@@ -51,8 +51,7 @@ public final class RoundNarrator implements DataNarrator {
           counter.claim(Topic.HEALED).filter(_ -> isOver).flatMap(_ -> counter.claim(topic));
       case SPREAD -> line.filter(_ -> isLineNews());
       case RECONNECTED -> Optional.empty();
-      case INTRODUCTION ->
-          counter.claim(topic).flatMap(_ -> teach(Principle.of(rounds.mode().style())));
+      case INTRODUCTION -> counter.claim(topic).flatMap(_ -> teach(Principle.of(rounds.mode())));
       case DETAILS -> line.or(() -> counter.claim(topic));
       default -> counter.claim(topic);
     };
@@ -79,6 +78,8 @@ public final class RoundNarrator implements DataNarrator {
       return counter.claim(Topic.SPREAD); // names the concurrent updates that were lost
     } else if (isOver || isUntouched() || kind().isWrong() || kind() == Kind.UNAVAILABLE) {
       return Optional.empty();
+    } else if (needsNext() && rounds.shownRound() == 0) {
+      return Optional.of(new RoundClaim.PressNext());
     } else if (!rounds.mode().stops()) {
       return teach(Principle.at(now));
     }
@@ -95,6 +96,10 @@ public final class RoundNarrator implements DataNarrator {
     return Optional.of(new RoundClaim.Teaching(principle, rounds.mode().fanout()));
   }
 
+  private boolean needsNext() {
+    return rounds.isManual() && situation.audience().isFree() && !isOver;
+  }
+
   private boolean isUntouched() {
     return counter.claim(Topic.INVITATION).isPresent();
   }
@@ -105,7 +110,7 @@ public final class RoundNarrator implements DataNarrator {
     if (!isOver && rounds.shownRound() > 0 && !(verdict() instanceof Verdict.Spreading)) {
       totals.add(new RoundClaim.Round(rounds.shownRound()));
     }
-    if (rounds.isManual() && situation.audience().isFree() && !isOver) {
+    if (needsNext() && !(shown instanceof RoundClaim.PressNext)) {
       totals.add(new RoundClaim.PressNext());
     }
     totals.addAll(counter.totals(shown));

@@ -23,9 +23,7 @@ public final class RoundOutcome {
     var mode = now.rounds().mode();
     var lines = new ArrayList<String>();
     of(verdict, now).ifPresent(it -> lines.add(it.text() + "."));
-    lines.add(
-        texts.get(
-            "why", new RoundClaim.Teaching(Principle.of(mode.style()), mode.fanout()).text()));
+    lines.add(texts.get("why", new RoundClaim.Teaching(Principle.of(mode), mode.fanout()).text()));
     if (mode.stops()) {
       lines.add(texts.get("why.stop", mode.stopAfter()));
     }
@@ -45,7 +43,8 @@ public final class RoundOutcome {
       case Verdict.Stalled it -> Optional.of(new RoundClaim.LeftBehind(it, remedy(now)));
       case Verdict.Partitioned _ ->
           Claim.when(rounds.mode().stops(), new RoundClaim.StoppedApart());
-      case Verdict.Converged it -> rounds.curve().flatMap(curve -> reached(curve, it.nodes()));
+      case Verdict.Converged it when now.groups().size() == 1 ->
+          rounds.curve().flatMap(curve -> reached(curve, it.nodes()));
       case Verdict _ -> Optional.empty();
     };
   }
