@@ -87,7 +87,7 @@ final class LinkLayer {
   /// Draws the links and calls if their appearance has changed.
   void draw(ShownMoment now, Palette palette, ServerPainter serverPainter, boolean isProjector) {
     var arrows = treeDisplay.calls(now.snapshot());
-    var calls = new CallPainter(palette, plan, arrows);
+    var calls = new CallPainter(palette, plan, arrows, frame.marks().keySet());
     // Hundreds of wide links would hide the nodes.
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
@@ -95,8 +95,9 @@ final class LinkLayer {
         server.isVisible() ? new Object() : List.of(frame.drawn(), isWide, palette, plan, arrows),
         surface -> {
           server.paintRoutes(surface, serverPainter);
-          painter.paint(surface, frame, plan.boxes().values(), now.snapshot().names());
+          painter.paintLines(surface, frame, now.snapshot().names());
           calls.paint(surface, now.snapshot().names());
+          painter.paintMarks(surface, frame, plan.boxes().values());
         });
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.link;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.journal.event.Link;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -12,13 +13,14 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 
 /// The painter of [CallArrow]s. A call starts with a dot at the caller. A bold arrow shows which
 /// way an update went, a dashed one asked for it, and a lost one has a ✕.
 public final class CallPainter {
   /// With more arrows than this, the plain ones get paler, so that the useful ones stand out.
-  private static final double OPACITY_BUDGET = 10;
+  private static final double OPACITY_BUDGET = 18;
 
   /// With more arrows than this, all get thinner.
   private static final int MAX_BOLD = 200;
@@ -26,8 +28,9 @@ public final class CallPainter {
   /// The width of a lane, in widths of a bold arrow.
   private static final double LANE = 3;
 
-  /// The position of the ✕ along a lost message's arrow. A cut link has its own mark in the middle.
-  private static final double LOSS_AT = 0.7;
+  /// The position of the ✕ along a lost message's arrow. It is usually on the sender's side of a
+  /// partition.
+  private static final double LOSS_AT = 0.35;
 
   /// The most that an arrow gives up at each end to stay clear of labels, as a fraction of it.
   private static final double MAX_HIDDEN = 0.35;
@@ -35,13 +38,16 @@ public final class CallPainter {
   private final Palette palette;
   private final CardPlan plan;
   private final List<CallArrow> arrows;
+  private final Set<Link> marked;
   private final double bold;
   private final double plainOpacity;
 
-  public CallPainter(Palette palette, CardPlan plan, List<CallArrow> arrows) {
+  /// Creates a painter that adds no ✕ on the `marked` links, which have the mark of a cut.
+  public CallPainter(Palette palette, CardPlan plan, List<CallArrow> arrows, Set<Link> marked) {
     this.palette = palette;
     this.plan = plan;
     this.arrows = List.copyOf(arrows);
+    this.marked = Set.copyOf(marked);
     var metrics = plan.metrics();
     var width = metrics.size() == CardSize.DOT ? metrics.width() / 11 : metrics.em() / 3.5;
     bold = Math.clamp(arrows.size() > MAX_BOLD ? 0.6 * width : width, 1, 8);
@@ -102,7 +108,7 @@ public final class CallPainter {
       var caller = segment.at(Math.min(0.2, radius / segment.length()));
       surface.disc(caller.x(), caller.y(), radius, colour);
     }
-    if (kind == CallArrow.Kind.LOST) {
+    if (kind == CallArrow.Kind.LOST && !marked.contains(arrow.link().undirected())) {
       LossSign.paint(surface, palette, lossPosition(shaft), 2 * bold, 0);
     }
   }

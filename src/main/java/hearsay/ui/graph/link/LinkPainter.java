@@ -87,11 +87,12 @@ public final class LinkPainter {
   }
 
   public void paint(Surface surface, LinkFrame frame) {
-    paint(surface, frame, List.of(), ProcessNames.NONE);
+    paintLines(surface, frame, ProcessNames.NONE);
+    paintMarks(surface, frame, List.of());
   }
 
-  /// Paints the links, keeping delay labels clear of `cards`.
-  public void paint(Surface surface, LinkFrame frame, Collection<Box> cards, ProcessNames names) {
+  /// Paints the links without their labels, marks and walls.
+  public void paintLines(Surface surface, LinkFrame frame, ProcessNames names) {
     var drawn = frame.lines().size() - frame.walled().size();
     var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, drawn), 0.04, 0.25);
     var length =
@@ -128,7 +129,11 @@ public final class LinkPainter {
         .forEach(
             line ->
                 surface.named(() -> names.in(name(line)), () -> line(surface, line, tree, frame)));
-    // Labels come after all lines, so that no line crosses them.
+  }
+
+  /// Paints what no line may cross: cut marks, walls, and delay labels, which keep clear of
+  /// `cards`.
+  public void paintMarks(Surface surface, LinkFrame frame, Collection<Box> cards) {
     paintDelays(surface, frame, cards);
     frame.lines().stream()
         .map(line -> frame.marks().get(line.pair()))

@@ -42,10 +42,9 @@ public final class MessageCommands {
 
   /// Whether the engine can act on a message. One for an external node has left the process, and
   /// one that was moving in the past does not survive when the run continues from there. Gossip in
-  /// rounds has no steps on single messages. Gossip in rounds allows no step on a single message.
+  /// rounds has no steps on single messages.
   public boolean canControl(InFlightMessage message) {
     return gate.can(Capability.FAULTS)
-        && !gate.latest().rounds().isOn()
         && !gate.latest().rounds().isOn()
         && !message.isExternal()
         && (message.waits() || gate.isLive());

@@ -3,9 +3,11 @@ package hearsay.ui.export.picture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.ui.graph.RoundStories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class RoundAnimationTest {
   @ParameterizedTest
   @CsvSource({"0, 500, 500", "3, 500, 6000", "3, 9000, 9000", "11, 500, 20000"})

@@ -4,7 +4,6 @@ import static hearsay.base.text.Wording.EVENT_TEXT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
@@ -141,9 +140,8 @@ class LinkFramesTest {
     var covered = new SvgSurface(1_000, 800, "");
     var painter = new LinkPainter(Palette.of(false), 16);
 
-    painter.paint(roomy, frame(world, ""), List.of(), ProcessNames.NONE);
-    painter.paint(
-        covered, frame(world, ""), List.of(new Box(0, 0, 5_000, 5_000)), ProcessNames.NONE);
+    painter.paintMarks(roomy, frame(world, ""), List.of());
+    painter.paintMarks(covered, frame(world, ""), List.of(new Box(0, 0, 5_000, 5_000)));
 
     assertThat(roomy.document().split(EVENT_TEXT.pattern("millis", 300), -1)).hasSize(4);
     assertThat(covered.document()).containsOnlyOnce("+" + EVENT_TEXT.text("millis", 300));
