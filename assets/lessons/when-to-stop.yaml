@@ -1,11 +1,11 @@
 format: 1
 id: when-to-stop
-title: {en: When a rumour dies, de: Wenn ein Gerücht verstummt, tr: Söylenti sönünce}
+title: {en: When a rumour dies, de: Wenn ein Gerücht versiegt, tr: Söylenti sönünce}
 minutes: 4
 kind: lesson
 idea:
   en: Nodes that stop pushing save messages, but the rumour can die before it has reached everybody. Pull repairs the rest.
-  de: Knoten, die mit Push aufhören, sparen Nachrichten. Das Gerücht kann aber verstummen, bevor es alle erreicht hat. Pull repariert den Rest.
+  de: Knoten, die mit Push aufhören, sparen Nachrichten. Das Gerücht kann aber versiegen, bevor es alle erreicht hat. Pull repariert den Rest.
   tr: Göndermeyi bırakan düğümler mesajdan tasarruf eder, ama söylenti herkese ulaşmadan sönebilir. Kalanları pull onarır.
 misconception:
   en: On a healthy network, gossip always reaches every node.
@@ -22,7 +22,6 @@ steps:
       de: Kein Knoten erkennt, wann alle ein Update haben. Hier hört er daher mit Push auf, sobald er einen Peer anruft, der es schon kannte. Das heißt Rumour Mongering.
       tr: Hiçbir düğüm güncellemenin herkese ne zaman ulaştığını bilemez. Bu yüzden burada düğüm, zaten bilen bir eşi arayınca göndermeyi bırakır. Buna söylenti yayma denir.
     do: [manual on, add 1 at n1, round, round, round]
-    until: rounds = 3
   - say:
       en: All links work, and no message is lost. The rounds go on until no node pushes any more.
       de: Alle Verbindungen funktionieren, und keine Nachricht geht verloren. Die Runden laufen, bis kein Knoten mehr sendet.
@@ -53,7 +52,7 @@ steps:
         until: settled
         say:
           en: The rumour has died. The share of nodes that it missed is called the residue. Stopping later makes it smaller, but costs more messages.
-          de: Das Gerücht ist verstummt. Der Anteil der verfehlten Knoten heißt Residuum. Späteres Aufhören verkleinert ihn, kostet aber mehr Nachrichten.
+          de: Das Gerücht ist versiegt. Der Anteil der verfehlten Knoten heißt Residuum. Späteres Aufhören verkleinert ihn, kostet aber mehr Nachrichten.
           tr: Söylenti söndü. Ulaşamadığı düğümlerin oranına kalıntı denir. Daha geç durmak kalıntıyı küçültür, ama daha çok mesaj gerektirir.
   - say:
       en: Nobody will call the missed nodes again. Change the style of gossip so that they catch up.
@@ -70,9 +69,9 @@ steps:
         - en: Almost any peer that they ask has the update.
           de: Fast jeder Peer, den sie fragen, hat das Update.
           tr: Soracakları hemen her eşte güncelleme var.
-        - en: Click Pull in the Gossip panel.
-          de: Klicke im Bereich Gossip auf Pull.
-          tr: Gossip panelinde Pull düğmesine tıkla.
+        - en: Click Pull above the curve.
+          de: Klicke über der Kurve auf Pull.
+          tr: Eğrinin üstündeki Pull düğmesine tıkla.
       solution: [gossip pull]
   - say:
       en: "Real systems combine both: a rumour reaches most nodes cheaply, and an occasional pull repairs the rest. This repair is called anti-entropy."

@@ -6,7 +6,6 @@ import static java.util.Comparator.naturalOrder;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.StepRunner;
-import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
@@ -37,11 +36,11 @@ final class HeardStage implements LessonCluster, AutoCloseable {
   HeardStage(Lesson lesson) throws IOException {
     areLinksSilent = lesson.kind() == Lesson.Kind.HUNT || lesson.hasExternalNodes();
     var needs = lesson.setup();
-    var settings = new ClusterSettings(needs.nodes(), needs.rule(), needs.topology(), HOP_NANOS, 1);
+    var settings = needs.withHopNanos(HOP_NANOS).withSeed(lesson.clusterSeed(1));
     if (lesson.hasExternalNodes()) {
       settings = settings.withDiscovery(new DiscoveryChoice.Embedded(0));
     }
-    cluster = Cluster.start(settings.withLog(needs.isLogged()));
+    cluster = Cluster.start(settings);
   }
 
   /// @param told what is heard of each command

@@ -3,6 +3,7 @@ package hearsay.ui.model;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.file.Session;
@@ -56,6 +57,10 @@ class LessonHintsTest {
           entry(
               "restart the",
               (user, _) -> user.model.nodes().restart(user.lab.now().down().getFirst().name())),
+          entry(
+              "click pull",
+              (user, _) ->
+                  user.model.choice().gossip().changeMode(it -> it.withStyle(GossipStyle.PULL))),
           entry("wait", (user, _) -> user.settle()),
           entry("hearsay node --rule versioned", (user, _) -> startExternalNode(user)));
 
