@@ -138,6 +138,8 @@ final class Repair implements Benchmark {
                     Message.Prune _,
                     Message.Graft _,
                     Message.Quorum _,
+                    Message.Query _,
+                    Message.Feedback _,
                     Message.Pull _,
                     Message.Push _ ->
                     0;
