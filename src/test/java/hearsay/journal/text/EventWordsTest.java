@@ -14,6 +14,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
@@ -94,8 +96,19 @@ class EventWordsTest {
   }
 
   static Stream<Arguments> events() {
-    return Stream.of(requests(), operations(), frames(), nodes(), links(), rest())
+    return Stream.of(requests(), operations(), frames(), nodes(), links(), rounds(), rest())
         .flatMap(each -> each);
+  }
+
+  private static Stream<Arguments> rounds() {
+    return Stream.of(
+        arguments(
+            new JournalEvent.GossipChanged(GossipMode.of(GossipStyle.PUSH), true, 1),
+            EVENT_TEXT.text("gossip.manual", EVENT_TEXT.text("gossip.style.push"))),
+        arguments(new JournalEvent.GossipRoundBegan(3), EVENT_TEXT.text("gossip.began", 3)),
+        arguments(new JournalEvent.GossipRoundEnded(3), EVENT_TEXT.text("gossip.ended", 3)),
+        arguments(
+            new JournalEvent.UselessRounds("n1", 2), EVENT_TEXT.text("gossip.useless", "n1", 2)));
   }
 
   private static Stream<Arguments> operations() {

@@ -122,13 +122,16 @@ public record WhyText(List<String> lines, List<String> nodes) {
     var writeQuorum = snapshot.consistency().writeQuorum(snapshot.replicaCount());
     var isUnavailable = !snapshot.withoutQuorum(writeQuorum).isEmpty();
     lines.addAll(isUnavailable ? 0 : lines.size(), QuorumSummary.explanation(snapshot));
-    if (snapshot.isManual() && verdict instanceof Verdict.Spreading) {
-      lines.add(MANUAL.get("why.manual"));
-    } else if (snapshot.rounds().isOn()) {
-      lines.addAll(RoundOutcome.explain(verdict, snapshot));
-    }
+    lines.addAll(howUpdatesTravel(verdict, snapshot));
     var why = new WhyText(lines, nodes(verdict, examples, snapshot));
     return OperationFacts.of(snapshot).map(why::withOperations).orElse(why);
+  }
+
+  private static List<String> howUpdatesTravel(Verdict verdict, ClusterSnapshot snapshot) {
+    if (snapshot.isManual() && verdict instanceof Verdict.Spreading) {
+      return List.of(MANUAL.get("why.manual"));
+    }
+    return snapshot.rounds().isOn() ? RoundOutcome.explain(verdict, snapshot) : List.of();
   }
 
   /// Puts duplicates, losses and buffered operations first, and the order's guarantee last.
