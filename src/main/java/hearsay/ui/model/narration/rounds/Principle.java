@@ -44,11 +44,15 @@ public enum Principle {
     if (now.rounds().shownRound() == 0) {
       return of(now.rounds().mode());
     }
-    var links = now.links().values();
-    if (!now.down().isEmpty() || !links.stream().allMatch(LinkSnapshot::isPassable)) {
+    // A large mesh has thousands of links, so they are visited only once.
+    var faulty =
+        now.links().values().stream()
+            .filter(it -> !it.isPassable() || it.faults().loss() > 0)
+            .toList();
+    if (!now.down().isEmpty() || !faulty.stream().allMatch(LinkSnapshot::isPassable)) {
       return BLIND_CALLS;
     }
-    if (links.stream().anyMatch(it -> it.faults().loss() > 0)) {
+    if (!faulty.isEmpty()) {
       return style == GossipStyle.PULL ? PULL_LOSS : LOSS;
     }
     return withoutFaults(style, now);
