@@ -5,6 +5,7 @@ import static hearsay.ui.lesson.PageParts.label;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
+import hearsay.journal.text.GossipText;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Page.Option;
 import hearsay.ui.model.lesson.Lessons;
@@ -45,7 +46,7 @@ record WhatIfView(Lessons lessons, Option shown) {
     };
   }
 
-  private String differences(AlternativeSetup scenario) {
+  static String differences(AlternativeSetup scenario) {
     var all = new ArrayList<String>();
     if (scenario.rule() != null) {
       all.add(ClusterChoice.name(scenario.rule()));
@@ -55,6 +56,9 @@ record WhatIfView(Lessons lessons, Option shown) {
     }
     if (scenario.topology() != null) {
       all.add(ClusterChoice.name(scenario.topology()));
+    }
+    if (scenario.gossip() != null) {
+      all.add(GossipText.of(scenario.gossip()));
     }
     scenario.commands().stream()
         .filter(command -> !(command instanceof Command.Wait))
