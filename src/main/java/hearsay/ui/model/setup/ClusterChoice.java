@@ -7,7 +7,6 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
-import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -69,7 +68,7 @@ public final class ClusterChoice {
     this.gate = gate.requiring(Control.EVERYTHING);
     shape = new ClusterShape(run, gate, captions, notices);
     gossip = new GossipChoice(run, gate, captions);
-    consistency = new ConsistencyChoice(run, this.gate, gossip, captions);
+    consistency = new ConsistencyChoice(run, this.gate, captions);
     this.captions = captions;
     this.notices = notices;
     this.pace = pace;
@@ -136,7 +135,7 @@ public final class ClusterChoice {
   public void askFor(InjectedBug nextBug) {
     ifReplaceable(
         () -> {
-          if (gossip.allows(Rule.PN, nextBug, Consistency.EVENTUAL)) {
+          if (gossip.allows(Rule.PN, nextBug)) {
             change(setupWith(Rule.PN).withLog(run.setup().isLogged()).withBug(nextBug));
           }
         });

@@ -1,7 +1,6 @@
 package hearsay.ui.model.setup;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
 import hearsay.run.RunController;
@@ -15,13 +14,11 @@ public final class ConsistencyChoice {
 
   private final RunController run;
   private final CommandGate gate;
-  private final GossipChoice gossip;
   private final Captions captions;
 
-  ConsistencyChoice(RunController run, CommandGate gate, GossipChoice gossip, Captions captions) {
+  ConsistencyChoice(RunController run, CommandGate gate, Captions captions) {
     this.run = run;
     this.gate = gate;
-    this.gossip = gossip;
     this.captions = captions;
   }
 
@@ -31,12 +28,7 @@ public final class ConsistencyChoice {
 
   /// Sets the level of later requests.
   public void set(Consistency wanted) {
-    gate.press(
-        () -> {
-          if (gossip.allows(gate.latest().rule(), InjectedBug.NONE, wanted)) {
-            change(wanted);
-          }
-        });
+    gate.pressStep(() -> change(wanted));
   }
 
   private void change(Consistency wanted) {

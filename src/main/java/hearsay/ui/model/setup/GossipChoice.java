@@ -81,16 +81,17 @@ public final class GossipChoice {
 
   /// Returns whether the present gossip works with these settings. If not, shows the reason as a
   /// caption. It belongs in a press.
-  public boolean allows(Rule rule, InjectedBug bug, Consistency consistency) {
+  public boolean allows(Rule rule, InjectedBug bug) {
     var refusal =
-        ClusterSettings.gossipRefusal(gate.latest().rounds().mode(), rule, bug, consistency);
+        ClusterSettings.gossipRefusal(
+            gate.latest().rounds().mode(), rule, bug, Consistency.EVENTUAL);
     refusal.ifPresent(reason -> captions.showText(TEXTS.get("choice.gossip.first", reason)));
     return refusal.isEmpty();
   }
 
-  /// Like the other overload, for a rule without a bug or quorums.
+  /// Like the other overload, for a rule without a bug.
   public boolean allows(Rule rule) {
-    return allows(rule, InjectedBug.NONE, Consistency.EVENTUAL);
+    return allows(rule, InjectedBug.NONE);
   }
 
   /// Restarts the nodes with other settings of the tree, keeping their state. A restart drops

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import hearsay.base.text.Texts;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.gossip.GossipMode;
@@ -14,6 +15,7 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.WindowPreset;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +59,6 @@ class GossipChoiceTest {
             () -> choice.askFor(Rule.OPERATIONS_CAUSAL),
             () -> choice.askFor(Rule.CARTS.getFirst()),
             () -> choice.askFor(InjectedBug.SUMS),
-            () -> choice.consistency().set(Consistency.MAJORITY),
             () -> model.rules().askToOpen(Path.of("absent.py")));
 
     for (var command : commands) {
@@ -65,6 +66,25 @@ class GossipChoiceTest {
       press(command);
       assertThat(lab.caption().text()).startsWith(TEXTS.get("choice.gossip.first", ""));
       assertThat(choice.setup()).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void quorumsAreRefusedInRounds() {
+    press(() -> model.choice().consistency().set(Consistency.MAJORITY));
+
+    var reason =
+        ClusterSettings.gossipRefusal(PUSH, Rule.PN, InjectedBug.NONE, Consistency.MAJORITY);
+    assertThat(lab.caption().text()).containsIgnoringCase(reason.orElseThrow());
+    assertThat(lab.now().consistency()).isEqualTo(Consistency.EVENTUAL);
+  }
+
+  @Test
+  void windowThatOtherProcessesMayJoinHasNoRounds() {
+    var open = ClusterSettings.of(3).withDiscovery(new DiscoveryChoice.Embedded(7_000));
+    try (var idle = new LabViewModel(open, LabSettings.DEFAULT)) {
+      assertThat(idle.choice().gossip().isAvailable(PUSH)).isFalse();
+      assertThat(idle.choice().gossip().isAvailable(GossipMode.TREE)).isTrue();
     }
   }
 
