@@ -329,6 +329,11 @@ public final class Cluster implements Engine {
     commands.run(() -> toggle.setGossip(mode, settings.seed()));
   }
 
+  /// Whether the nodes are idle and every moving message has crossed its socket. It does not block.
+  public boolean awaitsOnlyDelays() {
+    return new Quiescence(members, journal).awaitsOnlyDelays();
+  }
+
   public TimeControl time() {
     return time;
   }

@@ -131,13 +131,10 @@ public final class RoundDriver {
     if (tryEndRound()) {
       return true;
     }
-    var held = members.all().stream().flatMap(it -> it.transport().held().stream()).toList();
     // A message that is still in its socket would begin its delay only after the skip.
-    if (members.all().stream()
-            .allMatch(it -> !it.isRunning() || it.instance().journaler().isUpToDate())
-        && held.size() >= quiescence.moving().count()) {
+    if (quiescence.awaitsOnlyDelays()) {
       for (var frame :
-          held.stream().sorted(Comparator.comparingLong(HeldFrame::dueNanos)).toList()) {
+          quiescence.delayed().sorted(Comparator.comparingLong(HeldFrame::dueNanos)).toList()) {
         clock.advanceTo(frame.dueNanos());
         frame.finish();
       }

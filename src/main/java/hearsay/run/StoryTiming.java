@@ -5,12 +5,10 @@ import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.Engine;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.verdict.Settling;
 import hearsay.story.Story;
 import java.io.IOException;
@@ -24,7 +22,7 @@ import java.util.function.Predicate;
 /// others after the gossip has settled. Its methods block. Not thread-safe.
 public final class StoryTiming {
   /// How long a message may take to cross its socket.
-  private static final Duration SOCKET_LIMIT = Duration.ofMillis(500);
+  private static final Duration SOCKET_LIMIT = Duration.ofSeconds(10);
 
   /// How long a message may take to be sent in answer to others, in addition to the hops.
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
@@ -155,28 +153,20 @@ public final class StoryTiming {
   private static void awaitMessage(Cluster cluster, Link link) {
     Predicate<ClusterSnapshot> hasMessage =
         now ->
-            now.flights().values().stream()
-                .anyMatch(it -> it.link().equals(link) && !it.waits() && isHeld(cluster, it));
-    if (!GossipWait.await(cluster, hasMessage, SOCKET_LIMIT)) {
+            now.flights().values().stream().anyMatch(it -> it.link().equals(link) && !it.waits());
+    GossipWait.await(cluster, _ -> cluster.awaitsOnlyDelays(), SOCKET_LIMIT);
+    if (!hasMessage.test(cluster.journal().latest())) {
       cluster.clock().unfreeze();
       try {
         GossipWait.await(cluster, hasMessage, answerLimit(cluster));
       } finally {
         cluster.clock().freeze();
       }
+      GossipWait.await(cluster, _ -> cluster.awaitsOnlyDelays(), SOCKET_LIMIT);
     }
   }
 
   private static Duration answerLimit(Cluster cluster) {
     return ANSWER_LIMIT.plusNanos(HOPS * cluster.clock().pace().hopNanos());
-  }
-
-  /// Whether the message has crossed its socket, and only its delay remains.
-  private static boolean isHeld(Cluster cluster, InFlightMessage flight) {
-    return cluster.journal().read(flight.position(), Integer.MAX_VALUE).stream()
-        .anyMatch(
-            entry ->
-                entry.event() instanceof JournalEvent.FrameHeld it
-                    && it.frame().equals(flight.frame()));
   }
 }
