@@ -197,9 +197,9 @@ public record CardModel(
     return role != GossipRole.NONE && !isBehind();
   }
 
-  /// The slices on the node's disc.
+  /// The slices on the node's disc. They would hide a role's colour or square.
   public List<Slice> discSlices() {
-    return hasRoleColour() ? List.of() : slices;
+    return hasRoleColour() || role == GossipRole.STOPPED ? List.of() : slices;
   }
 
   public boolean hasUnconfirmed() {

@@ -37,6 +37,17 @@ class GossipRoleTest {
   }
 
   @Test
+  void slicesDoNotCoverTheSquareOfAStoppedNodeThatIsBehind() throws Exception {
+    var now =
+        RoundStories.play("nodes 2; gossip push stop after 1; cut n1-n2; n1+1; round; n2+1")
+            .latest();
+    var card = firstCard(now, Lag.of(now));
+
+    assertThat(card.slices()).isNotEmpty();
+    assertThat(card.discSlices()).isEmpty();
+  }
+
+  @Test
   void lessonThatHidesWhoIsBehindHidesTheRoles() throws Exception {
     var now = RoundStories.play("nodes 2; gossip push; n1+1").latest();
 
