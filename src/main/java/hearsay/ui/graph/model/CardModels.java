@@ -92,8 +92,7 @@ public final class CardModels {
     var isHidden = uiState.marks().isStateHidden();
     var pies = isHidden ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
     var unconfirmed = isHidden ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
-    // After convergence, a countdown is useless and would keep the cards repainting.
-    var rounds = snapshot.isAgreed() ? Set.<String>of() : rounds(snapshot);
+    var rounds = rounds(snapshot);
     var models = HashMap.<String, CardModel>newHashMap(apart.size());
     // In a large cluster, most nodes share a value, so each number is formatted once.
     var numbers = new HashMap<BigInteger, String>();
@@ -110,9 +109,7 @@ public final class CardModels {
     var hasRoles = uiState.marks().showsSpread() && GossipRole.areShown(snapshot);
     for (var node : apart) {
       var line = line(snapshot, node, uiState, rounds, clusterNanos);
-      if (!isHidden && (line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE)) {
-        line = stateNote(node, replicas, uiState.marks()).orElse(line);
-      }
+      line = withStateNote(line, node, replicas, uiState.marks());
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
@@ -184,6 +181,12 @@ public final class CardModels {
       groups.forEach(group -> group.members().forEach(node -> sides.put(node, group.index())));
     }
     return sides;
+  }
+
+  private static CardLine withStateNote(
+      CardLine line, NodeSnapshot node, Replicas replicas, CardMarks marks) {
+    var isFree = line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE;
+    return isFree && !marks.isStateHidden() ? stateNote(node, replicas, marks).orElse(line) : line;
   }
 
   /// Names the pair that a message has just overwritten, or explains a node's new, unused entry.
@@ -269,7 +272,8 @@ public final class CardModels {
   }
 
   private static Set<String> rounds(ClusterSnapshot snapshot) {
-    return snapshot.hopNanos() < SLOW_HOP_NANOS || snapshot.rounds().isOn()
+    // After convergence, a countdown is useless and would keep the cards repainting.
+    return snapshot.isAgreed() || snapshot.hopNanos() < SLOW_HOP_NANOS || snapshot.rounds().isOn()
         ? Set.of()
         : snapshot.nodes().values().stream()
             .filter(node -> node.isRunning() && node.nextRoundAtNanos() > node.lastRoundAtNanos())
