@@ -106,9 +106,11 @@ public final class GossipPane extends StackPane {
       return isLocked ? TEXTS.get("about.tree") : "";
     } else if (lab.question().isStatusHidden()) {
       return TEXTS.get("hint.hidden");
-    } else if (lab.question().isLessonPlaying()
-        || curves.stream().anyMatch(it -> it.rounds() > 0)) {
+    } else if (lab.question().isLessonPlaying()) {
       return "";
+    } else if (curves.stream().anyMatch(it -> it.rounds() > 0)) {
+      // Start over would only repeat the race, because it keeps the seed.
+      return curves.size() == 2 ? TEXTS.get("hint.luck") : "";
     }
     return TEXTS.get(rounds.isManual() ? "hint.manual" : "hint");
   }
