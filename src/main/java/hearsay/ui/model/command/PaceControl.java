@@ -8,6 +8,7 @@ import hearsay.cluster.settings.Capability;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Settling;
+import hearsay.journal.verdict.Verdict;
 import hearsay.run.StepTargets;
 import hearsay.ui.model.format.LocalizedProperty;
 import hearsay.ui.model.format.PaceScale;
@@ -142,7 +143,8 @@ public final class PaceControl {
           return !sides.latest().isPaused() || runUntilChange(sides);
         },
         hasRun -> {
-          if (!hasRun) {
+          // A caption would cover the bar's offer to repair the nodes that were missed.
+          if (!hasRun && !(Verdict.of(gate.latest()) instanceof Verdict.Stalled)) {
             captions.showText(TEXTS.phrase("pace.no_round"));
           }
         });

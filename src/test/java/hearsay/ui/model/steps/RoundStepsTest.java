@@ -65,6 +65,16 @@ class RoundStepsTest {
   }
 
   @Test
+  void onePressTooManyLeavesTheBarToReportADeadRumour() {
+    user.open("nodes 20; gossip push stop after 1; n1+1");
+
+    IntStream.range(0, 20).forEach(_ -> user.next());
+
+    assertThat(curve().getLast()).isLessThan(20);
+    assertThat(user.lab.caption().text()).isEmpty();
+  }
+
+  @Test
   void aPausedClusterRunsForOneRound() {
     user.act(it -> it.pace().togglePause());
 
