@@ -127,14 +127,7 @@ public final class StepRunner {
         return play(step, new Step.Duplicate(message, to), new Step.Deliver(message, to));
       }
       case Step.Merge(var from, var to, long lowest) -> {
-        requireRunning(to);
-        if (engine.links().contains(new Link(from, to))
-            && engine.faults(new Link(from, to)).isSevered()) {
-          throw CommandRefusal.noLink(new Link(from, to));
-        }
-        long number = Math.max(lowest, manual().nextMessageNumber());
-        var send = new Step.Send(from, "m" + number, List.of(to));
-        return play(new Step.Merge(from, to, number), send, new Step.Deliver(send.message(), to));
+        return merge(from, to, lowest);
       }
       case Step.Join(int count, _) -> {
         return journaled(new Step.Join(count, engine.addNodes(count)), Optional.empty());
@@ -216,6 +209,17 @@ public final class StepRunner {
     var outcome = manual().update(new Step.Update(node, step.operation(), time, message, to));
     return journaledUnlessRefused(
         new Step.Update(node, step.operation(), ifTimed(time), message, to), List.of(outcome));
+  }
+
+  private CompletableFuture<Optional<Detail>> merge(String from, String to, long lowest) {
+    requireRunning(to);
+    if (engine.links().contains(new Link(from, to))
+        && engine.faults(new Link(from, to)).isSevered()) {
+      throw CommandRefusal.noLink(new Link(from, to));
+    }
+    long number = Math.max(lowest, manual().nextMessageNumber());
+    var send = new Step.Send(from, "m" + number, List.of(to));
+    return play(new Step.Merge(from, to, number), send, new Step.Deliver(send.message(), to));
   }
 
   private List<String> receivers(String node, String message, @Nullable List<String> named) {

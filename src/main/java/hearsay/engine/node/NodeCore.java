@@ -131,13 +131,7 @@ public final class NodeCore {
           onUnreachable(peer, reason, nowNanos);
         }
       }
-      case Event.ConnectionOpened(var address) -> {
-        var peer = peers.find(address);
-        var target = peer != null ? peer : unconfirmed.find(address);
-        if (target != null) {
-          peers.reached(target);
-        }
-      }
+      case Event.ConnectionOpened(var address) -> onConnectionOpened(address);
       case Event.ConnectionLost(var address) -> {
         quorums.onConnectionLost(address, nowNanos);
         unconfirmed.remove(address);
@@ -174,6 +168,14 @@ public final class NodeCore {
         receivers.forEach(receiver -> outbox.sendEvenIfQuiet(receiver, message));
       }
       case Event.Tick _ -> tick(nowNanos);
+    }
+  }
+
+  private void onConnectionOpened(PeerAddress address) {
+    var peer = peers.find(address);
+    var target = peer != null ? peer : unconfirmed.find(address);
+    if (target != null) {
+      peers.reached(target);
     }
   }
 

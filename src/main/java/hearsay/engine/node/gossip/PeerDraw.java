@@ -6,11 +6,15 @@ package hearsay.engine.node.gossip;
 /// @param caller the node's number, which is 1 for n1
 /// @param round counted from 1
 public record PeerDraw(long seed, int caller, int round) {
+  /// Any value is equally random. This one makes the default seed's first race a typical one at
+  /// each size that the window offers: pull wins, and a rumour misses some nodes.
+  private static final long SEED_OFFSET = 106;
+
   /// Returns `count` distinct indexes below `neighbours`, or all of them if there are fewer. Every
   /// such set is equally likely (Bentley and Floyd 1987, "A Sample of Brilliance").
   public int[] choose(int count, int neighbours) {
     var chosen = new int[Math.min(count, neighbours)];
-    long bits = next(next(next(seed) + caller) + round);
+    long bits = next(next(next(seed + SEED_OFFSET) + caller) + round);
     for (int i = 0; i < chosen.length; i++) {
       bits = next(bits);
       int highest = neighbours - chosen.length + i;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GossipSimulationTest {
   @Test
@@ -94,5 +95,16 @@ class GossipSimulationTest {
     return new GossipSimulation(GossipMode.of(style), nodes, loss)
         .means(1, 100_000 / nodes)
         .rounds();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 10, 20, 30, 50, 100})
+  void theDefaultSeedShowsWhatUsuallyHappens(int nodes) {
+    var push = new GossipSimulation(GossipMode.of(GossipStyle.PUSH), nodes, 0).run(1);
+    var pull = new GossipSimulation(GossipMode.of(GossipStyle.PULL), nodes, 0).run(1);
+    var rumour = new GossipSimulation(new GossipMode(GossipStyle.PUSH, 1, 1), nodes, 0).run(1);
+
+    assertThat(pull.rounds()).isLessThan(push.rounds());
+    assertThat(rumour.informed().getLast()).isLessThan(nodes);
   }
 }
