@@ -76,7 +76,12 @@ final class GossipWait {
       await(cluster, Settling::isSettled, Duration.ofNanos(WATCHED_ROUND_HOPS * hopNanos));
       cluster.rounds().finishGossip();
       var end = cluster.journal().latest();
-      return !end.rounds().isAtLimit() || Settling.isGossipOver(end);
+      boolean isGossipOver = Settling.isGossipOver(end);
+      if (isGossipOver && !end.rounds().calls().isEmpty()) {
+        // Otherwise a recording would show the outcome for no time at all.
+        await(cluster, _ -> false, Duration.ofNanos(TRAILING_HOPS * hopNanos));
+      }
+      return isGossipOver || !end.rounds().isAtLimit();
     }
     Predicate<ClusterSnapshot> isOver =
         now -> Settling.isSettled(now) || !now.ruleFaults().isEmpty();

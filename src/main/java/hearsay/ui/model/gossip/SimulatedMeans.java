@@ -8,6 +8,7 @@ import hearsay.verify.simulation.scale.GossipMeans;
 import hearsay.verify.simulation.scale.GossipSimulation;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -32,7 +33,12 @@ public final class SimulatedMeans {
     /// Lists the styles with their rounds.
     public String roundsText() {
       return GossipStyle.IN_ROUNDS.stream()
-          .map(style -> TEXTS.get("means.style", GossipText.of(style), rounds.get(style)))
+          .map(
+              style ->
+                  TEXTS.get(
+                      "means.style",
+                      GossipText.of(style),
+                      Objects.requireNonNull(rounds.get(style))))
           .collect(Collectors.joining(" · "));
     }
 
