@@ -8,6 +8,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.run.PlayedStory;
 import hearsay.ui.draw.SvgScene;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkHits;
@@ -34,8 +35,8 @@ class RoundGraphTest {
   @CsvSource({"5, mesh, 10", "30, mesh, 1", "100, grid, 180"})
   void onlyALargeMeshHidesItsOpenLinks(int nodes, String topology, int drawn) throws Exception {
     var story = "nodes %d; topology %s; gossip pull; cut n1-n2; round".formatted(nodes, topology);
-    var now = RoundStories.play(story).latest();
-    var plan = RoundStories.plan(now);
+    var now = PlayedStory.of(story).latest();
+    var plan = RoundLayout.plan(now);
 
     var frame =
         LinkFrames.of(
@@ -50,9 +51,9 @@ class RoundGraphTest {
   @ParameterizedTest
   @CsvSource({"30", "50", "100"})
   void manyNodesAreLegibleAndLeaveRoomForArrows(int nodes) throws Exception {
-    var now = RoundStories.play("nodes " + nodes + "; gossip push; n1+1").latest();
+    var now = PlayedStory.of("nodes " + nodes + "; gossip push; n1+1").latest();
 
-    var metrics = RoundStories.plan(now).metrics();
+    var metrics = RoundLayout.plan(now).metrics();
 
     assertThat(metrics.em()).isGreaterThan(CardMetrics.SMALLEST_VALUE);
     assertThat(nodes * metrics.area()).isLessThan(0.21 * 900 * 500);
@@ -60,7 +61,7 @@ class RoundGraphTest {
 
   @Test
   void arrowsAndRolesFollowTheJournalEntryByEntry() throws Exception {
-    var journal = RoundStories.play("nodes 2; gossip push stop after 1; n1+1; round; round; n2+1");
+    var journal = PlayedStory.of("nodes 2; gossip push stop after 1; n1+1; round; round; n2+1");
     var useful = ROUNDS.get("call.useful", "n1", "n2");
     var useless = ROUNDS.get("call", "n2", "n1");
     var stopped = ROUNDS.get("stopped");

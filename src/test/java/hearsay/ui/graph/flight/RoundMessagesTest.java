@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
-import hearsay.ui.graph.RoundStories;
+import hearsay.run.PlayedStory;
+import hearsay.ui.graph.RoundLayout;
 import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashSet;
@@ -22,8 +23,8 @@ class RoundMessagesTest {
   })
   void everyMessageIsDrawnWithABadgeEvenAfterConvergence(Rule rule, String mode, String word)
       throws Exception {
-    var journal = RoundStories.play(rule, "nodes 2; gossip " + mode + "; n1+1; round; round");
-    var plan = RoundStories.plan(journal.latest());
+    var journal = PlayedStory.of(rule, "nodes 2; gossip " + mode + "; n1+1; round; round");
+    var plan = RoundLayout.plan(journal.latest());
     var filter = new MessageFilter(() -> journal);
     var figures = new HashSet<String>();
 

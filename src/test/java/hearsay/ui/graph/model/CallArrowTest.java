@@ -7,7 +7,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.GossipCall;
 import hearsay.journal.snapshot.GossipCall.Progress;
-import hearsay.ui.graph.RoundStories;
+import hearsay.run.PlayedStory;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +38,7 @@ class CallArrowTest {
   @ParameterizedTest
   @CsvSource({"push", "pull"})
   void updateHasItsArrowFromTheMomentItIsSent(String style) throws Exception {
-    var journal = RoundStories.play("nodes 2; gossip " + style + "; n1+1; round");
+    var journal = PlayedStory.of("nodes 2; gossip " + style + "; n1+1; round");
     var sent =
         journal.read(0, Integer.MAX_VALUE).stream()
             .filter(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
-import hearsay.ui.graph.RoundStories;
+import hearsay.run.PlayedStory;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class GossipRoleTest {
   })
   void cardShowsItsRoleAndWhetherItIsBehind(String story, GossipRole role, boolean isBehind)
       throws Exception {
-    var now = RoundStories.play("nodes 2; " + story).latest();
+    var now = PlayedStory.of("nodes 2; " + story).latest();
     var card = firstCard(now, Lag.of(now));
 
     assertThat(card.role()).isEqualTo(role);
@@ -39,8 +39,7 @@ class GossipRoleTest {
   @Test
   void slicesDoNotCoverTheSquareOfAStoppedNodeThatIsBehind() throws Exception {
     var now =
-        RoundStories.play("nodes 2; gossip push stop after 1; cut n1-n2; n1+1; round; n2+1")
-            .latest();
+        PlayedStory.of("nodes 2; gossip push stop after 1; cut n1-n2; n1+1; round; n2+1").latest();
     var card = firstCard(now, Lag.of(now));
 
     assertThat(card.slices()).isNotEmpty();
@@ -49,14 +48,14 @@ class GossipRoleTest {
 
   @Test
   void lessonThatHidesWhoIsBehindHidesTheRoles() throws Exception {
-    var now = RoundStories.play("nodes 2; gossip push; n1+1").latest();
+    var now = PlayedStory.of("nodes 2; gossip push; n1+1").latest();
 
     assertThat(firstCard(now, Lag.NONE).role()).isEqualTo(GossipRole.NONE);
   }
 
   @Test
   void screenReaderHearsTheCalls() throws Exception {
-    var now = RoundStories.play("nodes 2; gossip pull; n1+1; round").latest();
+    var now = PlayedStory.of("nodes 2; gossip pull; n1+1; round").latest();
     var texts = Texts.of(CallArrow.class, "rounds");
 
     assertThat(GraphDescription.of(now))
