@@ -53,4 +53,25 @@ class LessonWhatIfTest {
         .isNotEmpty()
         .doesNotHaveAnyElementsOfTypes(Step.Operate.class, Step.Together.class);
   }
+
+  @Test
+  @Tag("long")
+  void theGossipPanelMakesRoomForTheScenario() throws IOException {
+    try (var user = new LessonDriver("push-and-pull")) {
+      user.skipTo(1);
+      user.until(user.model.question()::isOpen);
+      user.lessons.answer().press(1);
+      user.lessons.commit();
+      user.until(Phase.REVEALED);
+
+      user.lessons.comparison().show(user.view(), ClassVote.NONE);
+      user.until(() -> user.lessons.comparison().shownProperty().get() != null);
+      user.lab.pulse();
+      assertThat(user.model.panes().gossipProperty().get()).isFalse();
+
+      user.lessons.comparison().leave();
+      user.lab.pulse();
+      assertThat(user.model.panes().gossipProperty().get()).isTrue();
+    }
+  }
 }

@@ -26,6 +26,7 @@ public final class GossipViewModel {
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
   private int series;
   private boolean hadRounds;
+  private boolean wasCrowded;
   private boolean awaitsMeans;
 
   /// @param executor runs the simulations
@@ -54,10 +55,13 @@ public final class GossipViewModel {
     int before = series;
     series = history.follow(run, snapshot, question.isLessonPlaying());
     boolean hasRounds = snapshot.rounds().isOn() || hasRoundsLater(run);
-    if (series != before || (hasRounds && !hadRounds)) {
-      panes.gossipProperty().set(hasRounds);
+    // A lesson and two clusters leave no room for the panel.
+    boolean isCrowded = question.isLessonPlaying() && twin.snapshot().isPresent();
+    if (series != before || (hasRounds && !hadRounds) || isCrowded != wasCrowded) {
+      panes.gossipProperty().set(hasRounds && !isCrowded);
     }
     hadRounds = hasRounds;
+    wasCrowded = isCrowded;
   }
 
   private static boolean hasRoundsLater(Run run) {
