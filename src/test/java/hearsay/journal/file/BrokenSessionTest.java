@@ -179,8 +179,8 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":6",
-            "\"version\":13,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "13", "12"))),
+            "\"version\":14,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "14", "13"))),
         Arguments.of(
             "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(

@@ -75,7 +75,7 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
           Verdict.CartConverged _,
           Verdict.Spreading _,
           Verdict.Partitioned _ ->
-          "spreading";
+          "unfinished";
       case Verdict.Stuck _,
           Verdict.Full _,
           Verdict.Diverged _,

@@ -2,6 +2,7 @@ package hearsay.ui.model.settings;
 
 import static hearsay.ui.model.settings.LabSettings.check;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -11,10 +12,19 @@ import hearsay.journal.event.Topology;
 import hearsay.story.GossipNotation;
 import hearsay.story.syntax.SyntaxException;
 import hearsay.ui.model.format.PaceScale;
+import org.jspecify.annotations.Nullable;
 
 /// The `cluster` object of the settings file. The components' names are its keys.
+///
+/// @param gossip absent for the tree
+@JsonInclude(JsonInclude.Include.NON_NULL)
 record ClusterJson(
-    int count, Rule rule, Topology topology, long hopNanos, boolean isLogged, String gossip) {
+    int count,
+    Rule rule,
+    Topology topology,
+    long hopNanos,
+    boolean isLogged,
+    @Nullable String gossip) {
   ClusterJson {
     check(rule != null && topology != null, "rule and topology are required");
     check(!rule.isCustom(), "the rule must be a built-in one");
@@ -28,9 +38,9 @@ record ClusterJson(
     ClusterSettings.checkGossip(mode(gossip), rule, InjectedBug.NONE, Consistency.EVENTUAL);
   }
 
-  private static GossipMode mode(String notation) {
+  private static GossipMode mode(@Nullable String notation) {
     try {
-      return GossipNotation.parse(notation);
+      return notation == null ? GossipMode.TREE : GossipNotation.parse(notation);
     } catch (SyntaxException wrong) {
       throw new IllegalArgumentException("gossip: " + wrong.getMessage(), wrong);
     }
@@ -43,7 +53,7 @@ record ClusterJson(
         cluster.topology(),
         cluster.hopNanos(),
         cluster.isLogged(),
-        cluster.gossipMode().toString());
+        cluster.gossipMode().hasRounds() ? cluster.gossipMode().toString() : null);
   }
 
   ClusterSettings settings() {
