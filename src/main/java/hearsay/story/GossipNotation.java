@@ -37,7 +37,7 @@ public final class GossipNotation {
         check(fanout == 0, word, "the fan-out is given twice: remove one");
         fanout = (int) line.number(1, GossipMode.MAX_FANOUT);
       } else if (takeCompound(line, "stop", "after")) {
-        check(style == GossipStyle.PUSH, word, "only push can stop, as in: push stop after 2");
+        check(style == GossipStyle.PUSH, word, "'stop after' needs push, as in: push stop after 2");
         check(stopAfter == 0, word, "'stop after' is given twice: remove one");
         stopAfter = (int) line.number(1, GossipMode.MAX_STOP_AFTER);
         line.takeIf(stopAfter == 1 ? "round" : "rounds");

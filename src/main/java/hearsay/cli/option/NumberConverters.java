@@ -18,6 +18,14 @@ public final class NumberConverters {
         .registerConverter(Long.class, NumberConverters::toLong);
   }
 
+  /// A whole number of percent, with or without the sign.
+  public static final class Percent implements CommandLine.ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      return toInt(text.replaceFirst("(?<=\\d)\\h?%$", ""));
+    }
+  }
+
   private static int toInt(String text) {
     return Quantities.wholeNumber(text)
         .filter(number -> number == number.intValue())

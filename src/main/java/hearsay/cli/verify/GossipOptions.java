@@ -1,5 +1,6 @@
 package hearsay.cli.verify;
 
+import hearsay.cli.option.NumberConverters;
 import hearsay.cli.option.NumberRange;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Usage;
@@ -30,7 +31,7 @@ final class GossipOptions {
   @Option(names = "--stop-after", paramLabel = "K")
   private @Nullable Integer stopAfter;
 
-  @Option(names = "--loss", paramLabel = "PERCENT")
+  @Option(names = "--loss", paramLabel = "PERCENT", converter = NumberConverters.Percent.class)
   private int lossPercent;
 
   @Option(names = "--runs", paramLabel = "N")

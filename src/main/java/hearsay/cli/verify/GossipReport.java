@@ -47,7 +47,7 @@ record GossipReport(GossipSimulation simulation, long seed, int runs, GossipMean
     var residue = new BigDecimal(means.residue(), new MathContext(3)).toPlainString();
     var slowest = means.slowest();
     out.printf(
-        Locale.ROOT, "Rounds      %10.2f  until the last node was reached%n", means.rounds());
+        Locale.ROOT, "Rounds      %10.2f  until the update spread no further%n", means.rounds());
     out.printf(
         Locale.ROOT, "Slowest run %10d  rounds, with seed %d%n", slowest.rounds(), slowest.seed());
     out.printf(Locale.ROOT, "Residue     %10s  share of nodes never reached%n", residue);

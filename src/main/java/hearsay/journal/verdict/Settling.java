@@ -1,11 +1,13 @@
 package hearsay.journal.verdict;
 
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import java.util.HashMap;
 import java.util.HashSet;
 
 /// Tells when the consequences of a step are over.
@@ -41,13 +43,29 @@ public final class Settling {
     } else if (rounds.mode().stops()) {
       return cluster.nodes().values().stream().noneMatch(rounds::isSpreading);
     }
-    var usable =
-        rounds.mode().style() == GossipStyle.PULL
-            ? cluster.answeringLinks(cluster.nodes().keySet())
-            : cluster.links().values().stream()
-                .filter(LinkSnapshot::isPassable)
-                .map(LinkSnapshot::link);
-    return cluster.isAgreed() || usable.noneMatch(link -> canUpdate(cluster, link));
+    return cluster.isAgreed() || !canAnyCallUpdate(cluster);
+  }
+
+  /// Views ask this of meshes with thousands of links, so the cheapest tests come first.
+  private static boolean canAnyCallUpdate(ClusterSnapshot cluster) {
+    var states = new HashMap<String, ReplicaState>();
+    cluster.running().forEach(node -> states.put(node.name(), node.state()));
+    boolean needsRequest = cluster.rounds().mode().style() == GossipStyle.PULL;
+    for (var way : cluster.links().values()) {
+      var sent = way.isPassable() ? states.get(way.link().from()) : null;
+      var known = states.get(way.link().to());
+      if (sent != null
+          && known != null
+          && known.lacks(sent)
+          && (!needsRequest
+              || cluster
+                  .link(way.link().reversed())
+                  .filter(LinkSnapshot::isPassable)
+                  .isPresent())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean canUpdate(ClusterSnapshot cluster, Link link) {

@@ -274,7 +274,10 @@ public final class LabViewModel implements AutoCloseable {
         greeting -> {
           positions.clear();
           verdict.whyShownProperty().set(false);
-          choice.start(Scene.Kind.USER, cluster, () -> captions.showText(greeting));
+          choice.start(
+              Scene.Kind.USER,
+              cluster.withSeed(choice.setup().seed()),
+              () -> captions.showText(greeting));
         };
     var kiosk = new Kiosk(operations, links, partitions, captions, this::isBusy, startFresh);
     pulses.add(kiosk::onFrame);

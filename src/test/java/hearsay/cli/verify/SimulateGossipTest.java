@@ -54,7 +54,7 @@ class SimulateGossipTest {
     var means = new GossipSimulation(new GossipMode(GossipStyle.PUSH, 2, 1), 20, 0.3).means(7, 5);
 
     disseminate(
-        "--gossip push --fanout 2 --stop-after 1 --nodes 20 --loss 30 --seed 7 --runs 5 --json");
+        "--gossip push --fanout 2 --stop-after 1 --nodes 20 --loss 30% --seed 7 --runs 5 --json");
 
     assertThat(json().path("rounds").asDouble()).isEqualTo(means.rounds());
     assertThat(json().path("residue").asDouble()).isEqualTo(means.residue());

@@ -451,7 +451,10 @@ public final class Lessons {
     leave(new View.Starting(wanted));
     choice.start(
         Scene.Kind.LESSON,
-        wanted.setup().withManual(wanted.startsManual()),
+        wanted
+            .setup()
+            .withSeed(wanted.clusterSeed(previous.seed()))
+            .withManual(wanted.startsManual()),
         () -> {
           if (view.get() instanceof View.Starting) { // otherwise the user has closed the pane
             play(wanted);

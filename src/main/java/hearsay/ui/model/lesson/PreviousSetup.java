@@ -50,6 +50,11 @@ final class PreviousSetup {
         });
   }
 
+  /// Returns the seed that the window had before any lesson brought its own.
+  long seed() {
+    return (saved == null ? run.settings() : saved).seed();
+  }
+
   void forget() {
     saved = null;
   }

@@ -7,9 +7,11 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.text.StepText;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
 import hearsay.run.Scene;
@@ -296,19 +298,19 @@ public final class ClusterChoice {
     start(LabSettings.DEFAULT.start().cluster());
   }
 
+  /// Begins a scene with the window's seed.
   public void start(ClusterSettings wanted) {
-    start(Scene.Kind.USER, wanted, () -> {});
+    gate.press(() -> start(Scene.Kind.USER, wanted.withSeed(run.settings().seed()), () -> {}));
   }
 
-  /// Begins a scene with the message delay of its setup and the window's seed, without a
-  /// comparison.
+  /// Begins a scene with the message delay and the seed of its setup, without a comparison.
   public void start(Scene.Kind kind, ClusterSettings wanted, Runnable done) {
     gate.press(
         () -> {
           dismissConfirmation();
           run.endComparison();
           pace.change(wanted.hopNanos());
-          var scene = new Scene(kind, wanted.withSeed(run.settings().seed()), List.of());
+          var scene = new Scene(kind, wanted, List.of());
           run.begin(scene, Callback.of(_ -> done.run(), notices::failedToStart));
         });
   }
@@ -342,6 +344,9 @@ public final class ClusterChoice {
     captions.clear();
     if (run.script().live().scene().kind() != Scene.Kind.LESSON) {
       var rules = TwinVariant.Aspect.RULE.text(settings);
+      if (settings.gossipMode().hasRounds()) {
+        rules += " · " + StepText.of(new Step.SetGossip(settings.gossipMode()));
+      }
       captions.showText(
           TEXTS.get(
               run.script().live().steps().isEmpty() ? "choice.fresh" : "choice.replayed",

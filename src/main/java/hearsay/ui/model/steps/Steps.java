@@ -144,6 +144,8 @@ public final class Steps {
       captions.showText(TEXTS.phrase("next.manual"));
     } else if (now.isPaused() && (timeline.isLive() || !Settling.isSettled(now))) {
       pace.step();
+    } else if (now.rounds().isOn() && !Settling.isSettled(now)) {
+      captions.showText(TEXTS.phrase("next.rounds"));
     } else {
       captions.showText(TEXTS.phrase(run.script().isAsideOfStory() ? "next.story" : "next.none"));
     }

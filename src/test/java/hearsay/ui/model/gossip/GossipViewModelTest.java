@@ -7,6 +7,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Topology;
+import hearsay.journal.text.GossipText;
 import hearsay.journal.verdict.Settling;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
@@ -150,6 +151,28 @@ class GossipViewModelTest {
     turnPagesUntil(() -> !model.nodes().isLocked(Control.GOSSIP));
     choose(GossipStyle.PULL);
     assertThat(model.gossip().curves().getLast().points().getLast().informed()).isEqualTo(30);
+  }
+
+  @Test
+  @Tag("long")
+  void lessonUsesItsOwnSeedAndGivesTheWindowsBack() {
+    var lesson = LessonLibrary.open().find("push-and-pull", 1).orElseThrow().lesson().orElseThrow();
+    long before = lab.now().rounds().seed();
+
+    model.lessons().start(lesson);
+    lab.until(() -> lab.now().rounds().round() > 0);
+    assertThat(lab.now().rounds().seed()).isEqualTo(lesson.setup().seed()).isNotEqualTo(before);
+
+    model.lessons().close();
+    lab.until(() -> lab.now().nodes().size() == 5);
+    assertThat(lab.now().rounds().seed()).isEqualTo(before);
+  }
+
+  @Test
+  void startOverNamesTheGossipThatStaysOn() {
+    press(model.run()::startOver);
+
+    assertThat(lab.caption().text()).contains(GossipText.of(PUSH));
   }
 
   private void turnPagesUntil(BooleanSupplier isThere) {

@@ -2,10 +2,12 @@ package hearsay.ui.model.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
+import hearsay.journal.event.Step;
 import hearsay.verify.simulation.scale.GossipSimulation;
 import java.io.IOException;
 import java.util.List;
@@ -72,6 +74,15 @@ class RoundStepsTest {
 
     assertThat(curve().getLast()).isLessThan(20);
     assertThat(user.lab.caption().text()).isEmpty();
+  }
+
+  @Test
+  void nextDuringAutomaticRoundsPointsToManualMode() {
+    user.model.gate().take(new Step.SetManual(false));
+    user.model.steps().next();
+    user.lab.pulse();
+
+    assertThat(user.lab.caption().text()).isEqualTo(Texts.of(Steps.class).get("next.rounds"));
   }
 
   @Test

@@ -4,7 +4,6 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipRounds;
-import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.stream.Collectors;
 
@@ -44,15 +43,18 @@ public enum Principle {
     if (now.rounds().shownRound() == 0) {
       return of(now.rounds().mode());
     }
-    // A large mesh has thousands of links, so they are visited only once.
-    var faulty =
-        now.links().values().stream()
-            .filter(it -> !it.isPassable() || it.faults().loss() > 0)
-            .toList();
-    if (!now.down().isEmpty() || !faulty.stream().allMatch(LinkSnapshot::isPassable)) {
+    if (!now.down().isEmpty()) {
       return BLIND_CALLS;
     }
-    if (!faulty.isEmpty()) {
+    // A large mesh has thousands of links, so they are visited at most once.
+    boolean hasLoss = false;
+    for (var link : now.links().values()) {
+      if (!link.isPassable()) {
+        return BLIND_CALLS;
+      }
+      hasLoss |= link.faults().loss() > 0;
+    }
+    if (hasLoss) {
       return style == GossipStyle.PULL ? PULL_LOSS : LOSS;
     }
     return withoutFaults(style, now);
