@@ -19,10 +19,12 @@ record AnimationChapter(TourDriver driver) {
     driver.useLongDelay();
     driver.robot().click("plus-n1");
     driver.film("30-film-convergence", GOSSIP_INTERVAL);
-    driver.robot().click("plus-n2");
-    driver.untilHalfway("the update from n2 is in flight");
-    driver.robot().click("partition");
-    driver.robot().click("halves");
+    driver.clickAndHoldHalfway(
+        "plus-n2",
+        () -> {
+          driver.robot().click("partition");
+          driver.robot().click("halves");
+        });
     driver.film("31-film-cut", CUT_INTERVAL);
     driver.robot().click("plus-" + driver.leftmost());
     driver.robot().click("plus-" + driver.rightmost());

@@ -15,12 +15,15 @@ record PnChapter(TourDriver driver) {
     driver.checkAndCapture(
         "01-healthy", "opened the window", now -> TourDriver.isConverged(now, 0));
     driver.useLongDelay();
-    driver.robot().click("plus-n1");
-    driver.untilHalfway("the update from n1 is in flight");
-    driver.checkAndCapture(
-        "02-in-flight",
-        "clicked + on n1",
-        now -> TourDriver.value(now, "n1") == 1 && Verdict.of(now) instanceof Verdict.Spreading);
+    driver.clickAndHoldHalfway(
+        "plus-n1",
+        () ->
+            driver.checkAndCapture(
+                "02-in-flight",
+                "clicked + on n1",
+                now ->
+                    TourDriver.value(now, "n1") == 1
+                        && Verdict.of(now) instanceof Verdict.Spreading));
     driver.captureThemes("02-in-flight");
     driver.useShortDelay();
     driver.checkAndCapture("03-converged", "waited", now -> TourDriver.isConverged(now, 1));
@@ -31,12 +34,13 @@ record PnChapter(TourDriver driver) {
     driver.queueUpdate("n2", 1);
     driver.queueUpdate("n4", 1);
     driver.capture("04-armed");
-    driver.robot().click("fire");
-    driver.untilHalfway("both updates are in flight");
-    driver.checkAndCapture(
-        "04-concurrent",
-        "incremented n2 and n4 concurrently",
-        now -> TourDriver.value(now, "n2") == 2 && TourDriver.value(now, "n4") == 2);
+    driver.clickAndHoldHalfway(
+        "fire",
+        () ->
+            driver.checkAndCapture(
+                "04-concurrent",
+                "incremented n2 and n4 concurrently",
+                now -> TourDriver.value(now, "n2") == 2 && TourDriver.value(now, "n4") == 2));
     driver.useShortDelay();
     driver.until("all nodes have both updates", now -> TourDriver.isConverged(now, 3));
   }
@@ -64,10 +68,13 @@ record PnChapter(TourDriver driver) {
                 && Verdict.of(now) instanceof Verdict.Partitioned);
     driver.captureThemes("06-diverged");
     driver.useLongDelay();
-    driver.robot().click("healAll");
-    driver.untilHalfway("the sides exchange their states");
-    driver.checkAndCapture(
-        "07-healed", "Heal all", now -> now.groups().size() == 1 && !now.flights().isEmpty());
+    driver.clickAndHoldHalfway(
+        "healAll",
+        () ->
+            driver.checkAndCapture(
+                "07-healed",
+                "Heal all",
+                now -> now.groups().size() == 1 && !now.flights().isEmpty()));
     driver.useShortDelay();
     driver.checkAndCapture("08-reunited", "waited", now -> TourDriver.isConverged(now, 6));
   }

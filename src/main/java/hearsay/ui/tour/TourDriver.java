@@ -1,8 +1,8 @@
 package hearsay.ui.tour;
 
+import hearsay.cluster.Cluster;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -18,6 +18,8 @@ import hearsay.ui.shell.LabWindow;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -152,9 +154,18 @@ final class TourDriver {
         () -> Operation.of(amount).equals(viewModel().operations().armed().get(node)));
   }
 
-  /// Waits until a message other than a digest is about halfway along its link.
-  void untilHalfway(String what) {
-    FxThread.until(() -> what, this::isHalfway);
+  /// Clicks a control, and runs `then` while an update stands still halfway along its link. The
+  /// clock stops itself there, because a busy machine may draw no frame during the whole flight.
+  void clickAndHoldHalfway(String control, Runnable then) {
+    var cluster = FxThread.get(() -> viewModel().cluster());
+    var heldAt = new CompletableFuture<Long>();
+    holdHalfway(cluster, cluster.nowNanos(), heldAt);
+    robot().click(control);
+    until(
+        "an update is in flight after " + control,
+        now -> heldAt.isDone() && now.position() >= heldAt.join());
+    then.run();
+    cluster.clock().unfreeze();
   }
 
   void untilLabelsFaded() {
@@ -256,16 +267,18 @@ final class TourDriver {
         == 1;
   }
 
-  private boolean isHalfway() {
-    var now = viewModel().cluster().clock().nowNanos();
-    return viewModel().snapshotProperty().get().flights().values().stream()
-        .filter(flight -> !(flight.message() instanceof Message.Digest))
+  private static void holdHalfway(Cluster cluster, long nanos, CompletableFuture<Long> heldAt) {
+    var now = cluster.journal().latest();
+    if (now.flights().values().stream()
         .anyMatch(
-            flight -> {
-              var way = (double) (flight.dueNanos() - flight.sentAtNanos());
-              var done = (now - flight.sentAtNanos()) / way;
-              return done > 0.4 && done < 0.7;
-            });
+            it ->
+                now.wouldChangeReceiver(it) && nanos - it.sentAtNanos() >= it.dueNanos() - nanos)) {
+      cluster.clock().freeze();
+      heldAt.complete(now.position());
+    } else {
+      long nextNanos = nanos + TimeUnit.MILLISECONDS.toNanos(1);
+      var _ = cluster.clock().at(nextNanos, () -> holdHalfway(cluster, nextNanos, heldAt));
+    }
   }
 
   private LabViewModel viewModel() {

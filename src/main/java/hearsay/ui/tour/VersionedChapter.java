@@ -35,12 +35,13 @@ record VersionedChapter(TourDriver driver) {
     driver.useLongDelay();
     driver.queueUpdate("n2", 1);
     driver.queueUpdate("n4", 1);
-    driver.robot().click("fire");
-    driver.untilHalfway("both updates are in flight");
-    driver.checkAndCapture(
-        "09-part0-in-flight",
-        "versioned: concurrent +1 on n2 and n4",
-        now -> TourDriver.value(now, "n2") == 1 && TourDriver.value(now, "n4") == 1);
+    driver.clickAndHoldHalfway(
+        "fire",
+        () ->
+            driver.checkAndCapture(
+                "09-part0-in-flight",
+                "versioned: concurrent +1 on n2 and n4",
+                now -> TourDriver.value(now, "n2") == 1 && TourDriver.value(now, "n4") == 1));
     driver.useShortDelay();
     driver.until("one of the two updates is lost", VersionedChapter::isOneOfTwoLost);
     driver.untilLabelsFaded();
