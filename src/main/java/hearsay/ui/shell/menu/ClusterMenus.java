@@ -15,6 +15,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.command.NodeCommands;
+import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.Action;
@@ -81,8 +82,24 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             ActionGroup.dynamic(
                     "node.clock",
                     () -> sortedNodes(NodeSnapshot::isRunning).map(this::clock).toList())
-                .enabledIf(allows(NodeCommands.CLOCK_CONTROL)))
+                .enabledIf(allows(NodeCommands.CLOCK_CONTROL)),
+            round())
         .keeping(this::applies);
+  }
+
+  private Action round() {
+    var round = Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()));
+    return round
+        .withText(
+            () ->
+                lab.snapshotProperty().get().rounds().isOn()
+                    ? TEXTS.get("network.round")
+                    : round.text().get())
+        .enabledIf(() -> can(Capability.GOSSIP) && isUnlocked(lab.nodes().roundControl()));
+  }
+
+  String selectedNode() {
+    return lab.selection().selectedNodeProperty().get();
   }
 
   private ActionGroup clock(NodeSnapshot node) {

@@ -2,7 +2,6 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
-import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -30,8 +29,6 @@ import javafx.stage.Stage;
 /// The actions of the Network menu: message delivery, partitions, links, topology and gossip.
 record NetworkMenu(
     LabViewModel lab, ClusterMenus cluster, PaneActions panes, Overlays overlays, Stage stage) {
-  private static final Texts TEXTS = Texts.of(NetworkMenu.class);
-
   /// The most links that a submenu lists, which is a full mesh of ten nodes.
   private static final int MAX_LINKS = 45;
 
@@ -76,7 +73,6 @@ record NetworkMenu(
                 () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
         Action.of("network.gossip", () -> lab.panes().gossipProperty().set(true))
             .enabledIf(() -> lab.engine().can(Capability.GOSSIP)),
-        round(),
         faultsTab.enabledIf(() -> cluster.can(Capability.FAULTS)));
   }
 
@@ -94,22 +90,6 @@ record NetworkMenu(
         SEPARATOR,
         cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(blocks),
         cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(blocks));
-  }
-
-  private Action round() {
-    var round = Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()));
-    return round
-        .withText(
-            () ->
-                lab.snapshotProperty().get().rounds().isOn()
-                    ? TEXTS.get("network.round")
-                    : round.text().get())
-        .enabledIf(
-            () -> cluster.can(Capability.GOSSIP) && cluster.isUnlocked(lab.nodes().roundControl()));
-  }
-
-  private String selectedNode() {
-    return lab.selection().selectedNodeProperty().get();
   }
 
   private void togglePause() {
@@ -148,7 +128,7 @@ record NetworkMenu(
     if (lab.lessons().isHunt()) {
       return List.of();
     }
-    var selected = selectedNode();
+    var selected = cluster.selectedNode();
     var order =
         Comparator.comparing(
                 (Link link) -> !link.from().equals(selected) && !link.to().equals(selected))
