@@ -75,6 +75,9 @@ public final class SimulateCommand implements Callable<Integer> {
 
   /// Throws a usage error if the chosen simulation would ignore the option.
   private void checkApplies(OptionSpec option) {
+    if (isIn("campaign", option) && Objects.equals(option.getValue(), option.initialValue())) {
+      return; // such as `--bug none`
+    }
     var name = option.names()[0];
     boolean isForSweep = name.equals("--kill") || name.equals("--csv");
     if (!dissemination.isWanted()) {

@@ -43,6 +43,12 @@ class SimulateGossipTest {
   }
 
   @Test
+  @Tag("long")
+  void theSweepAcceptsAnOptionThatAsksForNothing() {
+    assertThat(disseminate("--nodes 10 --bug none")).isZero();
+  }
+
+  @Test
   void theTextGivesTheMeansTheSlowestRunAndTheCurve() {
     assertThat(disseminate("--gossip push --stop-after 2 --nodes 30")).isZero();
 
