@@ -66,6 +66,7 @@ final class KeptRuns {
       ofScenes.remove(oldest.slot);
       if (!oldest.slot.keepStepsOf(oldest)) {
         slots.remove(oldest.slot);
+        oldest.slot.lose();
       }
     }
     var runs = all(live, shown);

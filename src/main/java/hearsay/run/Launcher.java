@@ -152,6 +152,7 @@ final class Launcher {
     run.hurried = StoryTiming.isManual(replay.scene().setup(), replay.steps()) ? 0 : run.planned();
     setVariant(launch.variant());
     run.setCounterpart(variant == null ? null : Run.of(engines.getLast().journal()));
+    launch.slot().setSaid(replay.planned(), replay.said());
     launch.arrange().accept(run);
     script.setLive(run);
     listener.get().started(run.taken() == 0 ? Succession.FRESH : Succession.REPLAYED);

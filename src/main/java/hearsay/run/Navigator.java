@@ -1,7 +1,10 @@
 package hearsay.run;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.verdict.Settling;
+import hearsay.story.Press;
 import hearsay.story.Story;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -19,8 +22,13 @@ record Navigator(
   void back() {
     var place = script.place();
     var run = place.run();
-    if (run.stepsBefore(place.position()) > 0) {
+    if (script.said() > 0) {
+      run.slot.setSaid(place.taken(), script.said() - 1);
+    } else if (run.stepsBefore(place.position()) > 0) {
       int taken = place.taken() - 1;
+      if (taken < run.planned()) { // an improvised step returns to the words that it interrupted
+        run.slot.setSaid(taken, script.wordsAfter(taken));
+      }
       var replaced = run.replaced.get(taken);
       if (replaced != null) {
         show(replaced, taken);
@@ -34,15 +42,59 @@ record Navigator(
     }
   }
 
-  /// Shows an earlier scene where it was left.
+  /// Shows an earlier scene where the user left it for another, or else at its end.
   private void returnTo(Slot slot) {
     var run = runToShow(slot).orElse(null);
-    if (run != null) {
+    boolean isAsPlanned =
+        run == null
+            ? !slot.isLeft && slot.replay.improvised().isEmpty()
+            : run.exit < 0 && !run.isImprovised();
+    if (isAsPlanned && slot.replay.scene().isStory()) {
+      jump(slot, slot.replay.scene().presses().getLast());
+    } else if (run != null) {
+      if (run.exit >= 0 && run.exit <= run.planned()) {
+        slot.setSaid(run.exit, slot.saidAtExit);
+      }
       script.moveBefore(run, run.exit < 0 ? run.taken() : run.exit);
       script.endDetour();
       listener.get().moved();
     } else {
       start(slot, slot.replay, script::endDetour);
+    }
+  }
+
+  /// Discards what the user has improvised in an unfinished story, and then runs `then`.
+  void returnToStory(Runnable then) {
+    script.outline().left().ifPresent(this::returnTo);
+    queue.submit(
+        () -> {
+          var run = script.place().run();
+          var outline = script.outline();
+          if (outline.isAside() && outline.left().isEmpty()) {
+            var replaced =
+                Optional.ofNullable(run.replaced.get(run.planned()))
+                    .filter(it -> !it.isImprovised());
+            show(replaced.orElseGet(run::withoutImprovised), run.planned());
+          }
+          then.run();
+        });
+  }
+
+  /// Shows a press of a scene. If no run of it has come that far, it plays the steps up to there
+  /// without the message delay.
+  void jump(Slot slot, Press press) {
+    var shown = script.place().run();
+    var run = shown.slot.equals(slot) ? Optional.of(shown) : runToShow(slot);
+    if (run.filter(
+            it ->
+                press.taken() <= Math.min(it.planned(), it.taken())
+                    && (press.taken() >= it.forgotten() || !it.scene().isStory()))
+        .isPresent()) {
+      slot.setSaid(press.taken(), press.said());
+      show(run.get(), press.taken());
+    } else {
+      run.ifPresent(slot::keepStepsOf);
+      start(slot, Replay.upTo(slot.replay.scene(), press), () -> {});
     }
   }
 
@@ -74,12 +126,15 @@ record Navigator(
     var run = place.run();
     int taken = place.taken();
     var scene = script.next(taken).orElse(null);
-    if (scene != null) {
-      runToShow(scene)
-          .ifPresentOrElse(
-              later -> show(later, 0),
-              () -> start(scene, Replay.startOf(scene.replay.scene()), () -> {}));
+    if (script.said() < script.wordsAfter(taken)) {
+      run.slot.setSaid(taken, script.said() + 1);
+      finishGossip(place);
+    } else if (scene != null) {
+      jump(scene, scene.replay.scene().presses().getFirst());
     } else if (taken < run.taken() && (taken >= run.hurried || run.isImprovised())) {
+      if (taken < run.planned()) {
+        run.slot.setSaid(taken + 1, 0);
+      }
       script.moveBefore(run, taken + 1);
       listener.get().passed(run.stepsBefore(place.position()));
     } else if (!run.isImprovised() && taken < run.scene().steps().size()) {
@@ -90,6 +145,16 @@ record Navigator(
     return true;
   }
 
+  /// Words are about the outcome of the step before them, however soon they follow it.
+  private void finishGossip(Run.Place place) {
+    if (!script.isLive()) {
+      show(place.run(), place.taken());
+    } else if (!clusters.engines().stream()
+        .allMatch(it -> Settling.isSettled(it.journal().latest()))) {
+      play(List.of());
+    }
+  }
+
   /// Plays the scene's next step, together with those that are concurrent with it.
   private void playPlanned() {
     var run = script.live();
@@ -98,7 +163,12 @@ record Navigator(
       listener.get().say(TEXTS.phrase("story.stuck"));
       return;
     }
-    var group = Story.firstGroup(steps.subList(run.planned(), steps.size()));
+    run.slot.setSaid(run.planned(), script.said());
+    play(Story.firstGroup(steps.subList(run.planned(), steps.size())));
+  }
+
+  private void play(List<Story.Entry> group) {
+    var run = script.live();
     var timing = new StoryTiming(clusters.engines());
     var wait = timing.longestWait(group);
     run.setPlanned(run.planned() + group.size());
@@ -128,7 +198,7 @@ record Navigator(
     }
   }
 
-  private void show(Run run, int taken) {
+  void show(Run run, int taken) {
     script.moveBefore(run, taken);
     listener.get().moved();
   }

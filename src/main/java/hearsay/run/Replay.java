@@ -5,24 +5,32 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Settling;
+import hearsay.story.Press;
 import hearsay.story.Story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A moment of a scene, as the steps that lead to it. It needs no journal.
 ///
 /// @param planned how many of the scene's steps come first
+/// @param said how many presses of words follow them
 /// @param improvised the user's steps that follow them
-record Replay(Scene scene, int planned, List<Story.Entry> improvised) {
+record Replay(Scene scene, int planned, int said, List<Story.Entry> improvised) {
   Replay {
     improvised = List.copyOf(improvised);
   }
 
   static Replay startOf(Scene scene) {
-    return new Replay(scene, 0, List.of());
+    return new Replay(scene, 0, 0, List.of());
+  }
+
+  static Replay upTo(Scene scene, Press press) {
+    return new Replay(scene, press.taken(), press.said(), List.of());
   }
 
   /// Returns the moment after `taken` steps of a run. Outside a story, the steps of the run become
@@ -35,14 +43,14 @@ record Replay(Scene scene, int planned, List<Story.Entry> improvised) {
           planned < taken && fitsStory(run)
               ? entries(run).subList(planned, taken)
               : List.<Story.Entry>of();
-      return Optional.of(new Replay(scene, planned, own));
+      return Optional.of(new Replay(scene, planned, run.slot.said(planned), own));
     }
     if (!fitsStory(run)) {
       return Optional.empty();
     }
     var setup = scene.setup().at(run.before(0).snapshot());
     var steps = Stream.concat(entries(run).stream(), run.unplayed().stream()).toList();
-    return Optional.of(new Replay(new Scene(Scene.Kind.USER, setup, steps), taken, List.of()));
+    return Optional.of(new Replay(new Scene(Scene.Kind.USER, setup, steps), taken, 0, List.of()));
   }
 
   private static boolean fitsStory(Run run) {
@@ -84,8 +92,13 @@ record Replay(Scene scene, int planned, List<Story.Entry> improvised) {
     return Stream.concat(scene.steps().stream().limit(planned), improvised.stream()).toList();
   }
 
+  /// The words stay behind, because they describe what the story's own rule does.
   Replay withRule(Rule rule) {
-    return with(scene.setup().withRule(rule), _ -> true);
+    return new Replay(
+        new Scene(scene.kind(), scene.setup().withRule(rule), scene.steps()),
+        planned,
+        0,
+        improvised);
   }
 
   /// Prepares a comparison of the setups `own` and `other`. A setting in which they differ keeps
@@ -120,9 +133,24 @@ record Replay(Scene scene, int planned, List<Story.Entry> improvised) {
   }
 
   private Replay with(ClusterSettings setup, Predicate<Story.Entry> isKept) {
+    IntUnaryOperator keptOf =
+        count -> (int) scene.steps().stream().limit(count).filter(isKept).count();
+    var cues = scene.cues().stream().map(it -> it.movedTo(keptOf.applyAsInt(it.after()))).toList();
+    int taken = keptOf.applyAsInt(planned);
+    int earlier =
+        IntStream.range(0, planned)
+            .filter(it -> keptOf.applyAsInt(it) == taken)
+            .map(scene::wordsAfter)
+            .sum();
     return new Replay(
-        new Scene(scene.kind(), setup, scene.steps().stream().filter(isKept).toList()),
-        (int) scene.steps().stream().limit(planned).filter(isKept).count(),
+        new Scene(
+            scene.kind(),
+            setup,
+            scene.steps().stream().filter(isKept).toList(),
+            cues,
+            scene.source()),
+        taken,
+        earlier + said,
         improvised.stream().filter(isKept).toList());
   }
 }

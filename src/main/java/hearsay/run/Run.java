@@ -11,6 +11,7 @@ import hearsay.journal.steps.RunStart;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.StoryBookmarks;
 import hearsay.journal.steps.TakenStep;
+import hearsay.story.Press;
 import hearsay.story.Story;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class Run {
   int hurried;
 
   private final Scene scene;
+  private final List<Press> presses;
   private final Journal journal;
   private final StepLog log;
   private final @Nullable Supplier<String> title;
@@ -74,6 +76,7 @@ public final class Run {
       Slot slot, Scene scene, Journal journal, @Nullable Supplier<String> title, Layout layout) {
     this.slot = slot;
     this.scene = scene;
+    this.presses = scene.presses();
     this.journal = journal;
     this.log = new StepLog(journal);
     this.title = title;
@@ -142,6 +145,11 @@ public final class Run {
     return scene;
   }
 
+  /// See [Scene#presses].
+  public List<Press> presses() {
+    return presses;
+  }
+
   public Journal journal() {
     return journal;
   }
@@ -151,7 +159,8 @@ public final class Run {
     return log.steps();
   }
 
-  int forgotten() {
+  /// Counts the steps before the first of [#steps].
+  public int forgotten() {
     return inherited + log.forgotten();
   }
 
@@ -161,7 +170,7 @@ public final class Run {
   }
 
   /// Counts the scene's steps that have been played, or are being played.
-  int planned() {
+  public int planned() {
     return planned;
   }
 

@@ -10,12 +10,15 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.story.Lecture;
+import hearsay.story.Press;
 import hearsay.story.Story;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// The one owner of a run. The window, stories, lessons, comparisons and reruns all submit to it,
@@ -249,12 +252,12 @@ public final class RunController implements AutoCloseable {
     queue.start(new Job<>(kind, label, clusters::patience, () -> action.run(sides), callback));
   }
 
-  /// Shows the moment before the latest step, or else the end of the previous scene.
+  /// Takes back the latest words or step, or else shows the end of the previous scene.
   public void back() {
     submit(navigator::back);
   }
 
-  /// Plays the next step or begins the next scene. If there is neither, it runs `atEnd`.
+  /// Goes on to the next words, step or scene. If there is none, it runs `atEnd`.
   public void next(Runnable atEnd) {
     submit(
         () -> {
@@ -262,6 +265,44 @@ public final class RunController implements AutoCloseable {
             atEnd.run();
           }
         });
+  }
+
+  /// Discards the improvised steps and scenes, and shows where the user left the story.
+  public void returnToStory() {
+    submit(() -> navigator.returnToStory(() -> {}));
+  }
+
+  /// Shows the start of one of the [Outline#scenes] as they are now, after a [#returnToStory].
+  public void goToScene(int index) {
+    var slot = script.outline().slot(index);
+    goTo(slot, slot.replay.scene().presses().getFirst());
+  }
+
+  /// Shows one of the [Run#presses] of the run that is now shown, after a [#returnToStory].
+  public void goToPress(Press press) {
+    goTo(script.place().run().slot, press);
+  }
+
+  private void goTo(Slot slot, Press press) {
+    Runnable jump =
+        () -> {
+          if (script.slotsOfStory().contains(slot)) {
+            navigator.jump(slot, press);
+          }
+        };
+    submit(
+        () -> {
+          if (slot.replay.scene().source() == null) {
+            jump.run();
+          } else {
+            navigator.returnToStory(jump);
+          }
+        });
+  }
+
+  /// Shows the moment after `taken` of the steps that the run shown has taken, planned or not.
+  public void goToStep(int taken) {
+    submit(() -> navigator.show(script.place().run(), taken));
   }
 
   /// Continues the live run on new nodes from a position, and forgets what followed it.
@@ -298,11 +339,41 @@ public final class RunController implements AutoCloseable {
   /// Adds the scenes of a story after the place shown, and begins the first.
   ///
   /// @param base see [Story#setup]
-  public void open(Story story, ClusterSettings base, Callback<Run> callback) {
-    var scenes = Scene.of(story, base);
+  public void open(Lecture lecture, Function<Story, ClusterSettings> base, Callback<Run> callback) {
+    var scenes = Scene.of(lecture, base);
     var first = new Slot(scenes.getFirst());
+    first.story.set(lecture, scenes);
     Consumer<Run> arrange = run -> script.open(run, scenes.subList(1, scenes.size()));
     submit(() -> launcher.start(launcher.launch(first, first.replay, arrange), callback));
+  }
+
+  /// Writes all scenes of the story shown. It belongs in a press.
+  public StoryDraft draft() {
+    return DraftWriter.write(script);
+  }
+
+  /// Replaces the story shown by an edited [#draft], and returns to the same place in it.
+  public void revise(
+      Lecture edited, Function<Story, ClusterSettings> base, Callback<Run> callback) {
+    var scenes = Scene.of(edited, base);
+    var slots = scenes.stream().map(Slot::new).toList();
+    Consumer<Run> arrange =
+        _ -> {
+          script.story().set(edited, scenes);
+          script.replaceStory(slots);
+        };
+    submit(
+        () -> {
+          var position = draft().positionIn(edited);
+          var scene = scenes.get(position.scene());
+          var replay = Replay.upTo(scene, scene.presses().get(position.press()));
+          launcher.start(launcher.launch(slots.get(position.scene()), replay, arrange), callback);
+        });
+  }
+
+  /// Makes the scene shown the first of a new story. *Back* still leads to the earlier ones.
+  public void beginStory() {
+    submit(script::beginStory);
   }
 
   /// Adds a recording after the place shown, and shows it. The cluster keeps running.
@@ -332,7 +403,7 @@ public final class RunController implements AutoCloseable {
     submit(
         () -> {
           var scene = script.place().run().scene();
-          if (scene.isStory() && !scene.steps().isEmpty()) {
+          if (scene.isStory() && (scene.presses().size() > 1 || !scene.title().isEmpty())) {
             launcher.startAgain(
                 launcher.launch(slotToRepeat(scene), Replay.startOf(scene), _ -> {}),
                 () -> listener.say(TEXTS.phrase("scene.rewound")));

@@ -3,16 +3,27 @@ package hearsay.run;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
+import hearsay.story.Cue;
+import hearsay.story.Lecture;
+import hearsay.story.Press;
 import hearsay.story.Story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// A setup, and the steps that are planned on it. Steps that the user improvises are only in the
 /// journal of a [Run].
 ///
 /// @param steps entries whose commands are all [Step]s
-public record Scene(Kind kind, ClusterSettings setup, List<Story.Entry> steps) {
+/// @param source the scene of the open story that this one plays, if any
+public record Scene(
+    Kind kind,
+    ClusterSettings setup,
+    List<Story.Entry> steps,
+    List<Cue> cues,
+    Lecture.@Nullable Part source) {
   /// The origin of a scene.
   public enum Kind {
     USER,
@@ -22,6 +33,11 @@ public record Scene(Kind kind, ClusterSettings setup, List<Story.Entry> steps) {
 
   public Scene {
     steps = List.copyOf(steps);
+    cues = List.copyOf(cues);
+  }
+
+  public Scene(Kind kind, ClusterSettings setup, List<Story.Entry> steps) {
+    this(kind, setup, steps, List.of(), null);
   }
 
   public static Scene of(ClusterSettings setup) {
@@ -32,23 +48,38 @@ public record Scene(Kind kind, ClusterSettings setup, List<Story.Entry> steps) {
     return new Scene(Kind.LESSON, setup, List.of());
   }
 
-  /// Splits a story at each `start over`, which passes on the setup that the steps have led to.
-  static List<Scene> of(Story story, ClusterSettings base) {
+  /// Gives each scene its setup. A `start over` passes on the one that the steps have led to.
+  static List<Scene> of(Lecture lecture, Function<Story, ClusterSettings> base) {
     var scenes = new ArrayList<Scene>();
-    var setup = story.setup(base);
-    var steps = new ArrayList<Story.Entry>();
-    for (var entry : story.entries()) {
-      if (entry.command() instanceof Command.StartOver(var rule)) {
-        scenes.add(new Scene(Kind.STORY, setup, steps));
-        setup = scenes.getLast().finalSetup();
-        setup = rule == null ? setup : setup.withRule(rule);
-        steps.clear();
-      } else {
-        steps.add(entry);
+    for (var part : lecture.scenes()) {
+      var story = lecture.stories().get(part.story());
+      var setup =
+          part.first() == 0 ? story.setup(base.apply(story)) : scenes.getLast().finalSetup();
+      if (part.first() > 0
+          && story.entries().get(part.first() - 1).command() instanceof Command.StartOver(var rule)
+          && rule != null) {
+        setup = setup.withRule(rule);
       }
+      scenes.add(new Scene(Kind.STORY, setup, part.steps(), part.cues(), part));
     }
-    scenes.add(new Scene(Kind.STORY, setup, steps));
     return scenes;
+  }
+
+  /// The title as written, which may be empty.
+  public String title() {
+    return source == null ? "" : source.title();
+  }
+
+  public List<Press> presses() {
+    return Press.of(title(), steps, cues);
+  }
+
+  /// Counts the presses of words between `taken` steps and the next.
+  int wordsAfter(int taken) {
+    return (int)
+        cues.stream()
+            .filter(it -> it.after() == taken && it.content() instanceof Cue.Words)
+            .count();
   }
 
   /// The setup after the last step. It needs no cluster, so any scene can start without the others.

@@ -89,22 +89,52 @@ public final class Script {
     insert(run, later, /* isOpened= */ true);
   }
 
+  /// Puts `edited` in the place of the scenes of the story shown.
+  void replaceStory(List<Slot> edited) {
+    var story = current.story;
+    int first = slots.indexOf(slotsOfStory().getFirst());
+    slots.removeIf(it -> it.story.equals(story));
+    slots.addAll(first, edited);
+    edited.forEach(it -> it.story = story);
+  }
+
+  /// Makes the scene shown the first of a story of its own.
+  void beginStory() {
+    current.story = new OpenStory();
+  }
+
   /// Adds a scene in place of the later ones. Those of a story stay, unless another is opened.
   private void insert(Run run, List<Scene> later, boolean isOpened) {
     var following = following();
     following.removeIf(it -> !it.isPlanned() || (isOpened && run.scene().isStory()));
     var left = shown.slot.equals(current) ? shown : kept.find(current).orElse(shown);
     int taken = left.equals(shown) ? place().taken() : left.taken();
-    boolean hasMore = taken < left.taken() || !left.unplayed().isEmpty() || !following.isEmpty();
+    boolean hasMore =
+        taken < left.taken()
+            || !left.unplayed().isEmpty()
+            || hasWordsLeft(left)
+            || !following.isEmpty();
     left.exit = taken;
+    left.slot.saidAtExit = left.slot.said(taken);
+    left.slot.endsAtExit = !isOpened && run.scene().steps().isEmpty();
+    if (!isOpened
+        && left.title().isEmpty()
+        && left.scene().kind() != Scene.Kind.LESSON
+        && run.scene().kind() != Scene.Kind.LESSON) {
+      run.slot.story = current.story;
+    }
     run.slot.isDetour = hasMore && !isOpened;
     following.addAll(0, Stream.concat(Stream.of(run.slot), later.stream().map(Slot::new)).toList());
+    following.subList(1, later.size() + 1).forEach(it -> it.story = run.slot.story);
     // Back must not lead to an empty cluster, as after a second click on Start over.
     if (left.isBlank() && run.title().isEmpty() && (isOpened || hasSameSetup(left, run))) {
       run.slot.isDetour |= current.isDetour && !isOpened;
       slots.remove(current);
     }
-    slots.subList(0, Math.clamp(slots.size() - MAX_SCENES, 0, slots.indexOf(run.slot))).clear();
+    var oldest =
+        slots.subList(0, Math.clamp(slots.size() - MAX_SCENES, 0, slots.indexOf(run.slot)));
+    oldest.forEach(Slot::lose);
+    oldest.clear();
   }
 
   private static boolean hasSameSetup(Run earlier, Run run) {
@@ -204,14 +234,38 @@ public final class Script {
 
   /// Whether the run shown has planned steps or scenes that it has not reached.
   boolean hasPlanLeft() {
-    return shown.planned() < shown.scene().steps().size() || (hasPlan() && !following().isEmpty());
+    return shown.planned() < shown.scene().steps().size()
+        || hasWordsLeft(shown)
+        || (hasPlan() && !following().isEmpty());
   }
 
-  /// Whether the user has left an unfinished story, to which *Back* returns.
-  public boolean isAsideOfStory() {
-    return shown.scene().isStory()
-        ? hasPlanLeft()
-        : shown.slot.isDetour && previous().filter(Slot::isPlanned).isPresent();
+  private static boolean hasWordsLeft(Run run) {
+    return run.slot.said(run.planned()) < run.scene().wordsAfter(run.planned());
+  }
+
+  /// Counts the presses of words that have been shown since the latest step.
+  int said() {
+    int taken = place().taken();
+    return Math.min(shown.slot.said(taken), wordsAfter(taken));
+  }
+
+  /// Counts the presses of words that *Next* passes after `taken` steps of the run shown.
+  int wordsAfter(int taken) {
+    int words = taken > shown.planned() ? 0 : shown.scene().wordsAfter(taken);
+    return taken == shown.exit ? Math.min(words, shown.slot.saidAtExit) : words;
+  }
+
+  public OpenStory story() {
+    return current.story;
+  }
+
+  List<Slot> slotsOfStory() {
+    return slots.stream().filter(it -> it.story.equals(current.story)).toList();
+  }
+
+  /// Describes the place shown in terms of scenes and presses.
+  public Outline outline() {
+    return new Outline(this, slots, current);
   }
 
   /// The steps of the run shown that *Next* passes before it leaves the scene.

@@ -1,6 +1,7 @@
 package hearsay.run;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A scene's position in the [Script]. It outlives the scene's runs.
 final class Slot {
@@ -13,8 +14,37 @@ final class Slot {
   /// Whether the user began this scene in the middle of another. *Back* then discards it.
   boolean isDetour;
 
+  /// Whether the user gave up the steps after [Run#exit], by beginning an empty scene there.
+  boolean endsAtExit;
+
+  /// How many presses of words followed [Run#exit].
+  int saidAtExit;
+
+  OpenStory story = new OpenStory();
+
+  /// The text of the last run that was freed, if that differed from the story's.
+  @Nullable WrittenRun written;
+
+  private int said;
+  private int saidAfter;
+
   Slot(Scene scene) {
     replay = Replay.startOf(scene);
+  }
+
+  /// Counts the presses of words that have been shown after `taken` steps. Words are in no journal.
+  int said(int taken) {
+    return taken == saidAfter ? said : 0;
+  }
+
+  void setSaid(int taken, int count) {
+    saidAfter = taken;
+    said = count;
+  }
+
+  /// Notes that the script drops this scene to stay within its bounds.
+  void lose() {
+    story.hasLostScene |= replay.scene().source() == null || written != null;
   }
 
   /// Notes the steps that lead to where a run was left. Returns false if they cannot be repeated.
@@ -23,6 +53,7 @@ final class Slot {
     var steps = run.title().isEmpty() ? Replay.of(run, taken) : Optional.<Replay>empty();
     replay = steps.orElse(replay);
     isLeft = run.exit >= 0;
+    written = run.title().isEmpty() ? WrittenRun.of(run) : null;
     return steps.isPresent();
   }
 

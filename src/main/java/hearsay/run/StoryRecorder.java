@@ -9,6 +9,7 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import java.io.IOException;
@@ -46,7 +47,10 @@ public final class StoryRecorder implements AutoCloseable {
           }
         });
     long hopNanos = Math.max(base.hopNanos(), StoryTiming.minHopNanos(story.entries()));
-    run.open(story, base.withHopNanos(hopNanos), new Callback<>(_ -> {}, cause -> failure = cause));
+    run.open(
+        Lecture.of(story),
+        _ -> base.withHopNanos(hopNanos),
+        new Callback<>(_ -> {}, cause -> failure = cause));
     Callback.rethrow(failure);
   }
 
@@ -86,6 +90,9 @@ public final class StoryRecorder implements AutoCloseable {
 
   private void play(List<Story.Entry> group) throws IOException, StoryException {
     int before = run.script().live().taken();
+    while (run.script().said() < run.script().wordsAfter(before)) {
+      run.next(() -> {});
+    }
     run.next(() -> {});
     if (group.getFirst().command() instanceof Command.StartOver) {
       Callback.rethrow(failure);

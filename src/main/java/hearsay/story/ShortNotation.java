@@ -88,10 +88,14 @@ final class ShortNotation {
   /// Returns a line with plain characters in place of typographic ones. An apostrophe after an
   /// event's name becomes a prime, unless it may close a quotation.
   static String plain(String line) {
-    var text = Normalizer.normalize(INVISIBLE.matcher(line).replaceAll(""), Normalizer.Form.NFKC);
-    text = DASH.matcher(text).replaceAll("-").replace('、', ',').replace('\u060c', ',');
+    var text =
+        DASH.matcher(normalized(line)).replaceAll("-").replace('、', ',').replace('\u060c', ',');
     var prime = OPENING_QUOTE.matcher(text).find() ? "" : "′";
     return NAME.matcher(text).replaceAll(it -> "=$1" + prime.repeat(it.group(2).length()));
+  }
+
+  static String normalized(String line) {
+    return Normalizer.normalize(INVISIBLE.matcher(line).replaceAll(""), Normalizer.Form.NFKC);
   }
 
   /// Returns [#plain] text in lower case, except for the names of events.

@@ -9,10 +9,11 @@ import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.GossipRounds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A run as text: a setup and a list of steps.
+/// A run as text: a setup and a list of steps. A [Lecture] has one for each `scene:` line.
 ///
 /// @param rule the built-in rule that the story names, or null for the rule in use
 /// @param seed the seed of a random topology and of the calls in rounds, or null for any
@@ -27,7 +28,8 @@ public record Story(
     ClusterSettings opening,
     Consistency consistency,
     List<Entry> entries,
-    List<Source> sources) {
+    List<Source> sources,
+    Prose prose) {
   /// The most nodes under the tree, including those that join.
   public static final int MAX_NODES = 12;
 
@@ -81,17 +83,32 @@ public record Story(
     return hasRounds ? MAX_NODES_IN_ROUNDS : MAX_NODES;
   }
 
-  /// Reads a story as people type, paste or save it.
+  /// Reads a text that has no more than one `scene:` line.
   ///
   /// @throws StoryException naming the first command that is wrong, and its line
   public static Story parse(String text) throws StoryException {
-    return StoryParser.parse(text);
+    return Lecture.parse(text).only();
+  }
+
+  public String title() {
+    return Objects.requireNonNullElse(prose.title(), "");
+  }
+
+  /// Returns the rule on which the story starts. After a `scene:` line, only a user's own rule
+  /// stays in use, so that no scene depends on what was shown before.
+  public Rule ruleAfter(Rule inUse) {
+    return Objects.requireNonNullElse(
+        rule, prose.title() == null || inUse.isCustom() ? inUse : Rule.PN);
   }
 
   /// Refuses a story whose setup or steps do not suit the rule on which it starts. It calls no
   /// user's rule.
   public void check(Rule rule) throws StoryException {
-    RuleFit.check(this, rule);
+    try {
+      RuleFit.check(this, rule);
+    } catch (StoryException wrong) {
+      throw wrong.orAtLine(prose.line());
+    }
   }
 
   /// Returns the cluster on which the story starts.
@@ -106,12 +123,17 @@ public record Story(
 
   /// Returns this story for another built-in rule, or for the rule in use if `rule` is null.
   public Story withRule(@Nullable Rule rule) {
-    return new Story(rule, seed, opening, consistency, entries, sources);
+    var written =
+        rule == this.rule
+            ? prose
+            : prose.withSetup("rule", rule == null || rule.isCustom() ? null : rule.notation());
+    return new Story(rule, seed, opening, consistency, entries, sources, written);
   }
 
   /// Returns this story on a cluster with more nodes than it needs.
   public Story withNodes(int nodes) {
-    return new Story(rule, seed, opening.withNodes(nodes), consistency, entries, sources);
+    var written = nodes == opening.nodes() ? prose : prose.withSetup("nodes", "" + nodes);
+    return new Story(rule, seed, opening.withNodes(nodes), consistency, entries, sources, written);
   }
 
   /// Returns the entry at `index` and the concurrent ones that follow it.

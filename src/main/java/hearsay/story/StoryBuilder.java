@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the commands of a story in order, and completes them with what the whole story implies.
 final class StoryBuilder {
+  /// The most lines of words and notes in a scene.
+  private static final int MAX_CUES = 600;
+
   private final Opening opening;
+  private final List<Cue> cues = new ArrayList<>();
   private final List<Story.Source> sources = new ArrayList<>();
   private final List<Boolean> concurrent = new ArrayList<>();
 
@@ -39,6 +43,19 @@ final class StoryBuilder {
 
   boolean isEmpty() {
     return sources.isEmpty();
+  }
+
+  boolean isBlank() {
+    return isEmpty() && opening.isEmpty() && cues.isEmpty();
+  }
+
+  boolean hasPress() {
+    return !isEmpty() || endsInWords();
+  }
+
+  private boolean endsInWords() {
+    return cues.stream()
+        .anyMatch(it -> it.after() == sources.size() && it.content() instanceof Cue.Words);
   }
 
   int nextPosition() {
@@ -67,6 +84,13 @@ final class StoryBuilder {
           new Step.Together(it.operations(), position);
       case Step _ -> step;
     };
+  }
+
+  void add(Cue.Content cue, int line) throws StoryException {
+    if (cues.size() >= MAX_CUES) {
+      throw StoryException.of("words.many", MAX_CUES);
+    }
+    cues.add(new Cue(sources.size(), cue, line));
   }
 
   /// Adds a command that has been parsed.
@@ -106,6 +130,9 @@ final class StoryBuilder {
       case Command _ -> throw StoryException.of("story.lesson", Printable.shortened(text));
     }
     boolean isAfterStart = !isEmpty() && sources.getLast().written() instanceof Command.StartOver;
+    if (isConcurrent && !isAfterStart && endsInWords()) {
+      throw StoryException.atStep("step.interrupted", nextPosition(), text);
+    }
     concurrent.add(isConcurrent && !isAfterStart);
     sources.add(source);
     isAfterWait = false;
@@ -171,8 +198,8 @@ final class StoryBuilder {
     messages = new LookAhead(hasQuorums);
   }
 
-  Story story() throws StoryException {
-    if (isEmpty() && opening.isEmpty()) {
+  Story story(@Nullable String title, int line, String text) throws StoryException {
+    if (isBlank() && title == null) {
       throw StoryException.of("story.empty");
     }
     endMessages();
@@ -188,7 +215,8 @@ final class StoryBuilder {
             opening.setup(highestNode),
             opening.consistency(),
             entries,
-            sources);
+            sources,
+            new Prose(title, line, cues, text));
     NodeCheck.check(story);
     checkWaiting(story);
     return story;

@@ -16,6 +16,7 @@ public class StoryException extends Exception {
   private static final Texts TEXTS = Texts.of(StoryException.class);
 
   private final int position;
+  private int line;
   private final boolean isIncompleteStep;
 
   /// Writes the message for a spelling of the step; null unless a step has yet to be located.
@@ -65,12 +66,23 @@ public class StoryException extends Exception {
         write == null
             ? String.valueOf(getMessage())
             : names.in(() -> write.apply(ShortNotation.asTyped(place.command(), place.context())));
-    var line = Integer.toString(place.line());
-    return new StoryException(
-        place.line() == 0 ? message : TEXTS.get("story.line", line, message),
-        0,
-        isIncompleteStep,
-        null);
+    return new StoryException(message, 0, isIncompleteStep, null).orAtLine(place.line());
+  }
+
+  /// Returns this error with the number of a line, unless it has one or `number` is 0.
+  StoryException orAtLine(int number) {
+    if (line > 0 || number == 0) {
+      return this;
+    }
+    var message = TEXTS.get("story.line", Integer.toString(number), String.valueOf(getMessage()));
+    var located = new StoryException(message, 0, isIncompleteStep, null);
+    located.line = number;
+    return located;
+  }
+
+  /// The line that the message names, counted from 1, or 0 if it names none.
+  public int line() {
+    return line;
   }
 
   /// Returns the position of the step whose line has yet to be named, or 0.

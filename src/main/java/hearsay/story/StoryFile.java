@@ -28,7 +28,7 @@ public final class StoryFile {
   ///
   /// @throws IOException with a user-facing message that names the file
   /// @throws StoryException naming the line and the command that is wrong, but not the file
-  public static Story read(Path file) throws IOException, StoryException {
+  public static Lecture read(Path file) throws IOException, StoryException {
     var name = NAME.matcher(String.valueOf(file.getFileName()));
     if (name.matches() && name.group(2) != null) {
       throw failure("file.misnamed", file, name.group(1));
@@ -39,7 +39,7 @@ public final class StoryFile {
     } catch (IOException unreadable) {
       throw failure("file.unreadable", file, AtomicFile.reason(unreadable));
     }
-    return Story.parse(text);
+    return Lecture.parse(text);
   }
 
   private static IOException failure(String key, Path file, String detail) {

@@ -5,15 +5,18 @@ import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.syntax.SyntaxException;
 import hearsay.story.syntax.Token;
 import hearsay.story.syntax.TokenStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Splits a story's text into commands, which semicolons and line ends separate. One that starts
 /// with a verb goes to [CommandParser], and any other to [ShortNotation]. A short step may continue
@@ -21,21 +24,26 @@ import java.util.stream.Stream;
 final class StoryParser {
   static final String CONCURRENT = "meanwhile";
   static final String KEEP = "keep";
+  private static final String SHOW = "show";
 
   private static final Texts TEXTS = Texts.of(StoryParser.class);
 
   private static final List<String> VERBS =
-      Stream.of(CommandParser.VERBS, Opening.VERBS, List.of(KEEP, CONCURRENT))
+      Stream.of(CommandParser.VERBS, Opening.VERBS, List.of(KEEP, CONCURRENT, SHOW))
           .flatMap(List::stream)
           .distinct()
           .toList();
 
   /// The verbs that cannot name a process.
   private static final List<String> RESERVED =
-      VERBS.stream().filter(it -> !it.equals(GossipNotation.VERB)).toList();
+      VERBS.stream().filter(it -> !it.equals(GossipNotation.VERB) && !it.equals(SHOW)).toList();
 
   /// Where `gossip` is a command even if a process has that name.
   private static final Pattern GOSSIP = Pattern.compile("(?iu)gossip\\h++(tree|push|pull)");
+
+  /// The same for `show`.
+  private static final Pattern STAGE =
+      Pattern.compile("(?iu)show\\h++(graph|both|diagram)[\\h\\p{L}]*+");
 
   private static final String PUNCTUATION = "[\\s\\h,.\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]";
   private static final Pattern AROUND =
@@ -69,24 +77,67 @@ final class StoryParser {
   /// The highest number that a node's name may have. [NodeCheck] decides whether the node exists.
   private final int maxNode;
 
-  private StoryParser(int maxNode) {
+  private int chars;
+
+  StoryParser(int maxNode) {
     this.maxNode = maxNode;
   }
 
-  static Story parse(String text) throws StoryException {
-    var lines = text.split("\\R", -1);
-    var commands =
-        Stream.of(lines).map(line -> COMMENT.matcher(line).replaceAll("$1").strip()).toList();
-    requireLength(commands.stream().mapToInt(String::length).sum());
-    var plain = commands.stream().map(ShortNotation::plain).toList();
-    var parser = new StoryParser(Story.maxNodes(plain.stream().anyMatch(GOSSIP.asPredicate())));
-    for (int i = 0; i < lines.length; i++) {
-      for (var command : plain.get(i).split(";", -1)) {
-        parser.read(new Story.Place(lines.length == 1 ? 0 : i + 1, command, commands.get(i)));
-      }
+  static int maxNode(List<String> lines) {
+    return Story.maxNodes(
+        lines.stream()
+            .map(it -> ShortNotation.normalized(it.split("#", 2)[0]))
+            .anyMatch(GOSSIP.asPredicate()));
+  }
+
+  /// Reads a line, or the part of it before its words.
+  void read(int line, String text) throws StoryException {
+    var commands = withoutComment(text);
+    chars += commands.length();
+    requireLength(chars);
+    for (var command : ShortNotation.plain(commands).split(";", -1)) {
+      read(new Story.Place(line, command, commands));
     }
-    parser.closeStep();
-    return parser.steps.story();
+  }
+
+  private static String withoutComment(String line) {
+    return COMMENT.matcher(line).replaceAll("$1").strip();
+  }
+
+  /// Whether a keyword is the name of a process, and the lines after its colon restart it.
+  boolean isRestart(String keyword, Stream<String> lines) {
+    if (opening.names().node(keyword).isEmpty()) {
+      return false;
+    }
+    var words =
+        lines
+            .map(StoryParser::withoutComment)
+            .takeWhile(it -> it.length() <= Story.MAX_CHARS)
+            .flatMap(it -> Stream.of(ShortNotation.plain(it).split(";", -1)))
+            .map(ShortNotation::words)
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(List.of(""));
+    return words.getFirst().matches("(?i)restarts?")
+        && words.stream().skip(1).allMatch(it -> it.matches(".*[-+>:=←↔].*"));
+  }
+
+  void add(Cue.Content cue, int line) throws StoryException {
+    steps.add(cue, line);
+  }
+
+  boolean hasPress() {
+    return steps.hasPress();
+  }
+
+  boolean isEmpty() {
+    return steps.isBlank();
+  }
+
+  /// Ends the story; see [Prose] for the parameters.
+  Story story(@Nullable String title, int line, String text) throws StoryException {
+    closeStep();
+    return steps.story(title, line, text);
   }
 
   /// Implements [CommandParser#parseSteps].
@@ -166,6 +217,9 @@ final class StoryParser {
     if (GOSSIP.matcher(command).lookingAt()) {
       return GossipNotation.VERB;
     }
+    if (STAGE.matcher(command).matches()) {
+      return SHOW;
+    }
     var first = VERB.matcher(command);
     if (!first.lookingAt() || opening.names().node(first.group()).isPresent()) {
       return "";
@@ -204,7 +258,7 @@ final class StoryParser {
     }
   }
 
-  private void closeStep() throws StoryException {
+  void closeStep() throws StoryException {
     if (open.command().isEmpty()) {
       return;
     }
@@ -227,6 +281,8 @@ final class StoryParser {
       var verb = tokens.oneOf(VERBS);
       if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(NameList.VERB)) {
         opening.read(verb, parser, tokens);
+      } else if (verb.equals(SHOW)) {
+        steps.add(readShow(tokens), place.line());
       } else if (verb.equals(KEEP)) {
         readKeep(parser, tokens, shown);
       } else if (CommandParser.VERBS.contains(verb)) {
@@ -243,6 +299,18 @@ final class StoryParser {
           NODE.matcher(ShortNotation.lowerCase(shown)).find() ? ProcessNames.NONE : opening.names();
       throw StoryException.of("story.command", shown, names.in(String.valueOf(wrong.getMessage())));
     }
+  }
+
+  private static Cue.Show readShow(TokenStream tokens) {
+    var stage = oneOf(Cue.Stage.values(), tokens);
+    boolean hasLabels = stage != Cue.Stage.GRAPH && tokens.peek().kind() != Token.Kind.END;
+    return new Cue.Show(
+        stage, hasLabels ? oneOf(EventLabels.values(), tokens) : Cue.Show.DEFAULT.labels());
+  }
+
+  private static <T extends Enum<T>> T oneOf(T[] values, TokenStream tokens) {
+    var words = Stream.of(values).map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
+    return values[words.indexOf(tokens.oneOf(words))];
   }
 
   /// Reads `keep m1 m2`, or `keep m1 to n2 n3`.

@@ -6,6 +6,7 @@ import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import java.io.IOException;
@@ -46,7 +47,7 @@ class RunControllerTest {
       })
   void aStorysStartOverPassesOnTheCurrentSetup(String text) throws StoryException {
     var story = Story.parse(text + "; start over");
-    run.open(story, base, noting());
+    run.open(Lecture.of(story), _ -> base, noting());
     next(story.entries().size() - 1);
     var current = run.setup();
 
@@ -59,7 +60,7 @@ class RunControllerTest {
 
   @Test
   void aSceneThatCannotStartLeavesTheStoryAsItWas() throws StoryException {
-    run.open(Story.parse("n1+1 n1+2"), base, noting());
+    run.open(Lecture.parse("n1+1 n1+2"), _ -> base, noting());
     next(1);
 
     run.begin(
@@ -77,7 +78,7 @@ class RunControllerTest {
   @Test
   @Tag("long")
   void theStoryKeepsItsPlaceWhenTheJournalDiscardsItsFirstSteps() throws StoryException {
-    run.open(Story.parse("n1+1 n1+2 n1+4"), base, noting());
+    run.open(Lecture.parse("n1+1 n1+2 n1+4"), _ -> base, noting());
     next(1);
     var live = run.script().live();
     while (!live.steps().isEmpty()) {
@@ -104,7 +105,7 @@ class RunControllerTest {
 
   @Test
   void theBasisIsTheStateAtThePlaceShown() throws StoryException {
-    run.open(Story.parse("n1+1 n2+2 n1>n2"), base, noting());
+    run.open(Lecture.parse("n1+1 n2+2 n1>n2"), _ -> base, noting());
     next(3);
     var live = run.script().live();
 

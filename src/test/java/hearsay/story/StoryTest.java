@@ -177,7 +177,7 @@ class StoryTest {
         "Rule Or–Set  # Grüße; n9+milk\r\n\r\n\t“N1+Milk –> M1”\r\nCut\u00a0A–B, n2 –> N3.\rm1>n3";
     var file = Files.writeString(directory.resolve("DEMO.STORY"), mark + text, charset);
 
-    var story = StoryFile.read(file);
+    var story = StoryFile.read(file).only();
 
     var clean = Story.parse("rule or-set; n1+milk>m1; cut n1-n2, n2->n3; m1>n3");
     assertThat(story)

@@ -3,6 +3,7 @@ package hearsay.cli.option;
 import hearsay.base.text.Printable;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -17,6 +18,14 @@ public final class StoryArgument {
   private StoryArgument() {}
 
   public static Story read(CommandSpec spec, Path file) {
+    try {
+      return readAll(spec, file).only();
+    } catch (StoryException several) {
+      throw error(spec, file, several);
+    }
+  }
+
+  public static Lecture readAll(CommandSpec spec, Path file) {
     try {
       return StoryFile.read(file);
     } catch (IOException unreadable) {

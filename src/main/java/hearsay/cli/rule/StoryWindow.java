@@ -2,6 +2,7 @@ package hearsay.cli.rule;
 
 import hearsay.cli.window.LabLauncher;
 import hearsay.cli.window.RuleWindow;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.shell.LabWindow;
@@ -20,7 +21,7 @@ final class StoryWindow {
     var builtIn = rule instanceof NamedRule.BuiltIn it ? it.rule() : null;
     var launcher = new LabLauncher(LabOptions.of(builtIn, story.opening().nodes()), out, err);
     Consumer<LabWindow> play =
-        window -> window.viewModel().storyPlayer().play(story.withRule(builtIn));
+        window -> window.viewModel().storyPlayer().play(Lecture.of(story.withRule(builtIn)));
     if (rule instanceof NamedRule.Custom it) {
       RuleWindow.open(it.source(), launcher, play);
     } else {

@@ -21,7 +21,7 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
-import hearsay.story.Story;
+import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.teach.classroom.Classroom;
@@ -127,7 +127,7 @@ public final class LabArguments {
   private @Nullable Path session;
 
   /// The story to present, which takes the place of [#session].
-  private @Nullable Story story;
+  private @Nullable Lecture story;
 
   @Mixin private MomentOptions moment;
 
@@ -239,16 +239,21 @@ public final class LabArguments {
         throw Usage.error(spec, "story.option", option);
       }
     }
-    var read = StoryArgument.read(spec, file);
+    var read = StoryArgument.readAll(spec, file);
     if (delivery.isGiven() && rule == null) {
       rule = Rule.OPERATIONS_CAUSAL;
     }
-    if (ruleFile == null && program.command() == null) {
-      rule = rule == null ? read.rule() : delivery.applyTo(spec, rule);
+    if (ruleFile != null || program.command() != null) {
+      read = read.withRule(rule);
+    } else if (rule != null) {
+      read = read.withRule(delivery.applyTo(spec, rule));
     }
     try {
-      if (rule != null) {
-        read.check(rule);
+      for (var scene : read.stories()) {
+        var named = scene.rule();
+        if (named != null) {
+          scene.check(named);
+        }
       }
     } catch (StoryException unsuited) {
       throw StoryArgument.error(spec, file, unsuited);
@@ -256,8 +261,9 @@ public final class LabArguments {
     if (!Display.isConfigured()) {
       throw new IOException(CommandTexts.get("display.session", file));
     }
-    story = read.withRule(rule);
-    nodes = read.opening().nodes();
+    story = read;
+    rule = read.stories().getFirst().rule();
+    nodes = read.stories().getFirst().opening().nodes();
     lesson = ""; // not even that of a preset
     session = null;
   }

@@ -7,7 +7,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
-import hearsay.story.Story;
+import hearsay.story.Lecture;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import java.io.IOException;
@@ -77,7 +77,7 @@ class FirstHintsTest {
   @Test
   void aStoryNeitherShowsNorEndsHints() throws Exception {
     try (var lab = new PulsedLab()) {
-      lab.model().storyPlayer().play(Story.parse("manual off\nadd 1 at n3\ncut n1-n2"));
+      lab.model().storyPlayer().play(Lecture.parse("manual off\nadd 1 at n3\ncut n1-n2"));
       lab.pulse();
       lab.model().steps().next();
       lab.until(() -> lab.value("n1") == 1 && lab.now().isAgreed());

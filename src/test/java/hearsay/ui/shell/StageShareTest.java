@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.message.Notice;
@@ -74,7 +75,7 @@ class StageShareTest {
     var model = lab.viewModel();
     var live = measure();
     var story = Story.parse("n1+1>m1 m1>n2 n2-1>m2 m2>n3");
-    lab.run(() -> model.storyPlayer().play(story));
+    lab.run(() -> model.storyPlayer().play(Lecture.of(story)));
     lab.until(() -> lab.now().nodes().size() == 3 && !model.isBusy());
     assertThat(measure()).as("story").isEqualTo(live);
 

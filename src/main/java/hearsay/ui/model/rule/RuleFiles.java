@@ -9,6 +9,7 @@ import hearsay.journal.event.Topology;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
 import hearsay.run.Scene;
+import hearsay.story.Lecture;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
@@ -192,7 +193,7 @@ public final class RuleFiles implements AutoCloseable {
         next.story(),
         () -> {
           detour = next;
-          player.play(story.toStory().withNodes(nodes));
+          player.play(Lecture.of(story.toStory().withNodes(nodes)));
         });
   }
 

@@ -147,7 +147,8 @@ public final class Steps {
     } else if (now.rounds().isOn() && !Settling.isSettled(now)) {
       captions.showText(TEXTS.phrase("next.rounds"));
     } else {
-      captions.showText(TEXTS.phrase(run.script().isAsideOfStory() ? "next.story" : "next.none"));
+      captions.showText(
+          TEXTS.phrase(run.script().outline().isAside() ? "next.story" : "next.none"));
     }
   }
 

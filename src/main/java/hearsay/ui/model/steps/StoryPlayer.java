@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -15,7 +16,6 @@ import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.task.BackgroundWork;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -65,7 +65,7 @@ public final class StoryPlayer {
   /// @return the error that names the first step that is wrong or does not suit the rule, if any
   public Optional<String> open(String text) {
     try {
-      var story = Story.parse(text);
+      var story = Lecture.parse(text);
       if (!run.isBusy()) { // otherwise the rule may still change
         check(story);
       }
@@ -86,6 +86,12 @@ public final class StoryPlayer {
     };
   }
 
+  private void check(Lecture lecture) throws StoryException {
+    for (var story : lecture.stories()) {
+      check(story);
+    }
+  }
+
   private void check(Story story) throws StoryException {
     var rule = ruleOf(story);
     story.check(rule);
@@ -97,15 +103,15 @@ public final class StoryPlayer {
   }
 
   private Rule ruleOf(Story story) {
-    return Objects.requireNonNullElse(story.rule(), run.setup().rule());
+    return story.ruleAfter(run.setup().rule());
   }
 
   /// Opens a story with the rule that it names, or else with the rule in use, which it must suit.
-  public void play(Story story) {
+  public void play(Lecture story) {
     play(story, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
   }
 
-  private void play(Story story, Consumer<StoryException> unsuited) {
+  private void play(Lecture story, Consumer<StoryException> unsuited) {
     choice.ifReplaceable(
         () -> {
           try {
@@ -117,11 +123,11 @@ public final class StoryPlayer {
         });
   }
 
-  private void start(Story story) {
+  private void start(Lecture story) {
     if (run.abilities().isBuiltIn()) {
       run.open(
           story,
-          choice.setupWith(ruleOf(story)),
+          it -> choice.setupWith(ruleOf(it)),
           Callback.of(
               _ -> captions.showText(TEXTS.phrase("story.opened")), notices::failedToStart));
     } else {

@@ -9,6 +9,7 @@ import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Topology;
 import hearsay.journal.text.GossipText;
 import hearsay.journal.verdict.Settling;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.teach.lesson.Page.Control;
@@ -127,9 +128,9 @@ class GossipViewModelTest {
     var later = Story.parse("nodes 3; crash n3; gossip pull");
     var never = Story.parse("n1+1");
 
-    press(() -> model.storyPlayer().play(never));
+    press(() -> model.storyPlayer().play(Lecture.of(never)));
     assertThat(model.panes().gossipProperty().get()).isFalse();
-    press(() -> model.storyPlayer().play(later));
+    press(() -> model.storyPlayer().play(Lecture.of(later)));
     assertThat(model.panes().gossipProperty().get()).isTrue();
   }
 

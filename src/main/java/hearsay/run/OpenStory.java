@@ -1,0 +1,25 @@
+package hearsay.run;
+
+import hearsay.story.Lecture;
+import java.util.List;
+
+/// The identity of the scenes that are listed, edited and saved together: those of a story's text,
+/// and those that the user has added. It stays the same when the text is edited.
+public final class OpenStory {
+  /// The text that was opened or last edited, if any.
+  Lecture lecture = new Lecture(List.of());
+
+  /// The scenes of [#lecture].
+  List<Scene> scenes = List.of();
+
+  /// Whether the script has had to drop a scene that is not in the text.
+  boolean hasLostScene;
+
+  OpenStory() {}
+
+  void set(Lecture text, List<Scene> planned) {
+    lecture = text;
+    scenes = planned;
+    hasLostScene = false;
+  }
+}

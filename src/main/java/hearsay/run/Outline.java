@@ -1,0 +1,100 @@
+package hearsay.run;
+
+import hearsay.story.Press;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The scenes of the story shown, and where the presenter is in them. It is valid until the
+/// [Script] changes.
+public final class Outline {
+  private final Script script;
+  private final Run.Place place;
+  private final List<Slot> listed = new ArrayList<>();
+  private int index;
+
+  /// The story's scene that the user has left for the one shown, if any.
+  private @Nullable Slot left;
+
+  Outline(Script script, List<Slot> slots, Slot current) {
+    this.script = script;
+    place = script.place();
+    Slot planned = null;
+    boolean isDetour = false;
+    for (var slot : slots) {
+      var source = slot.replay.scene().source();
+      boolean isRepeat =
+          source != null
+              && planned != null
+              && planned.story.equals(slot.story)
+              && source.equals(planned.replay.scene().source());
+      isDetour =
+          source == null && planned != null && (slot.isDetour || (isDetour && !slot.isPlanned()));
+      planned = source != null ? slot : isDetour ? planned : null;
+      boolean isOwn = isDetour && planned != null && !planned.story.equals(slot.story);
+      if (slot.story.equals(current.story) && !isRepeat && (!isDetour || isOwn)) {
+        listed.add(slot);
+      }
+      if (slot.equals(current)) {
+        index = Math.max(0, listed.size() - 1);
+        left = isDetour ? planned : null;
+      }
+    }
+  }
+
+  /// The scenes, without the detours from them. There is at least one.
+  public List<Scene> scenes() {
+    return listed.stream().map(it -> it.replay.scene()).toList();
+  }
+
+  /// The index of the scene shown, or of the one from which a detour began.
+  public int index() {
+    return index;
+  }
+
+  Slot slot(int scene) {
+    return listed.get(scene);
+  }
+
+  Optional<Slot> left() {
+    return Optional.ofNullable(left);
+  }
+
+  /// Whether the user has left an unfinished story, to which [RunController#returnToStory] leads.
+  public boolean isAside() {
+    return left != null
+        || (place.run().scene().isStory() && place.run().isImprovised() && script.hasPlanLeft());
+  }
+
+  /// The press that is shown; empty outside a story, and after an improvised step.
+  public Optional<Press> press() {
+    var run = place.run();
+    return run.scene().isStory() && place.taken() <= run.planned()
+        ? Optional.of(run.presses().get(pressIndex()))
+        : Optional.empty();
+  }
+
+  /// The index in [Run#presses] of the press that is shown, or after which the user improvised.
+  public int pressIndex() {
+    var run = place.run();
+    int taken = Math.min(place.taken(), run.planned());
+    return Press.indexAt(run.presses(), taken, run.slot.said(taken));
+  }
+
+  /// What *Next* will do, if a story has planned it. That may be to enter the next scene.
+  public Optional<Press> nextPress() {
+    int taken = place.taken();
+    var scene = script.next(taken).filter(_ -> script.said() == script.wordsAfter(taken));
+    return scene
+        .map(it -> it.replay.scene().presses().getFirst())
+        .or(
+            () ->
+                press()
+                    .flatMap(
+                        shown ->
+                            place.run().presses().stream()
+                                .skip(pressIndex() + (shown.taken() > taken ? 0L : 1L))
+                                .findFirst()));
+  }
+}

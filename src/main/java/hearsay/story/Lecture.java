@@ -1,0 +1,124 @@
+package hearsay.story;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The whole text of a story file: one [Story] for each `scene:` line, or a single one without.
+public record Lecture(List<Story> stories) {
+  public static final int MAX_SCENES = 50;
+
+  /// A scene as it is written: a story, or its part before or after a `start over`.
+  ///
+  /// @param story its index in [#stories]
+  /// @param first the index of its first step among the story's entries
+  /// @param cues counted from the start of the scene
+  public record Part(int story, int first, String title, List<Story.Entry> steps, List<Cue> cues) {
+    public Part {
+      steps = List.copyOf(steps);
+      cues = List.copyOf(cues);
+    }
+
+    public List<Press> presses() {
+      return Press.of(title, steps, cues);
+    }
+  }
+
+  /// The index of one of the [#scenes], and of one of its presses.
+  public record Position(int scene, int press) {}
+
+  public Lecture {
+    stories = List.copyOf(stories);
+  }
+
+  public static Lecture of(Story story) {
+    return new Lecture(List.of(story));
+  }
+
+  /// Reads a text as people type, paste or save it.
+  ///
+  /// @throws StoryException naming the first command that is wrong, and its line
+  public static Lecture parse(String text) throws StoryException {
+    return LectureParser.parse(text);
+  }
+
+  /// The text, with all its comments.
+  public String text() {
+    return stories.stream().map(it -> it.prose().text()).collect(Collectors.joining());
+  }
+
+  /// Returns the story for whatever needs one run.
+  ///
+  /// @throws StoryException if there are several
+  public Story only() throws StoryException {
+    if (stories.size() > 1) {
+      throw StoryException.of("scenes.several", stories.size());
+    }
+    return stories.getFirst();
+  }
+
+  /// See [Story#withRule].
+  public Lecture withRule(@Nullable Rule rule) {
+    return new Lecture(stories.stream().map(it -> it.withRule(rule)).toList());
+  }
+
+  /// Returns the scenes. If any of them chooses the stage, each `scene:` line starts with the
+  /// graph.
+  public List<Part> scenes() {
+    boolean choosesStage =
+        stories.stream()
+            .flatMap(it -> it.prose().cues().stream())
+            .anyMatch(it -> it.content() instanceof Cue.Show);
+    var parts = new ArrayList<Part>();
+    for (int index = 0; index < stories.size(); index++) {
+      var entries = stories.get(index).entries();
+      var show = choosesStage ? Cue.Show.DEFAULT : null;
+      for (int first = 0, end = 0; end <= entries.size(); end++) {
+        if (end == entries.size() || entries.get(end).command() instanceof Command.StartOver) {
+          parts.add(part(index, first, end, show));
+          show = parts.getLast().presses().getLast().show();
+          first = end + 1;
+        }
+      }
+    }
+    return parts;
+  }
+
+  private Part part(int index, int first, int end, Cue.@Nullable Show show) {
+    var story = stories.get(index);
+    var own =
+        story.prose().cues().stream()
+            .filter(it -> it.after() >= first && it.after() <= end)
+            .map(it -> it.movedTo(it.after() - first));
+    var cues = Stream.concat(Stream.ofNullable(show).map(it -> new Cue(0, it, 0)), own);
+    return new Part(
+        index, first, story.title(), story.entries().subList(first, end), cues.toList());
+  }
+
+  /// Returns the line of a press, counted from 1.
+  public int line(Position position) {
+    var scene = scenes().get(position.scene());
+    var story = stories.get(scene.story());
+    var press = scene.presses().get(position.press());
+    int entries = scene.first() + press.taken();
+    int line =
+        entries == 0 ? story.prose().line() : story.sources().get(entries - 1).place().line();
+    return Math.max(
+        1,
+        scene.cues().stream()
+            .filter(it -> it.after() == press.taken() && it.content() instanceof Cue.Words)
+            .limit(press.said())
+            .mapToInt(Cue::line)
+            .max()
+            .orElse(line));
+  }
+
+  /// Returns where a position of an earlier version of this text now is.
+  public Position find(Lecture earlier, Position position) {
+    return PositionMatch.find(earlier, position, this);
+  }
+}

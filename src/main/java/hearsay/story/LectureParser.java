@@ -1,0 +1,155 @@
+package hearsay.story;
+
+import hearsay.journal.event.Command;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the words out of a text and splits it at its `scene:` lines. One [StoryParser] for each
+/// scene reads the commands.
+final class LectureParser {
+  /// The longest text, with its words and comments.
+  static final int MAX_CHARS = 1_000_000;
+
+  private static final String GAP = "[\\h\\p{Cf}]*+";
+
+  /// The start of words, or else of a comment.
+  private static final Pattern KEYWORD =
+      Pattern.compile("(?i)#|(?<![^;])" + GAP + "(scene|say|ask|note)" + GAP + "[:：]");
+
+  private static final Pattern MARGINS = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
+
+  private enum Keyword {
+    SCENE(80),
+    SAY(200),
+    ASK(200),
+    NOTE(2_000);
+
+    final int maxChars;
+
+    Keyword(int maxChars) {
+      this.maxChars = maxChars;
+    }
+  }
+
+  private final List<String> lines;
+  private final int maxNode;
+  private final List<Story> stories = new ArrayList<>();
+
+  // The scene that is being read
+  private final StringBuilder text = new StringBuilder();
+  private StoryParser commands;
+  private @Nullable String title;
+  private int firstLine;
+
+  private LectureParser(String whole) {
+    lines = List.of(whole.split("\\R", -1));
+    maxNode = StoryParser.maxNode(lines);
+    commands = new StoryParser(maxNode);
+  }
+
+  static Lecture parse(String text) throws StoryException {
+    if (text.length() > MAX_CHARS) {
+      throw StoryException.of("story.long", Story.MAX_STEPS, Story.MAX_CHARS);
+    }
+    var parser = new LectureParser(text);
+    for (int index = 0; index < parser.lines.size(); index++) {
+      try {
+        parser.read(index);
+      } catch (StoryException wrong) {
+        throw wrong.orAtLine(parser.number(index));
+      }
+    }
+    parser.endScene();
+    return new Lecture(parser.stories);
+  }
+
+  private int number(int index) {
+    return lines.size() == 1 ? 0 : index + 1;
+  }
+
+  private void read(int index) throws StoryException {
+    var line = lines.get(index);
+    var found = KEYWORD.matcher(line);
+    int from = 0;
+    boolean hasWords = false;
+    while (!hasWords && found.find() && found.group(1) != null) {
+      commands.read(number(index), line.substring(from, found.start()));
+      text.append(line, from, found.start());
+      from = found.start();
+      var rest =
+          Stream.concat(
+              Stream.of(line.substring(found.end())),
+              lines.subList(index + 1, lines.size()).stream());
+      hasWords = !commands.isRestart(found.group(1), rest);
+    }
+    if (hasWords) {
+      readWords(
+          found.group(1),
+          MARGINS.matcher(line.substring(found.end())).replaceAll(""),
+          number(index));
+    } else {
+      commands.read(number(index), line.substring(from));
+    }
+    text.append(line, from, line.length()).append(index + 1 < lines.size() ? "\n" : "");
+  }
+
+  private void readWords(String typed, String words, int line) throws StoryException {
+    var keyword = Keyword.valueOf(typed.toUpperCase(Locale.ROOT));
+    commands.closeStep();
+    long length = Normalizer.normalize(words, Normalizer.Form.NFC).codePoints().count();
+    if (length > keyword.maxChars) {
+      throw StoryException.of("words.long", typed, keyword.maxChars, length);
+    }
+    switch (keyword) {
+      case SCENE -> beginScene(words, line);
+      case NOTE -> commands.add(new Cue.Note(words), line);
+      case SAY, ASK -> {
+        if (words.isEmpty()) {
+          throw StoryException.of("words.empty", typed);
+        }
+        commands.add(new Cue.Words(words, keyword == Keyword.ASK), line);
+      }
+    }
+  }
+
+  private void beginScene(String next, int line) throws StoryException {
+    if (title != null || commands.hasPress()) {
+      endScene();
+      requireRoom(1);
+    } else if (!commands.isEmpty()) {
+      // The author probably expects these lines to apply to every scene.
+      throw StoryException.of("scenes.preamble");
+    }
+    commands = new StoryParser(maxNode);
+    title = next;
+    firstLine = line;
+  }
+
+  private void endScene() throws StoryException {
+    try {
+      stories.add(commands.story(title, firstLine, text.toString()));
+      text.setLength(0);
+      if (title != null) {
+        requireRoom(0);
+      }
+    } catch (StoryException wrong) {
+      throw wrong.orAtLine(firstLine);
+    }
+  }
+
+  private void requireRoom(int more) throws StoryException {
+    long restarts =
+        stories.stream()
+            .flatMap(it -> it.entries().stream())
+            .filter(it -> it.command() instanceof Command.StartOver)
+            .count();
+    if (stories.size() + restarts + more > Lecture.MAX_SCENES) {
+      throw StoryException.of("scenes.many", Lecture.MAX_SCENES);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package hearsay.story;
+
+import hearsay.journal.event.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Joins the texts of stories, and changes no line of them.
+public final class LectureWriter {
+  private LectureWriter() {}
+
+  /// Makes each story a scene. They should name their rules; see [Story#ruleAfter].
+  ///
+  /// @throws StoryException if they are too many
+  public static Lecture join(List<Story> stories) throws StoryException {
+    var text = "";
+    for (var story : stories) {
+      var own = story.prose().text();
+      if (story.prose().title() != null
+          || stories.size() == 1
+          || (text.isEmpty() && stories.get(1).prose().title() != null)) {
+        text += own;
+      } else {
+        text = text.isEmpty() ? "scene:\n" + own : insert(text, "\nscene:\n" + own);
+      }
+    }
+    return stories.isEmpty() ? new Lecture(List.of()) : Lecture.parse(text);
+  }
+
+  /// Adds the further steps of `longer` to a story. Returns nothing if the result would be another
+  /// run than `longer`, which [StoryWriter] has written.
+  public static Optional<Story> extend(Story story, Story longer) {
+    int known = story.entries().size();
+    if (longer.entries().size() <= known) {
+      return Optional.empty();
+    }
+    var more =
+        longer
+            .prose()
+            .text()
+            .lines()
+            .skip(longer.sources().get(known).place().line() - 1L)
+            .collect(Collectors.joining("\n", "", "\n"));
+    try {
+      return Optional.of(Story.parse(insert(story.prose().text(), more)))
+          .filter(
+              it -> it.opening().equals(longer.opening()) && commands(it).equals(commands(longer)));
+    } catch (StoryException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<Command> commands(Story story) {
+    return story.entries().stream().map(Story.Entry::command).toList();
+  }
+
+  /// Adds lines before the comments at the end of a text, which introduce the next scene.
+  private static String insert(String text, String more) {
+    var lines = new ArrayList<>(text.lines().toList());
+    long trailing =
+        lines.reversed().stream()
+            .takeWhile(it -> it.isBlank() || it.strip().startsWith("#"))
+            .count();
+    lines.addAll(lines.size() - (int) trailing, more.lines().toList());
+    return String.join("\n", lines) + "\n";
+  }
+}
