@@ -27,8 +27,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The strip below the stage with the list of steps, or with the field for a story. Its height does
-/// not depend on the steps, so the cards stay where they are. JavaFX thread only.
+/// The strip below the stage with the list of steps. Its height does not depend on the steps, so
+/// the cards stay where they are. JavaFX thread only.
 public final class StepStrip {
   private static final Texts TEXTS = Texts.of(StepStrip.class);
   private static final String SHEET = "/hearsay/assets/styles/steps.css";
@@ -43,7 +43,6 @@ public final class StepStrip {
   private static final double WIDTH_FOR_COPY_EM = 40;
 
   private final Steps steps;
-  private final StoryPlayer player;
   private final Lessons lessons;
   private final Appearance appearance;
   private final Label count = new Label();
@@ -64,14 +63,12 @@ public final class StepStrip {
       };
   private final Button copy;
   private final Button retry;
-  private final HBox row;
   private final VBox strip;
   private @Nullable Label latest;
 
   private StepStrip(Steps steps, StoryPlayer player, Lessons lessons, Appearance appearance) {
     this.appearance = appearance;
     this.steps = steps;
-    this.player = player;
     this.lessons = lessons;
     copy = button("copy", "copy.tip", "storyCopy", () -> player.copy(Clipboards::copy));
     copy.getStyleClass().add("flat");
@@ -91,7 +88,7 @@ public final class StepStrip {
     scroll.setMinSize(0, 0);
     scroll.setPrefSize(0, 0);
     HBox.setHgrow(scroll, Priority.ALWAYS);
-    row = new HBox(scroll, count, copy, retry);
+    var row = new HBox(scroll, count, copy, retry);
     row.getStyleClass().addAll("step-row", "step-line");
     strip = new VBox(row);
     strip.setId("stepStrip");
@@ -103,18 +100,17 @@ public final class StepStrip {
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
-  /// Creates the strip, which a preset may hide except while the user types a story.
+  /// Creates the strip, which a preset may hide.
   public static Region create(
       Steps steps, StoryPlayer player, Lessons lessons, Appearance appearance) {
     var view = new StepStrip(steps, player, lessons, appearance);
     var hidden = appearance.hiddenProperty();
     var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
-    Visibility.bind(view.strip, isWanted.or(player.enteringProperty()));
+    Visibility.bind(view.strip, isWanted);
     view.strip
         .styleProperty()
         .bind(appearance.barTextSize().map(pixels -> "-fx-font-size: " + pixels + "px"));
     steps.listProperty().subscribe((_, _) -> view.update());
-    player.enteringProperty().subscribe((_, _) -> view.update());
     lessons.viewProperty().subscribe((_, _) -> view.update());
     LocalizedBindings.onLanguageChange(view.strip, view::update);
     return view.strip;
@@ -129,12 +125,7 @@ public final class StepStrip {
 
   private void update() {
     var list = steps.listProperty().get();
-    var isEntering = player.enteringProperty().get();
-    if (isEntering && strip.getChildren().size() == 1) {
-      strip.getChildren().add(StoryField.create(player));
-    }
     int total = list.steps().size();
-    Visibility.set(row, !isEntering);
     showCopy();
     Visibility.set(count, list.taken() < total);
     Visibility.set(
