@@ -63,6 +63,9 @@ final class DraftWriter {
         mark(index + addedBefore, place.taken(), script.said());
       }
     }
+    if (!isShown && planned.steps().isEmpty() && run.filter(it -> it.taken() == 0).isPresent()) {
+      return;
+    }
     switch (run.isPresent() ? WrittenRun.of(run.get()) : slot.written) {
       case null -> {}
       case WrittenRun.Refused(var reason) -> omissions.add(reason);

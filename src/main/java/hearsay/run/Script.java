@@ -133,7 +133,7 @@ public final class Script {
     }
     var oldest =
         slots.subList(0, Math.clamp(slots.size() - MAX_SCENES, 0, slots.indexOf(run.slot)));
-    oldest.forEach(Slot::lose);
+    oldest.forEach(it -> it.story.hasLostScene |= it.written != null);
     oldest.clear();
   }
 

@@ -42,18 +42,13 @@ final class Slot {
     said = count;
   }
 
-  /// Notes that the script drops this scene to stay within its bounds.
-  void lose() {
-    story.hasLostScene |= replay.scene().source() == null || written != null;
-  }
-
   /// Notes the steps that lead to where a run was left. Returns false if they cannot be repeated.
   boolean keepStepsOf(Run run) {
     int taken = run.exit < 0 ? run.taken() : Math.min(run.exit, run.taken());
     var steps = run.title().isEmpty() ? Replay.of(run, taken) : Optional.<Replay>empty();
     replay = steps.orElse(replay);
     isLeft = run.exit >= 0;
-    written = run.title().isEmpty() ? WrittenRun.of(run) : null;
+    written = steps.isPresent() ? WrittenRun.of(run) : null;
     return steps.isPresent();
   }
 

@@ -4,14 +4,28 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Collectors;
 
 /// Follows a position through an edit, by aligning first the scenes and then the presses.
 final class PositionMatch {
+  /// What identifies a press, wherever it stands.
+  private record Key(Press.Kind kind, String text) {
+    int likeness(Key other) {
+      return equals(other) ? 4 : kind == other.kind ? 1 : 0;
+    }
+  }
+
   private PositionMatch() {}
 
   static Lecture.Position find(Lecture before, Lecture.Position position, Lecture after) {
     var old = keys(before);
     var edited = keys(after);
+    var known = old.stream().flatMap(List::stream).collect(Collectors.toSet());
+    if (edited.stream()
+        .flatMap(List::stream)
+        .noneMatch(it -> !it.text().isEmpty() && known.contains(it))) {
+      return new Lecture.Position(0, 0); // another story was pasted
+    }
     var shown = old.get(position.scene());
     boolean isIntact =
         Collections.frequency(old, shown) == 1 && Collections.frequency(edited, shown) == 1;
@@ -26,16 +40,16 @@ final class PositionMatch {
     int press =
         position.press() == 0
             ? 0
-            : align(shown, position.press(), edited.get(scene), (a, b) -> a.equals(b) ? 1 : 0);
+            : align(shown, position.press(), edited.get(scene), Key::likeness);
     return new Lecture.Position(scene, press);
   }
 
-  private static List<Set<String>> sets(List<List<String>> scenes) {
-    return scenes.stream().<Set<String>>map(Set::copyOf).toList();
+  private static List<Set<Key>> sets(List<List<Key>> scenes) {
+    return scenes.stream().<Set<Key>>map(Set::copyOf).toList();
   }
 
   /// Describes each press of each scene.
-  private static List<List<String>> keys(Lecture lecture) {
+  private static List<List<Key>> keys(Lecture lecture) {
     return lecture.scenes().stream()
         .map(
             scene ->
@@ -45,10 +59,12 @@ final class PositionMatch {
         .toList();
   }
 
-  private static String key(Story story, Lecture.Part scene, Press press) {
-    return press.kind() == Press.Kind.STEP
-        ? story.sources().get(scene.first() + press.taken() - 1).toString()
-        : press.kind() + ":" + press.text();
+  private static Key key(Story story, Lecture.Part scene, Press press) {
+    return new Key(
+        press.kind(),
+        press.kind() == Press.Kind.STEP
+            ? story.sources().get(scene.first() + press.taken() - 1).toString()
+            : press.text());
   }
 
   /// Returns an item's partner in the best alignment, or its predecessor's if it was deleted. Items

@@ -3,12 +3,15 @@ package hearsay.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Step;
+import hearsay.story.Lecture;
 import hearsay.story.StoryException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +51,32 @@ class LectureNavigationTest {
     run.next(() -> {});
 
     assertThat(lecturer.shown()).isEqualTo("0 SAY All have it. [1, 1, 1, 1]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "manual off; n1+1; cut n1-n2; n2+1; heal everything",
+        "n1+2>m1 m1>n2 m1>n3",
+        "gossip push; n1+2; round; manual off",
+        "manual off; consistency majority; isolate n1; n1+2; heal everything"
+      })
+  void aSceneIsPlayedAgainWithoutTheMessageDelay(String steps) throws StoryException {
+    long hopNanos = Duration.ofSeconds(3).toNanos();
+    var slow = lecturer.base.withHopNanos(hopNanos);
+    run.open(
+        Lecture.parse("scene:\nscene:\nnodes 3; " + steps + "\nscene:"),
+        _ -> slow,
+        Callback.of(_ -> {}, Assertions::fail));
+    run.goToScene(2);
+    var virtualClock = slow.host().scheduler();
+    long before = virtualClock.nanoTime();
+
+    run.back();
+
+    assertThat(lecturer.shown()).isEqualTo("1 STEP [2, 2, 2]");
+    assertThat(virtualClock.nanoTime() - before).isLessThan(hopNanos);
+    assertThat(run.latest().hopNanos()).isEqualTo(hopNanos);
   }
 
   /// The lecture has more scenes than keep their runs.

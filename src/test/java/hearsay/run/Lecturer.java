@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /// Drives a controller in memory, and fails if anything is refused.
-final class Lecturer implements AutoCloseable {
+public final class Lecturer implements AutoCloseable {
   static final String EXAMPLE =
       """
       # Week 1
@@ -36,10 +36,10 @@ final class Lecturer implements AutoCloseable {
       together n1 +1, n2 +1
       """;
 
-  final ClusterSettings base = ClusterSettings.of(3).withHost(new MemoryHost());
-  final RunController run = RunController.headless(base);
+  public final ClusterSettings base = ClusterSettings.of(3).withHost(new MemoryHost());
+  public final RunController run = RunController.headless(base);
 
-  Lecturer() {
+  public Lecturer() {
     run.setListener(
         new RunListener() {
           @Override
@@ -57,7 +57,7 @@ final class Lecturer implements AutoCloseable {
         });
   }
 
-  void open(String text) throws StoryException {
+  public void open(String text) throws StoryException {
     run.open(Lecture.parse(text), it -> base.withRule(it.ruleAfter(Rule.PN)), strictly());
   }
 
@@ -65,7 +65,7 @@ final class Lecturer implements AutoCloseable {
     run.revise(Lecture.parse(text), it -> base.withRule(it.ruleAfter(Rule.PN)), strictly());
   }
 
-  void begin(ClusterSettings setup) {
+  public void begin(ClusterSettings setup) {
     run.begin(Scene.of(setup), strictly());
   }
 
@@ -75,7 +75,7 @@ final class Lecturer implements AutoCloseable {
   }
 
   /// Returns false at the end.
-  boolean next() {
+  public boolean next() {
     var hasMoved = new AtomicBoolean(true);
     run.next(() -> hasMoved.set(false));
     settle();
@@ -90,7 +90,7 @@ final class Lecturer implements AutoCloseable {
     new GossipWait(0).settle(run.engines().getFirst().asCluster());
   }
 
-  Outline outline() {
+  public Outline outline() {
     return run.script().outline();
   }
 

@@ -22,18 +22,23 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Settling;
+import hearsay.run.Lecturer;
 import hearsay.run.StoryRecorder;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Copies random runs as stories, and plays them on new clusters.
 @Tag("long")
@@ -75,6 +80,52 @@ class StoryCopyPropertyTest {
             .containsExactlyInAnyOrderElementsOf(describe(cluster.journal()));
         assertThat(startsManual && text.dependsOnTiming()).as(as).isFalse();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void everySceneSurvivesSavingAndOpening(int seed, @TempDir Path folder) throws Exception {
+    var random = new Random(seed * 0x9E3779B97F4A7C15L);
+    var file = folder.resolve("demo.story");
+    var ends = new ArrayList<List<String>>();
+    try (var author = new Lecturer()) {
+      for (int scene = 0; scene <= seed; scene++) {
+        var rule = pick(List.copyOf(Rule.BUILT_IN), random);
+        author.begin(settings(rule, random).withManual(true).withHost(author.base.host()));
+        var cluster = author.run.engines().getFirst().asCluster();
+        take(cluster, new Step.Local("n1", "first"));
+        for (int step = random.nextInt(12); step > 0; step--) {
+          take(cluster, randomStep(cluster, random));
+        }
+        ends.add(describe(cluster.journal()));
+      }
+      var text = author.run.draft().text();
+      for (int move = 0; move < 12; move++) {
+        switch (random.nextInt(3)) {
+          case 0 -> author.run.goToScene(random.nextInt(author.outline().scenes().size()));
+          case 1 -> author.run.back();
+          default -> author.next();
+        }
+        assertThat(author.run.draft().text()).as("the place shown changes nothing").isEqualTo(text);
+      }
+      assertThat(author.run.draft().omissions()).isEmpty();
+      StoryFile.write(file, text);
+    }
+
+    try (var presenter = new Lecturer()) {
+      var text = StoryFile.read(file).text();
+      presenter.open(text);
+      var played = new TreeMap<Integer, List<String>>();
+      do {
+        played.put(presenter.outline().index(), describe(presenter.run.script().live().journal()));
+      } while (presenter.next());
+
+      assertThat(played).as(text).hasSameSizeAs(ends);
+      played.forEach(
+          (scene, end) ->
+              assertThat(end).as(text).containsExactlyInAnyOrderElementsOf(ends.get(scene)));
+      assertThat(presenter.run.draft().text()).isEqualTo(text);
     }
   }
 
