@@ -48,7 +48,7 @@ public final class StoryRecorder implements AutoCloseable {
         });
     long hopNanos = Math.max(base.hopNanos(), StoryTiming.minHopNanos(story.entries()));
     run.open(
-        Lecture.of(story),
+        Lecture.of(story.firstSteps(story.entries().size())),
         _ -> base.withHopNanos(hopNanos),
         new Callback<>(_ -> {}, cause -> failure = cause));
     Callback.rethrow(failure);
@@ -90,9 +90,7 @@ public final class StoryRecorder implements AutoCloseable {
 
   private void play(List<Story.Entry> group) throws IOException, StoryException {
     int before = run.script().live().taken();
-    while (run.script().said() < run.script().wordsAfter(before)) {
-      run.next(() -> {});
-    }
+
     run.next(() -> {});
     if (group.getFirst().command() instanceof Command.StartOver) {
       Callback.rethrow(failure);

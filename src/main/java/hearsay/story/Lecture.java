@@ -61,6 +61,16 @@ public record Lecture(List<Story> stories) {
     return stories.getFirst();
   }
 
+  /// Whether the text has a `scene:` line.
+  public boolean hasSceneLines() {
+    return stories.stream().anyMatch(it -> it.prose().title() != null);
+  }
+
+  /// Returns the story whose last run is one of the [#scenes]; see [Story#firstSteps].
+  public Story endingWith(Part scene) {
+    return stories.get(scene.story()).firstSteps(scene.first() + scene.steps().size());
+  }
+
   /// See [Story#withRule].
   public Lecture withRule(@Nullable Rule rule) {
     return new Lecture(stories.stream().map(it -> it.withRule(rule)).toList());

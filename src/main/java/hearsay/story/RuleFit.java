@@ -28,7 +28,10 @@ final class RuleFit {
       }
       for (var update : command.updates()) {
         if (!rule.type().accepts(update.operation())) {
-          throw story.error(i, rule.type().isCounter() ? "step.counter" : "step.cart");
+          boolean isDefault =
+              rule == Rule.PN && story.rule() == null && story.prose().title() != null;
+          var counter = isDefault ? "step.default" : "step.counter";
+          throw story.error(i, rule.type().isCounter() ? counter : "step.cart");
         }
       }
       if (!rule.sendsStates() && (command instanceof Step.Send || command instanceof Step.Merge)) {

@@ -136,6 +136,18 @@ public record Story(
     return new Story(rule, seed, opening.withNodes(nodes), consistency, entries, sources, written);
   }
 
+  /// Returns the first `count` entries without words or text, to be played without an audience.
+  public Story firstSteps(int count) {
+    return new Story(
+        rule,
+        seed,
+        opening,
+        consistency,
+        entries.subList(0, count),
+        sources.subList(0, count),
+        new Prose(prose.title(), prose.line(), List.of(), ""));
+  }
+
   /// Returns the entry at `index` and the concurrent ones that follow it.
   public List<Entry> group(int index) {
     return firstGroup(entries.subList(index, entries.size()));

@@ -17,15 +17,7 @@ import picocli.CommandLine.ParameterException;
 public final class StoryArgument {
   private StoryArgument() {}
 
-  public static Story read(CommandSpec spec, Path file) {
-    try {
-      return readAll(spec, file).only();
-    } catch (StoryException several) {
-      throw error(spec, file, several);
-    }
-  }
-
-  public static Lecture readAll(CommandSpec spec, Path file) {
+  public static Lecture read(CommandSpec spec, Path file) {
     try {
       return StoryFile.read(file);
     } catch (IOException unreadable) {
@@ -39,7 +31,9 @@ public final class StoryArgument {
   public static Rule rule(CommandSpec spec, Story story) {
     var named = story.rule();
     var first = story.entries().stream().flatMap(it -> it.command().updates().stream()).findFirst();
-    if (named == null && first.filter(it -> !Rule.PN.type().accepts(it.operation())).isPresent()) {
+    if (named == null
+        && story.prose().title() == null
+        && first.filter(it -> !Rule.PN.type().accepts(it.operation())).isPresent()) {
       throw usage(spec, CommandTexts.get("story.rule"));
     }
     return named == null ? Rule.PN : named;

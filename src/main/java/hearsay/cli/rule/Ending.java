@@ -1,7 +1,6 @@
 package hearsay.cli.rule;
 
 import hearsay.base.text.ProcessNames;
-import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.net.http.Json;
@@ -169,7 +168,7 @@ record Ending(
     return ranges.toString();
   }
 
-  void printJson(PrintWriter out, @Nullable ClockTable clocks) {
+  ObjectNode json(@Nullable ClockTable clocks) {
     var root = Json.object();
     var values = root.putObject("nodes");
     nodes.forEach(node -> put(values, node.name(), node.shown()));
@@ -190,6 +189,6 @@ record Ending(
     if (clocks != null) {
       clocks.addTo(root);
     }
-    ConsoleWriter.printJson(out, root);
+    return root;
   }
 }

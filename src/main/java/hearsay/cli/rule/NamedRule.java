@@ -124,4 +124,9 @@ sealed interface NamedRule extends MarkedWork {
         program.flatMap(RuleProgram::interpreter),
         program.flatMap(RuleProgram::chosenClass));
   }
+
+  /// Returns null for a user's rule.
+  default @Nullable Rule builtIn() {
+    return this instanceof BuiltIn it ? it.rule() : null;
+  }
 }

@@ -6,6 +6,7 @@ import hearsay.cli.support.Display;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
 import hearsay.run.StoryRecorder;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.verify.rule.program.RuleProgram;
@@ -40,6 +41,14 @@ final class OutputOptions implements CommandFiles.User {
     return isJson;
   }
 
+  boolean isSaved() {
+    return save != null;
+  }
+
+  boolean isOpened() {
+    return isOpened;
+  }
+
   boolean wantsStory() {
     return isOpened || save != null;
   }
@@ -65,6 +74,14 @@ final class OutputOptions implements CommandFiles.User {
   /// Records the story, then opens the window and blocks until it is closed. The recording has a
   /// cluster of its own, so it is complete whatever the user does in the window.
   void show(NamedRule rule, Story story) throws IOException, InterruptedException {
+    save(rule, story);
+    if (isOpened) {
+      StoryWindow.open(spec, rule, Lecture.of(story.withRule(rule.builtIn())));
+    }
+  }
+
+  /// Records the story, if that was asked for.
+  void save(NamedRule rule, Story story) throws IOException, InterruptedException {
     var command = spec.commandLine();
     command.getOut().flush();
     if (save != null) {
@@ -75,9 +92,6 @@ final class OutputOptions implements CommandFiles.User {
       }
       (isJson ? command.getErr() : command.getOut())
           .println(RuleTexts.get("save.done", save.toAbsolutePath().toString()));
-    }
-    if (isOpened) {
-      StoryWindow.open(rule, story, command.getOut(), command.getErr());
     }
   }
 

@@ -4,12 +4,15 @@ import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
+import hearsay.cli.option.SceneOption;
 import hearsay.cli.option.StoryArgument;
+import hearsay.cli.support.ConsoleWriter;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.journal.file.Session;
 import hearsay.run.StoryRecorder;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -27,8 +30,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +44,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
-/// `hearsay rule play`: prints what each node shows at the end of a story.
+/// `hearsay rule play`: prints what each node shows at the end of a story, or of each scene.
 @Command(name = "play")
 final class PlayCommand implements Callable<Integer>, CommandFiles.User {
-  private static final Pattern NAMES_ITS_RULE = Pattern.compile("(?i)\\s*rule\\s[^;\\n]+[;\\n]");
+  /// A story that needs no rule before it. A scene names its own, or has the default.
+  private static final Pattern NAMES_ITS_RULE =
+      Pattern.compile("(?i)(?:^|[;\\v])\\h*+(?:rule\\s[^;\\n]+[;\\n]|scene\\h*+:)");
 
   /// The table always has the version. `detail` adds a column.
   private enum Labels {
@@ -65,9 +73,15 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--labels", paramLabel = "version|detail")
   private @Nullable Labels labels;
 
+  @Mixin private SceneOption scene;
   @Mixin private DeliveryOption delivery;
   @Mixin private ProgramOptions program;
   @Mixin private OutputOptions output;
+
+  /// What `--json` says about each scene that has been played.
+  private final List<ObjectNode> results = new ArrayList<>();
+
+  private final Set<String> warnings = new HashSet<>();
 
   @Override
   public void declare(CommandFiles files) {
@@ -79,7 +93,8 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
   public Integer call() throws IOException, InterruptedException {
     var words = new ArrayList<>(rest);
     Optional.ofNullable(first).ifPresent(words::addFirst);
-    var fileName = words.stream().filter(StoryFile::isStory).findFirst();
+    var fileName =
+        words.stream().filter(it -> StoryFile.isStory(it) && !it.contains("\n")).findFirst();
     fileName.ifPresent(words::remove);
     var file = fileName.map(name -> PathConverter.of(spec, name)).orElse(null);
     var named = takeRule(words, file != null);
@@ -87,23 +102,72 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
       throw RuleTexts.usage(spec, file == null ? "story.missing" : "story.twice");
     }
     try {
-      var story =
-          file == null ? Story.parse(String.join(" ", words)) : StoryArgument.read(spec, file);
-      var rule = withOrder(named, story);
-      output.check();
-      var failure = play(rule, story);
-      if (failure.isPresent()) {
-        return new OutcomeReport(spec, output, rule)
-            .present(new NamedRule.Checked(failure.get(), Optional.empty(), Optional.empty()));
-      }
-      output.show(rule, story);
-      return ExitCode.OK;
+      return playAll(
+          named,
+          file == null ? Lecture.parse(String.join(" ", words)) : StoryArgument.read(spec, file));
     } catch (StoryException e) {
       if (e.isIncompleteStep() && words.stream().allMatch(PlayCommand::mayBeUnquoted)) {
         throw RuleTexts.usage(spec, "story.unquoted", String.valueOf(e.getMessage()));
       }
       throw StoryArgument.error(spec, file, e);
     }
+  }
+
+  private int playAll(@Nullable NamedRule named, Lecture written)
+      throws IOException, InterruptedException, StoryException {
+    var scenes = written.scenes();
+    boolean isListed = written.hasSceneLines() && scene.number().isEmpty();
+    var last = isListed && !output.isSaved() ? written.stories().getLast() : scene.choose(written);
+    var stories = isListed ? scenes.stream().map(written::endingWith).toList() : List.of(last);
+    output.check();
+    var checked = withRules(named, output.isOpened() ? written.stories() : stories);
+    var out = spec.commandLine().getOut();
+    for (int index = 0; index < stories.size(); index++) {
+      if (isListed && !output.isJson()) {
+        out.println(
+            (index == 0 ? "" : System.lineSeparator())
+                + SceneOption.heading(index, scenes.get(index)));
+      }
+      var rule = withOrder(named, stories.get(index));
+      var failure = play(rule, stories.get(index));
+      if (failure.isPresent()) {
+        return new OutcomeReport(spec, output, rule)
+            .present(new NamedRule.Checked(failure.get(), Optional.empty(), Optional.empty()));
+      }
+    }
+    if (output.isJson()) {
+      ConsoleWriter.printJson(out, json(isListed ? scenes : List.of()));
+    }
+    var rule = withOrder(named, last);
+    output.save(rule, last);
+    if (output.isOpened()) {
+      StoryWindow.open(spec, rule, checked);
+    }
+    return ExitCode.OK;
+  }
+
+  /// Gives each story its rule, and refuses one that does not suit it before anything is printed.
+  private Lecture withRules(@Nullable NamedRule named, List<Story> stories) throws StoryException {
+    var checked = new ArrayList<Story>();
+    for (var story : stories) {
+      var rule = withOrder(named, story).builtIn();
+      if (rule != null) {
+        story.check(rule);
+      }
+      checked.add(story.withRule(rule));
+    }
+    return new Lecture(checked);
+  }
+
+  private ObjectNode json(List<Lecture.Part> listed) {
+    var json = results.getLast().deepCopy();
+    for (int index = 0; index < listed.size(); index++) {
+      json.withArrayProperty("scenes")
+          .addObject()
+          .put("title", listed.get(index).title())
+          .setAll(results.get(index));
+    }
+    return json;
   }
 
   /// Removes the rule from the arguments. Returns null if the story is to name it.
@@ -116,7 +180,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     if (words.isEmpty()) {
       return hasFile ? null : NamedRule.ofCommand(spec, program);
     }
-    return !hasFile && NAMES_ITS_RULE.matcher(words.getFirst()).lookingAt()
+    return !hasFile && NAMES_ITS_RULE.matcher(words.getFirst()).find()
         ? null
         : NamedRule.existing(spec, words.removeFirst(), program);
   }
@@ -161,7 +225,6 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     try {
       switch (rule) {
         case NamedRule.BuiltIn(var builtIn) -> {
-          story.check(builtIn);
           var ending = model.isPresent() ? ending(builtIn, model.get()) : null;
           print(ending, story, ClusterSettings.of(1).withRule(builtIn));
         }
@@ -170,7 +233,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
             running
                 .chosenClass()
                 .filter(chosen -> !chosen.others().isEmpty())
-                .ifPresent(chosen -> RuleTexts.warn(spec, chosen.text()));
+                .ifPresent(chosen -> warnOnce(chosen.text()));
             try {
               playFile(it.source(), running, story);
             } catch (RuleFailure failure) {
@@ -198,7 +261,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     var base = ClusterSettings.of(1).withRule(running.live());
     var model = ModelStory.of(story);
     if (model.isPresent()) {
-      var end = RulePlay.play(source, running, model.get(), it -> RuleTexts.warn(spec, it.text()));
+      var end = RulePlay.play(source, running, model.get(), it -> warnOnce(it.text()));
       print(Ending.of(end, null), story, base);
       return;
     }
@@ -206,7 +269,13 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
       print(null, story, base);
     } finally { // the copies may also be why the story stopped
       CopyAudit.of(source, running)
-          .ifPresent(it -> RuleTexts.warn(spec, it.text() + " " + RuleTexts.get("play.copies")));
+          .ifPresent(it -> warnOnce(it.text() + " " + RuleTexts.get("play.copies")));
+    }
+  }
+
+  private void warnOnce(String warning) {
+    if (warnings.add(warning)) {
+      RuleTexts.warn(spec, warning);
     }
   }
 
@@ -221,11 +290,10 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
       ending = ending == null ? Ending.of(recording.journal()) : ending;
       clocks = hasTable ? new ClockTable(recording, labels == Labels.DETAIL) : null;
     }
-    var out = spec.commandLine().getOut();
     if (output.isJson()) {
-      ending.printJson(out, clocks);
+      results.add(ending.json(clocks));
     } else {
-      ending.print(out, clocks, story.names());
+      ending.print(spec.commandLine().getOut(), clocks, story.names());
     }
   }
 

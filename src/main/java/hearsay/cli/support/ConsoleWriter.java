@@ -1,5 +1,6 @@
 package hearsay.cli.support;
 
+import hearsay.base.text.Printable;
 import hearsay.engine.net.http.Json;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -32,7 +33,7 @@ public final class ConsoleWriter extends PrintWriter {
   public static void printJson(PrintWriter out, JsonNode json) {
     var isUtf8 = charsetOf(out).equals(StandardCharsets.UTF_8);
     var line = new StringBuilder();
-    new String(Json.bytes(json), StandardCharsets.UTF_8)
+    Printable.json(new String(Json.bytes(json), StandardCharsets.UTF_8))
         .chars()
         .forEach(
             c -> line.append(isUtf8 || c < 128 ? Character.toString(c) : "\\u%04x".formatted(c)));

@@ -3,6 +3,7 @@ package hearsay.cli.window;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.PointInTimeConverter;
+import hearsay.cli.option.SceneOption;
 import hearsay.cli.option.StoryArgument;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -57,6 +59,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
 
   @Option(names = "--rule", paramLabel = "RULE")
   private @Nullable Rule rule;
+
+  @Mixin private SceneOption scene;
 
   @Option(names = "--out", paramLabel = "F")
   private @Nullable Path out;
@@ -164,6 +168,9 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     if (out != null && out.toString().isEmpty()) {
       throw Usage.error(spec, "out.file");
     }
+    if (!isStory()) {
+      scene.refuse();
+    }
     if (rule != null && !isStory()) {
       throw Usage.error(spec, "export.rule");
     }
@@ -211,7 +218,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   private Session read() throws IOException {
     try {
       if (isStory()) {
-        var story = StoryArgument.read(spec, file);
+        var story = scene.choose(StoryArgument.read(spec, file));
         var chosen = rule == null ? StoryArgument.rule(spec, story) : rule;
         var played = StoryRecorder.record(story, StoryRecorder.WATCHABLE.withRule(chosen));
         // A bookmark marks the end of a step, so in a picture its name would cover the next one.
@@ -234,9 +241,11 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   private String baseName() {
     var name = String.valueOf(file.getFileName());
     var extension = isStory() ? StoryFile.EXTENSION : SessionFile.EXTENSION;
-    return name.toLowerCase(Locale.ROOT).endsWith(extension)
-        ? name.substring(0, name.length() - extension.length())
-        : name;
+    var base =
+        name.toLowerCase(Locale.ROOT).endsWith(extension)
+            ? name.substring(0, name.length() - extension.length())
+            : name;
+    return scene.number().isPresent() ? base + "-" + scene.number().getAsInt() : base;
   }
 
   private void write(Session session, @Nullable Path target) throws IOException {

@@ -239,7 +239,7 @@ public final class LabArguments {
         throw Usage.error(spec, "story.option", option);
       }
     }
-    var read = StoryArgument.readAll(spec, file);
+    var read = StoryArgument.read(spec, file);
     if (delivery.isGiven() && rule == null) {
       rule = Rule.OPERATIONS_CAUSAL;
     }
@@ -250,9 +250,9 @@ public final class LabArguments {
     }
     try {
       for (var scene : read.stories()) {
-        var named = scene.rule();
-        if (named != null) {
-          scene.check(named);
+        boolean isCustom = ruleFile != null || program.command() != null;
+        if (scene.rule() != null || (scene.prose().title() != null && !isCustom)) {
+          scene.check(scene.ruleAfter(Rule.PN));
         }
       }
     } catch (StoryException unsuited) {

@@ -3,6 +3,7 @@ package hearsay.cli.window;
 import hearsay.base.text.Printable;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.PathConverter;
+import hearsay.cli.option.SceneOption;
 import hearsay.cli.option.StoryArgument;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,6 +70,8 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   @Option(names = "--labels", paramLabel = "LABELS")
   private Labels labels = Labels.VECTOR;
 
+  @Mixin private SceneOption scene;
+
   @Option(names = "--json")
   private boolean isJson;
 
@@ -95,6 +99,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
     boolean isWindow = !isJson && sheets == null;
     var topic = subject == null && isWindow ? Topic.LAMPORT : topic();
     refuse("practice.topic", "--labels");
+    scene.refuse();
     Usage.checkRange(spec, "--count", 1, Problem.MAX_COUNT, count);
     if (seed != null && !Problem.isSeed(seed)) {
       throw Usage.error(spec, "practice.seed", Problem.MAX_SEED_CHARS);
@@ -148,7 +153,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   private int story(Path file, @Nullable PracticeSheets sheets)
       throws IOException, InterruptedException {
     refuse("practice.story", "--seed", "--difficulty", "--count");
-    var story = StoryArgument.read(spec, file);
+    var story = scene.choose(StoryArgument.read(spec, file));
     Handout handout;
     try {
       handout =
