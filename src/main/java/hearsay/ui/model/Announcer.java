@@ -20,8 +20,8 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// The source of screen reader announcements. Lesson text is announced before cluster events.
-/// Application thread only.
+/// The source of screen reader announcements. The text of a lesson or story is announced before
+/// cluster events. Application thread only.
 public final class Announcer {
   /// The maximum number of events announced per frame. A listener could not keep up with more.
   private static final int MAX_EVENTS = 3;
@@ -47,6 +47,12 @@ public final class Announcer {
               ? speech.newLines(earlier, progress)
               : speech.lines(progress));
     }
+  }
+
+  /// Announces a story's words as written, even if they were also the last thing said.
+  void announceWords(String words) {
+    line.set("");
+    waiting.add(words);
   }
 
   void announce(Score score) {

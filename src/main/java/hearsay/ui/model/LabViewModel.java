@@ -63,6 +63,7 @@ import hearsay.ui.model.setup.ShownSetup;
 import hearsay.ui.model.steps.DeliveryMode;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -122,6 +123,8 @@ public final class LabViewModel implements AutoCloseable {
   private final StatusFollower story;
   private final ShownDiagram diagram;
   private final FirstHints hints;
+
+  private final ShownPress press;
   private final ObservableMap<String, double[]> positions = FXCollections.observableHashMap();
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
@@ -177,6 +180,7 @@ public final class LabViewModel implements AutoCloseable {
     hints = new FirstHints(activity.followedHints());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     panes = new PaneChoice(settings, appearance.levelProperty());
+    press = new ShownPress(timeline, appearance, panes, announcer);
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
@@ -210,7 +214,7 @@ public final class LabViewModel implements AutoCloseable {
             activity);
     diagram = new ShownDiagram(timeline, appearance, panes, question, lessons.boxes());
     steps = new Steps(run, timeline, gate, pace, storyPlayer, lessons, captions);
-    var current = new CurrentSetup(appearance, choice);
+    var current = new CurrentSetup(appearance, press.stage(), choice);
     var presets = new Presets(current, panes, lessons, captions, notices);
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
@@ -255,6 +259,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void resetView() {
+    press.stage().release();
     discovery.resetShown();
     appearance.levelProperty().set(DetailLevel.LECTURE);
     appearance.stageProperty().set(StageView.GRAPH);
@@ -269,7 +274,7 @@ public final class LabViewModel implements AutoCloseable {
     start.stopSaving(); // visitors must not change the owner's settings
     // At this level a touch cuts a link, as the greeting promises.
     appearance.levelProperty().set(DetailLevel.LECTURE);
-    var cluster = new CurrentSetup(appearance, choice).nodes();
+    var cluster = new CurrentSetup(appearance, press.stage(), choice).nodes();
     Consumer<String> startFresh =
         greeting -> {
           positions.clear();
@@ -289,6 +294,7 @@ public final class LabViewModel implements AutoCloseable {
     permissions.allow(page.unlocked());
     partitions.setLessonHalves(page.halves());
     if (view instanceof Lessons.View.Starting(var lesson)) {
+      press.stage().release();
       appearance.beginLesson(lesson.kind());
       gossip.endSeries();
     }
@@ -435,6 +441,10 @@ public final class LabViewModel implements AutoCloseable {
     return twin;
   }
 
+  public ShownPress press() {
+    return press;
+  }
+
   public OpenQuestion question() {
     return question;
   }
@@ -525,7 +535,8 @@ public final class LabViewModel implements AutoCloseable {
   /// 2. Read the running cluster's journal once, so that all view models see the same entries.
   /// 3. Update the view models that follow the running cluster even while history is shown,
   ///    including the lesson, which decides what step 6 hides.
-  /// 4. Let the timeline choose the moment to show: live, past or recorded.
+  /// 4. Let the timeline choose the moment to show: live, past or recorded. A story's press at that
+  ///    moment decides what speech and the later steps hide.
   /// 5. Open or close `CommandGate`, and follow the state from which a step would start.
   /// 6. Update the view models that describe the displayed moment, which waits for a message that
   ///    is still on its way to its receiver.
@@ -542,12 +553,14 @@ public final class LabViewModel implements AutoCloseable {
     var clusterNow = shownCluster().map(Engine::nowNanos).orElse(0L);
     long wallNanos = run.settings().host().scheduler().wallNanosAt(realNanos);
     var showing = timeline.onFrame(reading, clusterNow, wallNanos, realNanos);
+    followPress();
+    announce(reading);
     gate.onFrame();
     var basis = gate.canAct() ? showing.snapshot() : reading.snapshot();
     choice.onFrame(basis);
     amnesia.onFrame(basis, reading.fresh());
     links.onFrame(showing);
-    gossip.onFrame(timeline.run(), showing.snapshot());
+    gossip.onFrame(timeline.script(), showing.snapshot());
     steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
     var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
     updateShownParts(paced);
@@ -579,12 +592,7 @@ public final class LabViewModel implements AutoCloseable {
       operations.onEvent(entry.event());
       notices.onEvent(entry.event());
     }
-    announcer.onFrame(
-        reading.fresh(),
-        lessons.isHunt(),
-        question.isStatusHidden(),
-        diagram.isNarrated(now.nodes().size()),
-        now.names());
+
     if (!reading.fresh().isEmpty()) {
       externalReports.onFrame(now);
     }
@@ -593,6 +601,29 @@ public final class LabViewModel implements AutoCloseable {
     lessons.onFrame(realNanos);
     notes.onFrame(realNanos, lessons.viewProperty().get());
     captions.onFrame(realNanos);
+  }
+
+  private void followPress() {
+    if (lessonOwner.equals(this)) {
+      press.onFrame(
+          lessons.isPlaying()
+              || lessons.viewProperty().get() instanceof Lessons.View.Starting
+              || lessons.practice().attemptProperty().get() != null);
+    }
+    question.followStory(lessonOwner.press.suspense());
+    verdict.coveredProperty().set(lessonOwner.press.wordsProperty().get().isPresent());
+  }
+
+  private void announce(JournalReader.Reading reading) {
+    var now = reading.snapshot();
+    // After Back, the running cluster is ahead of the story and may have a question's answer.
+    boolean isAhead = press.presentingProperty().get() && !timeline.isLive();
+    announcer.onFrame(
+        isAhead ? List.of() : reading.fresh(),
+        lessons.isHunt(),
+        question.isStatusHidden(),
+        diagram.isNarrated(now.nodes().size()),
+        now.names());
   }
 
   private void updateShownParts(ShownMoment showing) {
@@ -635,13 +666,16 @@ public final class LabViewModel implements AutoCloseable {
     if (appearance.allMessagesProperty().get() || question.isSetupHidden()) {
       return MessageFilter.Mode.ALL;
     }
-    return question.isStatusHidden() ? MessageFilter.Mode.NONE : MessageFilter.Mode.CATCHING_UP;
+    return question.lessonHidesStatus() ? MessageFilter.Mode.NONE : MessageFilter.Mode.CATCHING_UP;
   }
 
   private Audience audience(ShownMoment showing) {
     return new Audience(
-        showing.isLive() && !lessonOwner.lessons.isPlaying() && run.script().upcoming().isEmpty(),
-        question.isOpen(),
+        showing.isLive()
+            && !lessonOwner.lessons.isPlaying()
+            && run.script().upcoming().isEmpty()
+            && !lessonOwner.press.hasNext(),
+        question.isLessonAsking(),
         question.isStatusHidden(),
         question.isSetupHidden(),
         lessonOwner.equals(this) ? question.harm(showing.snapshot()) : Optional.empty());

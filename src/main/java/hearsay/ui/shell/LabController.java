@@ -75,7 +75,7 @@ public final class LabController {
             viewModel.pulses(),
             viewModel.sessions(),
             body.widthProperty(),
-            viewModel.appearance().projectorProperty());
+            viewModel.appearance().projectorProperty().or(viewModel.press().presentingProperty()));
     var isLive = viewModel.timeline().liveProperty();
     var figures =
         new LessonFigures(
@@ -103,7 +103,7 @@ public final class LabController {
         new StackPane(
             new TwinFrame(middle, strip, viewModel, files, menus),
             frame("sign-frame", isPaused),
-            frame("past-frame", isLive.not()),
+            frame("past-frame", isLive.or(viewModel.press().presentingProperty()).not()),
             dropped);
     Visibility.detachWhileHidden(framed.getChildren());
     framed.setMinSize(0, 0);

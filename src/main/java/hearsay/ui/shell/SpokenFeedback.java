@@ -34,7 +34,11 @@ public final class SpokenFeedback {
         .timeline()
         .liveProperty()
         .subscribe(
-            (before, isLive) -> voice.accept(TEXTS.get(isLive ? "heard.live" : "heard.past")));
+            (before, isLive) -> {
+              if (!model.press().presentingProperty().get()) {
+                voice.accept(TEXTS.get(isLive ? "heard.live" : "heard.past"));
+              }
+            });
     model
         .verdict()
         .announcementProperty()

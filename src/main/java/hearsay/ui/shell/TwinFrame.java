@@ -12,7 +12,9 @@ import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.pane.StagePane;
+import hearsay.ui.shell.status.WordsBar;
 import java.util.stream.Stream;
+import javafx.beans.binding.BooleanExpression;
 import javafx.css.PseudoClass;
 import javafx.geometry.Insets;
 import javafx.scene.control.Label;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The stage and the message bar of the main cluster and, during a comparison, those of a second
 /// cluster beside them. Headings name the setting in which the two clusters differ. One strip runs
-/// across the whole width, between the stages and the message bars. JavaFX thread only.
+/// across the whole width, between the stages and the message bars, and so do a story's words.
+/// JavaFX thread only.
 final class TwinFrame extends Region {
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
@@ -39,6 +42,9 @@ final class TwinFrame extends Region {
   private final LabViewModel first;
 
   private final Region strip;
+  private final WordsBar words;
+  private final Region statusBar;
+  private final BooleanExpression isLineBorrowed;
   private final Label mainHeading;
   private final Region mainColumn;
   private final Region mainVerdict;
@@ -60,7 +66,19 @@ final class TwinFrame extends Region {
     mainColumn = new VBox(mainHeading, view);
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(mainColumn, viewModel);
-    getChildren().addAll(mainColumn, strip);
+    words = new WordsBar(viewModel.press(), viewModel.appearance().barTextSize());
+    statusBar = (Region) mainVerdict.lookup(".status-bar");
+    isLineBorrowed =
+        viewModel
+            .verdict()
+            .lineBorrowedProperty()
+            .or(
+                BooleanExpression.booleanExpression(
+                    twin.shownProperty()
+                        .flatMap(it -> it.verdict().lineBorrowedProperty())
+                        .orElse(false)));
+    isLineBorrowed.subscribe((_, _) -> requestLayout());
+    getChildren().addAll(mainColumn, strip, words);
     setMinSize(0, 0);
     twin.shownProperty().subscribe(this::show);
   }
@@ -86,6 +104,8 @@ final class TwinFrame extends Region {
     }
     var stripTop = getHeight() - snapSizeY(barHeight) - stripHeight;
     strip.resizeRelocate(0, stripTop, getWidth(), stripHeight);
+    words.cover(
+        getWidth(), getHeight(), snapSizeY(statusBar.prefHeight(width)), isLineBorrowed.get());
   }
 
   private static void markWhenWrong(Region column, LabViewModel model) {

@@ -12,10 +12,12 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.lesson.TypedBoxes;
 import hearsay.ui.model.narration.clock.ShownDiagram;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
@@ -105,7 +107,7 @@ public final class SpaceTimeView extends StackPane {
     LocalizedBindings.onLanguageChange(this, viewModel::invalidate);
     var ruler = new DiagramRuler(timeline, selectionState, viewModel);
     var labelMenu = DiagramControls.labelMenu(labels, chosenLabels::set, isBlank);
-    labelMenu.disableProperty().bind(question.openProperty());
+    labelMenu.disableProperty().bind(question.labelsProperty().map(Optional::isPresent));
     controls =
         new DiagramControls(
             viewModel,
@@ -145,9 +147,9 @@ public final class SpaceTimeView extends StackPane {
     pulses.add(this::onFrame);
   }
 
-  /// Turns empty boxes off when a fresh run begins. A lesson decides that for itself.
+  /// Turns empty boxes off when a fresh run begins. A lesson or a lecture decides that for itself.
   private void fillBoxes(Run run, ObjectProperty<EventLabels> chosenLabels) {
-    if (run.steps().isEmpty() && !question.isLessonPlaying()) {
+    if (run.steps().isEmpty() && !question.isLessonPlaying() && run.scene().cues().isEmpty()) {
       isBlank.set(false);
       if (chosenLabels.get() == EventLabels.BOXES) {
         chosenLabels.set(EventLabels.NONE);
@@ -214,6 +216,14 @@ public final class SpaceTimeView extends StackPane {
   }
 
   private Optional<ClockExplanation> explain(DiagramIndex index, DiagramMoment.Focus focus) {
+    // A lecture states the rule in its own words and time, but the presenter may ask about an
+    // event.
+    boolean isWanted =
+        !question.isOpen()
+            && !(focus.selection().equals(Selection.NONE) && focus.measure().equals(Measure.NONE));
+    if (question.isAtLeast(Suspense.LECTURE) && !isWanted) {
+      return Optional.empty();
+    }
     var filter = viewModel.filter();
     return question.isOpen()
         ? ClockExplanation.duringQuestion(index, filter, labels.getValue())

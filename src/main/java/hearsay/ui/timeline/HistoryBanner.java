@@ -26,20 +26,20 @@ public final class HistoryBanner extends HBox {
   private final Sessions sessions;
   private final Timeline timeline;
   private final ObservableDoubleValue room;
-  private final ObservableBooleanValue projector;
+  private final ObservableBooleanValue isForClass;
   private final Label label = new Label();
   private final Button leave = new Button();
   private String wholeText = "";
 
   /// @param room the width that the banner shares with the steps
-  /// @param projector whether a class is watching, to which the banner only names a recording
+  /// @param isForClass whether a class is watching, to which the banner only names a recording
   public HistoryBanner(
       Timeline timeline,
       PulseListeners pulses,
       Sessions sessions,
       ObservableDoubleValue room,
-      ObservableBooleanValue projector) {
-    this.projector = projector;
+      ObservableBooleanValue isForClass) {
+    this.isForClass = isForClass;
     this.room = room;
     this.sessions = sessions;
     this.timeline = timeline;
@@ -68,7 +68,7 @@ public final class HistoryBanner extends HBox {
   }
 
   private void onFrame(ShownMoment showing) {
-    setVisible(!showing.isLive() && (timeline.isRecording() || !projector.get()));
+    setVisible(!showing.isLive() && (timeline.isRecording() || !isForClass.get()));
     if (!isVisible()) {
       return;
     }

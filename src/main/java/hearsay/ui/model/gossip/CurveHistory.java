@@ -2,10 +2,15 @@ package hearsay.ui.model.gossip;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipRounds;
+import hearsay.run.OpenStory;
 import hearsay.run.Run;
 import hearsay.run.Scene;
+import hearsay.run.Script;
+import hearsay.story.Lecture;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Remembers the curves of the scenes that were shown, so that they outlast *Start over*.
@@ -15,9 +20,18 @@ import java.util.stream.Stream;
 final class CurveHistory {
   static final int MAX_CURVES = 4;
   private static final int MAX_SCENES = 16;
+  private static final Comparator<Visit> STORY_ORDER =
+      Comparator.comparing(
+          it -> Objects.requireNonNull(it.scene.source()),
+          Comparator.comparingInt(Lecture.Part::story).thenComparingInt(Lecture.Part::first));
 
   /// A scene as it was last shown.
-  private record Visit(Scene scene, Scene.Kind kind, int series, int nodes, GossipRounds rounds) {}
+  private record Visit(
+      Scene scene, OpenStory story, Scene.Kind kind, int series, int nodes, GossipRounds rounds) {
+    boolean isPartOf(OpenStory other) {
+      return story.equals(other) && scene.source() != null;
+    }
+  }
 
   private final List<Visit> visits = new ArrayList<>();
   private int current = -1;
@@ -32,17 +46,24 @@ final class CurveHistory {
   /// Notes the moment shown, and returns the number of its series.
   ///
   /// @param isLesson whether a lesson is playing, which may have taken over the user's scene
-  int follow(Run run, ClusterSnapshot shown, boolean isLesson) {
+  int follow(Script script, ClusterSnapshot shown, boolean isLesson) {
+    var run = script.place().run();
     int index = indexOf(run.scene());
     if (index < 0) {
-      add(run, isLesson ? Scene.Kind.LESSON : run.scene().kind());
+      add(run, script.story(), isLesson ? Scene.Kind.LESSON : run.scene().kind());
     } else {
       current = index;
     }
     var visit = visits.get(current);
     visits.set(
         current,
-        new Visit(visit.scene, visit.kind, visit.series, shown.nodes().size(), shown.rounds()));
+        new Visit(
+            visit.scene,
+            visit.story,
+            visit.kind,
+            visit.series,
+            shown.nodes().size(),
+            shown.rounds()));
     return visit.series;
   }
 
@@ -56,7 +77,17 @@ final class CurveHistory {
   }
 
   /// As in the script, a new scene replaces those after the one shown.
-  private void add(Run run, Scene.Kind kind) {
+  private void add(Run run, OpenStory story, Scene.Kind kind) {
+    var sibling =
+        visits.stream()
+            .filter(it -> it.isPartOf(story) && run.scene().source() != null)
+            .findFirst();
+    if (sibling.isPresent()) {
+      insert(
+          new Visit(run.scene(), story, kind, sibling.get().series, 0, GossipRounds.NONE),
+          visits.indexOf(sibling.get()));
+      return;
+    }
     visits.subList(current + 1, visits.size()).clear();
     if (visits.size() == MAX_SCENES) {
       visits.removeFirst();
@@ -67,9 +98,21 @@ final class CurveHistory {
             && run.title().isEmpty()
             && visits.getLast().kind == kind;
     int series = continues ? visits.getLast().series : ++lastSeries;
-    visits.add(new Visit(run.scene(), kind, series, 0, GossipRounds.NONE));
+    visits.add(new Visit(run.scene(), story, kind, series, 0, GossipRounds.NONE));
     current = visits.size() - 1;
     isSeriesOver = false;
+  }
+
+  /// Keeps a story's scenes, which begin at `first`, in their order wherever the presenter jumps.
+  private void insert(Visit visit, int first) {
+    var scenes = visits.subList(first, visits.size());
+    scenes.removeIf(it -> !it.isPartOf(visit.story) || STORY_ORDER.compare(it, visit) == 0);
+    scenes.add(visit);
+    scenes.sort(STORY_ORDER);
+    if (visits.size() > MAX_SCENES) {
+      visits.remove(indexOf(visit.scene) == 0 ? MAX_SCENES : 0);
+    }
+    current = indexOf(visit.scene);
   }
 
   /// Returns the latest curves up to the moment shown, oldest first. Those of a scene of another

@@ -6,14 +6,18 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.run.Run;
+import hearsay.run.Scene;
+import hearsay.run.Script;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.setup.Comparison;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What the Gossip panel shows, and when it opens by itself. Application thread only.
 public final class GossipViewModel {
@@ -24,6 +28,7 @@ public final class GossipViewModel {
   private final SimulatedMeans means;
   private final CurveHistory history = new CurveHistory();
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
+  private @Nullable Scene scene;
   private int series;
   private boolean hadRounds;
   private boolean wasCrowded;
@@ -48,16 +53,23 @@ public final class GossipViewModel {
     history.endSeries();
   }
 
-  /// Opens the panel when rounds begin, and closes it for a lesson, story or recording without any.
-  public void onFrame(Run run, ClusterSnapshot snapshot) {
+  /// Opens the panel when rounds begin, and closes it for a lesson, a story's scene or a recording
+  /// without any.
+  public void onFrame(Script script, ClusterSnapshot snapshot) {
+    var run = script.place().run();
+    boolean entersStoryScene = run.scene().isStory() && !run.scene().equals(scene);
+    scene = run.scene();
     shown = snapshot;
     awaitsMeans = false;
     int before = series;
-    series = history.follow(run, snapshot, question.isLessonPlaying());
+    series = history.follow(script, snapshot, question.isLessonPlaying());
     boolean hasRounds = snapshot.rounds().isOn() || hasRoundsLater(run);
     // A lesson and two clusters leave no room for the panel.
     boolean isCrowded = question.isLessonPlaying() && twin.snapshot().isPresent();
-    if (series != before || (hasRounds && !hadRounds) || isCrowded != wasCrowded) {
+    if (series != before
+        || (hasRounds && !hadRounds)
+        || (entersStoryScene && !hasRounds)
+        || isCrowded != wasCrowded) {
       panes.gossipProperty().set(hasRounds && !isCrowded);
     }
     hadRounds = hasRounds;
@@ -72,7 +84,7 @@ public final class GossipViewModel {
 
   /// Returns the curves to draw, oldest first. In a comparison, they are the latest of each side.
   public List<ShownCurve> curves() {
-    if (!shown.rounds().isOn() || question.isStatusHidden()) {
+    if (!shown.rounds().isOn() || question.lessonHidesStatus()) {
       return List.of();
     }
     return twin.snapshot().map(this::curvesBeside).orElseGet(history::curves);
@@ -91,11 +103,13 @@ public final class GossipViewModel {
   }
 
   /// Returns the simulated means once they are ready, if they apply to the cluster shown. A lesson
-  /// gets none, because they would answer its later questions.
+  /// gets none, because they would answer its later questions, and nor does a story's scene before
+  /// its last question.
   public Optional<SimulatedMeans.Result> means() {
     if (!shown.rounds().isOn()
         || question.isLessonPlaying()
         || question.isStatusHidden()
+        || question.isAtLeast(Suspense.QUESTION_AHEAD)
         || !isHealthyMesh()) {
       return Optional.empty();
     }

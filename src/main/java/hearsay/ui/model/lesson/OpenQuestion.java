@@ -12,11 +12,22 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// Tracks whether a lesson is waiting for an answer. While a question is open, views show values,
-/// links and messages, but hide conclusions such as the convergence status or the order of two
-/// events. Application thread only.
+/// Tracks whether a lesson or a story is waiting for an answer. While a question is open, views
+/// show values, links and messages, but hide conclusions such as the convergence status or the
+/// order of two events. Application thread only.
 public final class OpenQuestion {
   private static final Texts TEXTS = Texts.of(OpenQuestion.class, "question");
+
+  /// How near a story is to a question. Each constant hides all that the earlier ones do.
+  public enum Suspense {
+    NONE,
+    /// The scene is part of a lecture, so what follows the moment shown is hidden.
+    LECTURE,
+    /// The scene has a question still to come, so predictions are hidden.
+    QUESTION_AHEAD,
+    /// The question is open; see [hearsay.story.Press#isConcealed].
+    ASKING
+  }
 
   private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper setupHidden = new ReadOnlyBooleanWrapper();
@@ -26,12 +37,16 @@ public final class OpenQuestion {
   private final ReadOnlyObjectWrapper<Optional<EventLabels>> labels =
       new ReadOnlyObjectWrapper<>(Optional.empty());
   private Optional<Lesson> playing = Optional.empty();
+  private boolean isLessonAsking;
+  private boolean lessonHidesStatus;
+  private Suspense story = Suspense.NONE;
   private int optionCount;
   private int upcomingChoices;
 
   public OpenQuestion() {}
 
-  /// Whether a lesson question awaits its answer, even if an earlier page is being shown.
+  /// Whether a lesson's question awaits its answer, even if an earlier page is being shown, or a
+  /// story's question is shown or about to be.
   public ReadOnlyBooleanProperty openProperty() {
     return open.getReadOnlyProperty();
   }
@@ -44,8 +59,19 @@ public final class OpenQuestion {
     return open.get();
   }
 
-  /// Whether the space–time diagram is hidden. It is while a question is open, unless the lesson
-  /// asks about the diagram.
+  /// Whether the open question is a lesson's, which also hides some results of earlier steps.
+  public boolean isLessonAsking() {
+    return isLessonAsking;
+  }
+
+  /// Whether a lesson hides the status, and with it the curves and the messages that would tell it.
+  /// A story shows all that its steps have done.
+  public boolean lessonHidesStatus() {
+    return lessonHidesStatus;
+  }
+
+  /// Whether the space–time diagram is hidden. It is while a lesson's question is open, unless the
+  /// lesson asks about the diagram.
   public ReadOnlyBooleanProperty diagramHiddenProperty() {
     return diagramHidden.getReadOnlyProperty();
   }
@@ -86,8 +112,8 @@ public final class OpenQuestion {
     return stateHidden.get();
   }
 
-  /// The labels that the space–time diagram shows while a question is open, whichever the user has
-  /// chosen; otherwise empty.
+  /// The labels that the space–time diagram shows while a lesson's question is open, whichever the
+  /// user has chosen; otherwise empty.
   public ReadOnlyObjectProperty<Optional<EventLabels>> labelsProperty() {
     return labels.getReadOnlyProperty();
   }
@@ -129,11 +155,28 @@ public final class OpenQuestion {
           case View.Closed _, View.Choice _ -> false;
         });
     playing = view instanceof View.Playing(var lesson, _) ? Optional.of(lesson) : Optional.empty();
-    open.set(setupHidden.get() || page.awaitsAnswer());
+    isLessonAsking = setupHidden.get() || page.awaitsAnswer();
+    lessonHidesStatus = isLessonAsking || page.hidesStatus();
+    update();
     var needsDiagram = playing.filter(it -> it.figure() == Lesson.Figure.SPACE_TIME).isPresent();
-    diagramHidden.set(setupHidden.get() || (open.get() && !needsDiagram));
-    stateHidden.set(setupHidden.get() || (open.get() && needsDiagram));
-    labels.set(open.get() ? Optional.of(page.labels().orElse(EventLabels.NONE)) : Optional.empty());
-    statusHidden.set(open.get() || page.hidesStatus());
+    diagramHidden.set(setupHidden.get() || (isLessonAsking && !needsDiagram));
+    stateHidden.set(setupHidden.get() || (isLessonAsking && needsDiagram));
+    labels.set(
+        isLessonAsking ? Optional.of(page.labels().orElse(EventLabels.NONE)) : Optional.empty());
+  }
+
+  public void followStory(Suspense now) {
+    story = now;
+    update();
+  }
+
+  public boolean isAtLeast(Suspense level) {
+    return story.compareTo(level) >= 0;
+  }
+
+  private void update() {
+    boolean isStoryAsking = story == Suspense.ASKING;
+    open.set(isLessonAsking || isStoryAsking);
+    statusHidden.set(lessonHidesStatus || isStoryAsking);
   }
 }

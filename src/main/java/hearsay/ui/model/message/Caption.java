@@ -5,12 +5,15 @@ import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import java.nio.file.Path;
+import java.util.Set;
 
 /// Brief feedback in the line of the status bar, with an optional action button.
 ///
 /// @param content a [Phrase] or a literal string; empty for no caption
 public record Caption(Object content, Action action) {
   private static final Texts TEXTS = Texts.of(Caption.class);
+
+  private static final Set<String> ROUTINE_KEYS = Set.of("story.opened", "scene.rewound");
 
   public static final Caption NONE = of("");
 
@@ -50,6 +53,11 @@ public record Caption(Object content, Action action) {
 
   public boolean isShown() {
     return !content.equals("");
+  }
+
+  /// Whether it only tells the presenter of a story to press *Next*.
+  public boolean isRoutine() {
+    return content instanceof Phrase phrase && ROUTINE_KEYS.contains(phrase.key());
   }
 
   public boolean hasAction() {

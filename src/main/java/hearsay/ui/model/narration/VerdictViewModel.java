@@ -37,7 +37,10 @@ public final class VerdictViewModel {
   private final ReadOnlyObjectWrapper<Topic> lineTopic =
       new ReadOnlyObjectWrapper<>(Status.NONE.lineTopic());
   private final BooleanProperty compared = new SimpleBooleanProperty();
+  private final BooleanProperty covered = new SimpleBooleanProperty();
+  private final BooleanProperty lineBorrowed = new SimpleBooleanProperty();
   private Status shown = Status.NONE;
+  private String spoken = "";
   private boolean isExplained;
   private long explainedAtNanos;
 
@@ -60,6 +63,16 @@ public final class VerdictViewModel {
   /// because the two clusters may have accepted different updates last.
   public BooleanProperty comparedProperty() {
     return compared;
+  }
+
+  /// Whether a story's words take the place of the status, on screen and in speech.
+  public BooleanProperty coveredProperty() {
+    return covered;
+  }
+
+  /// Whether a prompt or feedback has the line under the headline. Set by the view.
+  public BooleanProperty lineBorrowedProperty() {
+    return lineBorrowed;
   }
 
   public ReadOnlyObjectProperty<String> totalsProperty() {
@@ -85,7 +98,7 @@ public final class VerdictViewModel {
     return badges.getReadOnlyProperty();
   }
 
-  /// Whether a lesson withholds the status and its explanation.
+  /// Whether a question withholds the status and its explanation.
   public ReadOnlyObjectProperty<Boolean> hiddenProperty() {
     return hidden.getReadOnlyProperty();
   }
@@ -108,11 +121,12 @@ public final class VerdictViewModel {
       setIfChanged(totals, status.totalsText());
       setIfChanged(restart, showing.isLive() ? status.restart().orElse("") : "");
       setIfChanged(remedy, status.remedy().filter(_ -> showing.isLive()));
-      setIfChanged(announcement, status.announcement());
+      spoken = status.announcement();
       setIfChanged(badges, status.badges());
       setIfChanged(hidden, status.headline() instanceof ClusterClaim.Withheld);
     }
-    whyShown.set(whyShown.get() && !hidden.get());
+    setIfChanged(announcement, covered.get() ? "" : spoken);
+    whyShown.set(whyShown.get() && !hidden.get() && !covered.get());
     if (!whyShown.get()) {
       why.set(WhyText.NONE);
       isExplained = false;

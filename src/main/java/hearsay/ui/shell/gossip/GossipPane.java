@@ -14,6 +14,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.ui.model.gossip.SimulatedMeans;
+import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.settings.Appearance;
 import java.util.List;
 import javafx.geometry.Pos;
@@ -104,9 +105,9 @@ public final class GossipPane extends StackPane {
   private String hint(GossipRounds rounds, List<ShownCurve> curves, boolean isLocked) {
     if (!rounds.isOn()) {
       return isLocked ? TEXTS.get("about.tree") : "";
-    } else if (lab.question().isStatusHidden()) {
+    } else if (lab.question().lessonHidesStatus()) {
       return TEXTS.get("hint.hidden");
-    } else if (lab.question().isLessonPlaying()) {
+    } else if (lab.question().isLessonPlaying() || lab.question().isAtLeast(Suspense.LECTURE)) {
       return "";
     } else if (curves.stream().anyMatch(it -> it.rounds() > 0)) {
       // Start over would only repeat the race, because it keeps the seed.

@@ -112,6 +112,8 @@ public final class VerdictController {
             viewModel.appearance().stageProperty(),
             viewModel.appearance().hiddenProperty(),
             viewModel.verdict().hiddenProperty(),
+            viewModel.verdict().coveredProperty(),
+            viewModel.press().presentingProperty(),
             bookmarks.shownProperty(),
             bookmarks.editingProperty())
         .forEach(cause -> cause.subscribe((_, _) -> showLine()));
@@ -123,7 +125,11 @@ public final class VerdictController {
   private void bindStatus() {
     var verdict = viewModel.verdict().verdictProperty();
     cost.textProperty().bind(viewModel.story().costProperty().map(CostText::text));
-    pill.accessibleTextProperty().bind(verdict.map(VerdictText::spoken));
+    var covered = viewModel.verdict().coveredProperty();
+    pill.accessibleTextProperty()
+        .bind(covered.flatMap(isCovered -> verdict.map(it -> isCovered ? "" : it.spoken())));
+    pill.visibleProperty().bind(covered.not().or(viewModel.verdict().lineBorrowedProperty()));
+    Stream.of(shape, headline).forEach(it -> it.visibleProperty().bind(covered.not()));
     pill.setAccessibleRole(AccessibleRole.TEXT);
     verdict.subscribe(
         now -> {
@@ -138,6 +144,7 @@ public final class VerdictController {
     var level = viewModel.appearance().levelProperty();
     var compared = viewModel.verdict().comparedProperty();
     var projector = viewModel.appearance().projectorProperty();
+    var covered = viewModel.verdict().coveredProperty();
     var isCounter = viewModel.setupProperty().map(setup -> setup.rule().type().isCounter());
     Runnable fit =
         () -> {
@@ -147,12 +154,12 @@ public final class VerdictController {
           var isForReader =
               level.get() != DetailLevel.LECTURE && !projector.get() && !compared.get();
           var hasCost = ems >= WIDTH_FOR_COST_EM && isForReader && isCounter.getValue();
-          Visibility.set(cost, hasCost);
+          Visibility.set(cost, hasCost && !covered.get());
           var size =
               Math.floor(em.get() * headlineEm(hasCost ? ems - COST_EM : ems, projector.get()));
           words.setStyle("-fx-font-size: " + size + "px;");
         };
-    Stream.<Observable>of(pill.widthProperty(), em, level, compared, projector, isCounter)
+    Stream.<Observable>of(pill.widthProperty(), em, level, compared, projector, isCounter, covered)
         .forEach(cause -> cause.subscribe(fit));
   }
 
@@ -183,7 +190,7 @@ public final class VerdictController {
             Topic.QUEUED_UPDATES,
             viewModel.gate().canAct() && !viewModel.operations().armed().isEmpty(),
             Topic.CAPTION,
-            caption().isShown(),
+            caption().isShown() && !(caption().isRoutine() && isForClass()),
             Topic.NOTICE,
             notice().isPresent(),
             Topic.BOOKMARK,
@@ -197,13 +204,21 @@ public final class VerdictController {
         .orElseThrow();
   }
 
+  /// Whether routine feedback would crowd a story's words, or distract its audience.
+  private boolean isForClass() {
+    return viewModel.verdict().coveredProperty().get()
+        || (viewModel.press().presentingProperty().get()
+            && viewModel.appearance().projectorProperty().get());
+  }
+
   private Topic statusTopic() {
     return viewModel.verdict().lineTopicProperty().get();
   }
 
   private boolean isPrompting() {
     return !viewModel.gate().confirmation().questionProperty().get().isEmpty()
-        || !viewModel.gate().progressProperty().get().isEmpty()
+        || (!viewModel.gate().progressProperty().get().isEmpty()
+            && !viewModel.verdict().coveredProperty().get())
         || !viewModel.sessions().progressProperty().get().isEmpty();
   }
 
@@ -218,6 +233,7 @@ public final class VerdictController {
   private void showLine() {
     var names = viewModel.snapshotProperty().get().names();
     var occupant = occupant();
+    viewModel.verdict().lineBorrowedProperty().set(occupant != statusTopic());
     var notice = notice().filter(_ -> occupant == Topic.NOTICE);
     captionText.setText(
         notice

@@ -8,6 +8,7 @@ import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonBoxes;
 import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
@@ -49,7 +50,7 @@ public final class ShownDiagram {
     var fixed = question.labelsProperty();
     labels = Bindings.createObjectBinding(() -> fixed.get().orElse(chosen.get()), fixed, chosen);
     // A lesson that chooses the labels also decides whether they are blank.
-    Stream.of(labels, question.openProperty(), boxes.openProperty())
+    Stream.of(labels, fixed.map(Optional::isPresent), boxes.openProperty())
         .forEach(
             it ->
                 it.subscribe(
@@ -78,14 +79,14 @@ public final class ShownDiagram {
   }
 
   /// Reads the next batch of the journal, but never beyond the live snapshot, or the step of a
-  /// problem that is being watched.
+  /// problem or a lecture that is being watched.
   public DiagramIndex read(ShownMoment showing) {
     if (reader == null) {
       reader = new DiagramReader();
     }
-    var isProblem = timeline.run().isProblem();
-    var end = showing.isLive() || isProblem ? showing.snapshot().position() : Long.MAX_VALUE;
-    if (isProblem) {
+    var hidesFuture = timeline.run().isProblem() || question.isAtLeast(Suspense.LECTURE);
+    var end = showing.isLive() || hidesFuture ? showing.snapshot().position() : Long.MAX_VALUE;
+    if (hidesFuture) {
       reader.forgetFrom(end);
     }
     var index = reader.read(timeline.journal(), end, showing.wallNanos() / 1_000_000);

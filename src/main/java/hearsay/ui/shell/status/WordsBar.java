@@ -1,0 +1,86 @@
+package hearsay.ui.shell.status;
+
+import hearsay.story.Press;
+import hearsay.ui.model.ShownPress;
+import java.text.Bidi;
+import javafx.beans.value.ObservableDoubleValue;
+import javafx.css.PseudoClass;
+import javafx.geometry.NodeOrientation;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
+
+/// A story's title, statement or question, in the place of the message bar. The text is as large as
+/// fits, so it is never cut off and never moves the stage. JavaFX thread only.
+public final class WordsBar extends Region {
+  private static final PseudoClass SCENE = PseudoClass.getPseudoClass("scene");
+  private static final PseudoClass STEP = PseudoClass.getPseudoClass("step");
+  private static final PseudoClass ASK = PseudoClass.getPseudoClass("ask");
+
+  /// The share of a message bar's height that lies above its line.
+  private static final double HEADLINE_SHARE = 0.45;
+
+  private final Text text = new Text();
+  private final ObservableDoubleValue em;
+  private double largestEm;
+
+  public WordsBar(ShownPress press, ObservableDoubleValue em) {
+    this.em = em;
+    getStyleClass().add("words-bar");
+    text.setId("storyWords");
+    text.getStyleClass().add("story-words");
+    text.setManaged(false);
+    getChildren().add(text);
+    press
+        .wordsProperty()
+        .subscribe(
+            words -> {
+              setVisible(words.isPresent());
+              words.ifPresent(this::show);
+            });
+  }
+
+  private void show(ShownPress.Words words) {
+    text.setText(words.text());
+    boolean isLeftToRight =
+        new Bidi(words.text(), Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT).baseIsLeftToRight();
+    text.setNodeOrientation(
+        isLeftToRight ? NodeOrientation.LEFT_TO_RIGHT : NodeOrientation.RIGHT_TO_LEFT);
+    pseudoClassStateChanged(SCENE, words.kind() == Press.Kind.SCENE);
+    pseudoClassStateChanged(STEP, words.kind() == Press.Kind.STEP);
+    pseudoClassStateChanged(ASK, words.kind() == Press.Kind.ASK);
+    largestEm =
+        switch (words.kind()) {
+          case SCENE, ASK -> 2.3;
+          case SAY -> 1.8;
+          case STEP -> 1.5;
+        };
+    requestLayout();
+  }
+
+  /// Covers the message bars, which end at `bottom`.
+  ///
+  /// @param sparesLine whether a bar's line has a prompt or feedback, which must stay in view
+  public void cover(double width, double bottom, double barHeight, boolean sparesLine) {
+    resizeRelocate(
+        0,
+        bottom - barHeight,
+        width,
+        sparesLine ? snapSizeY(HEADLINE_SHARE * barHeight) : barHeight);
+  }
+
+  @Override
+  protected void layoutChildren() {
+    if (!isVisible()) {
+      return;
+    }
+    double margin = Math.round(1.4 * em.get());
+    text.setWrappingWidth(Math.max(1, getWidth() - 2 * margin));
+    long size = Math.round(largestEm * em.get());
+    do {
+      text.setStyle("-fx-font-size: " + size + "px;");
+      text.applyCss();
+      size--;
+    } while (size > 0 && text.getLayoutBounds().getHeight() > 0.94 * getHeight());
+    text.relocate(margin, snapPositionY((getHeight() - text.getLayoutBounds().getHeight()) / 2));
+  }
+}
