@@ -43,7 +43,7 @@ say: Only 12 in this run, and 1,000 servers need about 18 on average. Gossip tak
 note: Push takes about log₂ n rounds to reach most servers, and ln n more to find the rest.
 
 scene: Ask a random peer
-note: 7 minutes. The same calls as in push would do, but now the update travels in the reply.
+note: 7 minutes. The calls are as random as before, but now the update travels in the reply.
 rule pn; nodes 25; seed 7; gossip pull
 say: Back to 25 servers. Now nobody tells: in each round, every server asks a random peer for news.
 n1+1
@@ -61,7 +61,7 @@ note: The price: servers keep asking when there is no news. Push–pull tells an
 
 scene: A rack loses power
 note: 6 minutes. This is the crash of the opening scene, only worse.
-rule pn; nodes 25; seed 1; gossip push; manual off
+rule pn; nodes 25; seed 4; gossip push; manual off
 say: The servers push again, on a bad day: a rack loses power, and then n1 crashes just after its first call.
 crash n2; meanwhile crash n3; meanwhile crash n4; meanwhile crash n5
 manual on
@@ -80,7 +80,7 @@ note: 9 minutes. So far, Hearsay ended the rounds when everybody knew. A real se
 rule pn; nodes 25; seed 1; gossip push stop after 1; manual off
 say: Servers cannot push an update for ever. So each stops as soon as it calls a peer that already knows.
 ask: Nothing crashes, and no message is lost. How many of the 25 servers will hear?
-note: Answer: 20 in this run. On average, 18% are missed, and a larger cluster does no better.
+note: Answer: 20 in this run. On average, 18% are missed, and a larger cluster misses about the same share.
 note: Misconception: all, because servers stop only when the news is old.
 n1+1
 note: A square server has stopped.
@@ -92,12 +92,12 @@ say: Rumours spread an update cheaply, and regular comparison repairs the rest. 
 
 scene: Local calls only
 note: 5 minutes. Random calls cross expensive long-distance links, so it is tempting to avoid them.
-rule pn; nodes 25; topology ring; seed 1; gossip push; manual off
+rule pn; nodes 25; topology ring; seed 6; gossip push; manual off
 say: To save long-distance traffic, the 25 servers form a ring. Each pushes to a random neighbour.
 ask: Each server calls as often as before, when push took about 9 rounds. How many does it take now?
-note: Answer: 23 in this run. The farthest servers are 12 hops away, and only the servers at the ends of the informed arc can find a new listener.
+note: Answer: 25 in this run. The farthest servers are 12 hops away, and only the servers at the ends of the informed arc can find a new listener.
 note: Misconception: about the same, because the rate of calls decides the speed.
 n1+1
-say: 23 in this run. Gossip needs distant peers: it cannot beat the network's diameter, here 12 hops.
+say: 25 rounds in this run. Gossip needs distant peers: it cannot beat the network's diameter, here 12 hops.
 say: Random calls spread an update fast, survive crashes and need no leader. These are epidemic protocols.
 note: The price is redundant messages, and a deadline that holds only with high probability.

@@ -19,10 +19,11 @@ note: The promise has no deadline, and says nothing about the reads in between.
 scene: A broken cable
 note: 4 minutes. Point at the ports on the cards. The nodes are servers on this computer, and the messages are bytes on their sockets.
 rule pn; nodes 5; manual off
-say: These servers are real, and talk over TCP. Now we close the connections between n1 and n3.
+say: This is no cartoon: these servers really talk over TCP. Watch a like travel from n1 to n3.
+n1+1
 cut n1-n3
-note: The link had 2 TCP connections, since each direction has its own.
-ask: Ana likes the post at n1. Must Ben, at n3, wait until the cable is repaired?
+note: The cut really closes the link's TCP connections. To show a node's sockets, right-click it and choose Inspect.
+ask: The link from n1 to n3 is cut. Must the next like at n1 wait for the repair to reach n3?
 note: Answer: no. The other servers pass the like on.
 note: Misconception: an update must come from the server that made it.
 n1+1

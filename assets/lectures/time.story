@@ -8,7 +8,7 @@ say: Each of Ana's devices stamps her cart with the time of its own clock. The l
 Phone+milk@50000
 Phone>Laptop
 ask: Ana sees the milk on her laptop, and then adds eggs there. Can the eggs get lost?
-note: Answer: yes, if the phone's clock is ahead. The milk is stamped at second 50, and the eggs at second 20.
+note: Answer: yes, if the phone's clock is ahead. The milk gets the stamp 50 s, and the eggs get 20 s.
 note: Misconception: a later write always has a later timestamp.
 Laptop+eggs@20000
 say: The phone's clock was ahead, so the later write got the earlier stamp and lost. The cause is clock skew.
