@@ -129,6 +129,8 @@ public final class LabArguments {
   /// The story to present, which takes the place of [#session].
   private @Nullable Lecture story;
 
+  private @Nullable Path storyFile;
+
   @Mixin private MomentOptions moment;
 
   @Mixin private EngineOptions engine;
@@ -165,8 +167,11 @@ public final class LabArguments {
           if (named != null) {
             window.viewModel().lessons().votes().useHost(named);
           }
-          if (presented != null) {
-            window.viewModel().storyPlayer().play(presented);
+          if (ruleFile != null) {
+            window.viewModel().activity().useDirectoryOf(ruleFile);
+          }
+          if (presented != null && storyFile != null) {
+            window.viewModel().storyFiles().play(presented, storyFile);
           }
         };
     if (voice == null) {
@@ -262,6 +267,7 @@ public final class LabArguments {
       throw new IOException(CommandTexts.get("display.session", file));
     }
     story = read;
+    storyFile = file;
     rule = read.stories().getFirst().rule();
     nodes = read.stories().getFirst().opening().nodes();
     lesson = ""; // not even that of a preset

@@ -24,6 +24,7 @@ import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.WindowPreset;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Command-line options of the window. Null options take their values from [LabSettings.Start].
@@ -165,6 +166,7 @@ public record LabOptions(
       sessions.labelWith(source.lesson.typedSeed());
       lessons.handIn().assign(source.lesson.seed(), source.lesson.typedSeed());
       source.lesson.begin(lessons);
+      Optional.ofNullable(source.lesson.file()).ifPresent(sessions.activity()::useDirectoryOf);
     }
   }
 

@@ -19,6 +19,8 @@ import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.PartitionOffers;
+import hearsay.ui.model.editor.StoryEditor;
+import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.gossip.GossipViewModel;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
@@ -114,6 +116,7 @@ public final class LabViewModel implements AutoCloseable {
   private final StartChoice start;
   private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
+  private final StoryEditor editor;
   private final Steps steps;
   private final RuleFiles rules;
   private final Lessons lessons;
@@ -214,6 +217,8 @@ public final class LabViewModel implements AutoCloseable {
             activity);
     diagram = new ShownDiagram(timeline, appearance, panes, question, lessons.boxes());
     steps = new Steps(run, timeline, gate, pace, storyPlayer, lessons, captions);
+    editor = new StoryEditor(run, storyPlayer, lessons, gate.confirmation());
+
     var current = new CurrentSetup(appearance, press.stage(), choice);
     var presets = new Presets(current, panes, lessons, captions, notices);
     pulses.add(_ -> presets.onFrame());
@@ -222,13 +227,17 @@ public final class LabViewModel implements AutoCloseable {
     var compared = twin.shownProperty().map(LabViewModel::selection);
     inspector = new InspectorOpener(panes, appearance, question, selection, compared);
     if (otherSide == null) {
-      var display = new RunDisplay(this, run);
-      run.setListener(display);
-      gate.follow(display);
+      displayRun();
     }
     followLessons();
     practicePlayback = new PracticePlayback(this);
     announceLessonsAndRules();
+  }
+
+  private void displayRun() {
+    var display = new RunDisplay(this, run);
+    run.setListener(display);
+    gate.follow(display);
   }
 
   private void followLessons() {
@@ -417,6 +426,15 @@ public final class LabViewModel implements AutoCloseable {
     return storyPlayer;
   }
 
+  public StoryEditor editor() {
+    return editor;
+  }
+
+  public StoryFiles storyFiles() {
+    return new StoryFiles(
+        run, storyPlayer, editor, sessions, gate.confirmation(), captions, notices);
+  }
+
   public Lessons lessons() {
     return lessons;
   }
@@ -475,7 +493,8 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   public RunCommands run() {
-    return new RunCommands(gate, timeline, choice, lessons, rules, sessions, this::resetView);
+    return new RunCommands(
+        gate, timeline, choice, lessons, rules, sessions, editor, this::resetView);
   }
 
   public CaptionActions captionActions() {
@@ -562,6 +581,7 @@ public final class LabViewModel implements AutoCloseable {
     links.onFrame(showing);
     gossip.onFrame(timeline.script(), showing.snapshot());
     steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
+    editor.onFrame();
     var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
     updateShownParts(paced);
     pulses.dispatch(paced);

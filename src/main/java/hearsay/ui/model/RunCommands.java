@@ -2,6 +2,7 @@ package hearsay.ui.model;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.rule.RuleFiles;
@@ -19,6 +20,7 @@ public record RunCommands(
     Lessons lessons,
     RuleFiles rules,
     Sessions sessions,
+    StoryEditor editor,
     Runnable resetView) {
   private static final Texts TEXTS = Texts.of(RunCommands.class);
 
@@ -54,7 +56,7 @@ public record RunCommands(
   /// Returns to the first screen: five PN-counter nodes, without a lesson or a comparison. The
   /// user's preferences stay.
   public void resetAll() {
-    gate.press(
+    editor.askToDiscard(
         () -> {
           lessons.abandon();
           resetView.run();
@@ -63,12 +65,18 @@ public record RunCommands(
   }
 
   /// Returns whether the window may close immediately. If the result is false, `quit` runs once
-  /// pending files are written and the user has agreed to lose any unsaved answers and bookmarks.
+  /// pending files are written and the user has agreed to lose whatever is unsaved.
   public boolean mayQuit(Runnable quit) {
     if (sessions.deferQuit(() -> tryAgain(quit))) {
       return false;
     }
     var unsaved = lessons.unsaved();
+    if (editor.hasUnsavedEdits()) {
+      var key =
+          unsaved.isEmpty() && !sessions.hasUnsavedBookmarks() ? "quit.story" : "quit.story.more";
+      gate.confirmation().ask(TEXTS.phrase(key), TEXTS.phrase("quit.yes"), quit);
+      return false;
+    }
     if (!unsaved.isEmpty()) {
       var title = lessons.text(unsaved.getFirst().title());
       var key = sessions.hasUnsavedBookmarks() ? "quit.both" : "quit.answers";

@@ -15,6 +15,7 @@ import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.pane.LessonPaneHost;
 import hearsay.ui.shell.pane.PaneFactory;
+import hearsay.ui.shell.pane.StoryPane;
 import hearsay.ui.shell.presenter.ClassroomBanner;
 import hearsay.ui.shell.presenter.StatusOverlay;
 import hearsay.ui.shell.rule.RuleStrip;
@@ -108,6 +109,7 @@ public final class LabController {
     Visibility.detachWhileHidden(framed.getChildren());
     framed.setMinSize(0, 0);
     body.setCenter(new PaneFactory(viewModel, files).around(framed));
+    StoryPane.install(room, viewModel.editor(), files::saveStory, pictures);
     addRuleStrip();
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());

@@ -80,7 +80,7 @@ public final class LabWindow {
     files =
         new FileMenu(
             viewModel.sessions(),
-            viewModel.storyPlayer(),
+            viewModel.storyFiles(),
             viewModel.lessons(),
             viewModel.question(),
             viewModel.timeline(),

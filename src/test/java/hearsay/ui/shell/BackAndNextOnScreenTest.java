@@ -140,16 +140,13 @@ class BackAndNextOnScreenTest {
   }
 
   @Test
-  void presetPartHidesTheStripExceptWhileAStoryIsTyped() throws IOException {
+  void presetPartHidesTheStrip() throws IOException {
     increment(2);
     var preset = Files.writeString(directory.resolve("bare.preset"), "hide: step\n");
     assertThat(lab.onFx(() -> lab.isShown("#stepStrip"))).isTrue();
 
     lab.run(() -> lab.viewModel().start().presets().open(preset));
 
-    lab.until(() -> !lab.isShown("#stepStrip"));
-    lab.run(lab.window().actions().get("story.play")::run);
-    lab.click("#storyCancel");
     lab.until(() -> !lab.isShown("#stepStrip"));
   }
 
@@ -224,7 +221,7 @@ class BackAndNextOnScreenTest {
         () ->
             new FileMenu(
                     model.sessions(),
-                    model.storyPlayer(),
+                    model.storyFiles(),
                     model.lessons(),
                     model.question(),
                     model.timeline(),

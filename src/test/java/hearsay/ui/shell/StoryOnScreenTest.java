@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Pane;
@@ -63,9 +64,12 @@ class StoryOnScreenTest {
     lab.click("#storyCopy");
     lab.until(
         () -> ("" + Clipboard.getSystemClipboard().getString()).contains(String.join(" ", STEPS)));
-    lab.run(lab.window().actions().get("story.play")::run);
-    lab.until(() -> lab.node("#storyText").isFocused());
-    lab.robot().type(KeyCode.DELETE).push(KeyCode.SHORTCUT, KeyCode.V).type(KeyCode.ENTER);
+    lab.run(lab.viewModel().run()::resetAll);
+    lab.run(lab.window().actions().get("story.edit")::run);
+    untilTyping();
+    for (var key : List.of(KeyCode.A, KeyCode.V, KeyCode.ENTER)) {
+      lab.robot().push(KeyCode.SHORTCUT, key);
+    }
     opening = List.of();
     untilSteps(0);
     untilValues("0", "0", "0");
@@ -79,6 +83,30 @@ class StoryOnScreenTest {
     untilValues("1", "0", "0");
     assertThat(lab.onFx(lab.viewModel().appearance().levelProperty()::get))
         .isEqualTo(DetailLevel.LECTURE);
+  }
+
+  @Test
+  void editorKeepsItsKeysMarksAWrongLineAndGivesTheRemoteBack() {
+    var story = "nodes 3\nn1+1\nn2+1\n";
+    lab.run(() -> lab.viewModel().storyPlayer().open(story));
+    lab.robot().type(KeyCode.PAGE_DOWN).push(KeyCode.SHORTCUT, KeyCode.E);
+    untilTyping();
+    var area = (TextArea) lab.node("#storyText");
+
+    lab.robot().write(" p3").type(KeyCode.PAGE_DOWN).push(KeyCode.SHORTCUT, KeyCode.ENTER);
+
+    lab.until(() -> area.getSelectedText().equals("n1+1 p3") && area.isFocused());
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
+    lab.until(() -> !area.getText().contains("p3"));
+    untilValues("1", "0", "0");
+    lab.run(() -> area.setText(story));
+    lab.robot().type(KeyCode.ESCAPE).type(KeyCode.PAGE_DOWN);
+    untilValues("1", "1", "0");
+    assertThat(lab.isShown("#storyPane")).isFalse();
+  }
+
+  private void untilTyping() {
+    lab.until(() -> "storyText".equals(lab.stage().getScene().getFocusOwner().getId()));
   }
 
   @Test

@@ -89,6 +89,7 @@ public final class Lessons {
   private final LessonReloader reloader = new LessonReloader();
   private final LessonAnswer answer = new LessonAnswer(this);
   private @Nullable LessonPlayer player;
+  private Consumer<Runnable> startGuard;
   private boolean isHidden;
 
   /// Whether practice has the stage. A lesson is then hidden, waits, and conceals nothing.
@@ -113,6 +114,7 @@ public final class Lessons {
       UserActivity activity) {
     this.activity = activity;
     this.run = run;
+    startGuard = run::submit;
     this.comparison = comparison;
     this.captions = captions;
     loader = new LessonLoader(run, notices::add);
@@ -122,6 +124,11 @@ public final class Lessons {
     previous = new PreviousSetup(run, choice, captions);
     practice = new Practice(activity);
     boxes = new LessonBoxes(stage::journal, this::commit);
+  }
+
+  /// Sets what submits the press that starts a lesson. It may ask the user first.
+  public void setStartGuard(Consumer<Runnable> guard) {
+    startGuard = guard;
   }
 
   public ReadOnlyObjectProperty<View> viewProperty() {
@@ -288,13 +295,13 @@ public final class Lessons {
           then.run();
         };
     if (unsaved(wanted.id()).isEmpty()) {
-      run.submit(discard);
+      startGuard.accept(discard);
     } else {
       practice.close(); // it would cover the prompt
       confirmation.ask(
           TEXTS.phrase("lesson.discard"),
           TEXTS.phrase("lesson.again.yes"),
-          () -> run.submit(discard));
+          () -> startGuard.accept(discard));
     }
   }
 
@@ -422,8 +429,11 @@ public final class Lessons {
           var same =
               unsaved(found.id()).filter(it -> LessonHash.of(it).equals(LessonHash.of(found)));
           if (same.isPresent()) {
-            begin(found);
-            reloader.follow(watch, found);
+            startGuard.accept(
+                () -> {
+                  begin(found);
+                  reloader.follow(watch, found);
+                });
           } else {
             startAfresh(found, loader.seedOf(found), () -> reloader.follow(watch, found));
           }
@@ -438,7 +448,7 @@ public final class Lessons {
 
   /// Like [#start(Lesson)], for a variant that the caller has loaded with `seed`.
   public void start(Lesson wanted, long seed) {
-    run.submit(
+    startGuard.accept(
         () -> {
           begin(unsaved(wanted.id()).orElse(wanted));
           handIn.setSeed(seed);

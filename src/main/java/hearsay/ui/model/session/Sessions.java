@@ -10,7 +10,6 @@ import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
 import hearsay.run.Run;
 import hearsay.run.RunController;
-import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.lesson.record.LessonRecorder;
@@ -31,7 +30,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -144,7 +142,7 @@ public final class Sessions {
             ? session
             : StudentSeed.label(session, seedLabel);
     write(
-        TEXTS.get("session.saving", name(target)),
+        target,
         progress -> {
           var count = SessionFile.write(target, labelled, progress);
           return () -> {
@@ -155,16 +153,7 @@ public final class Sessions {
             saved(TEXTS.get(key, count, name(target)), target);
             then.accept(target);
           };
-        },
-        TEXTS.get("session.unsaved", name(target)),
-        TEXTS.get("session.unsaved.remedy"));
-  }
-
-  /// Saves a story. `saver` gives the task that writes it to a file.
-  public void saveStory(Path file, Function<Path, ExportTask> saver) {
-    var target = withExtension(file, StoryFile.EXTENSION);
-    export(target, saver.apply(target));
-    activity.addRecentFile(target);
+        });
   }
 
   /// Whether the displayed journal can be saved as a lesson. If not, a caption shows the reason.
@@ -353,6 +342,15 @@ public final class Sessions {
       captions.showText(TEXTS.phrase("session.busy"));
     }
     return isBegun;
+  }
+
+  /// Queues a task that saves a file and reports its own success. A failure becomes a notice.
+  public void write(Path file, BackgroundWork.Task task) {
+    write(
+        TEXTS.get("session.saving", name(file)),
+        task,
+        TEXTS.get("session.unsaved", name(file)),
+        TEXTS.get("session.unsaved.remedy"));
   }
 
   /// Queues a file write. The write is accepted even while another task is running, so that the

@@ -4,6 +4,7 @@ import hearsay.ui.model.settings.LabSettings.LessonScore;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.collections.ObservableMap;
 import javafx.collections.ObservableSet;
+import org.jspecify.annotations.Nullable;
 
 /// The recent files, the hints followed and the results of lessons and practice, which are saved
 /// between launches. Application thread only.
@@ -30,6 +32,8 @@ public final class UserActivity {
   private final ObservableSet<String> followedHints =
       FXCollections.observableSet(new TreeSet<String>());
   private final ObservableList<SavedProblem> recentProblems = FXCollections.observableArrayList();
+
+  private @Nullable Path directory;
 
   public UserActivity(LabSettings.Activity saved) {
     saved.recentFiles().reversed().stream()
@@ -56,8 +60,18 @@ public final class UserActivity {
     return recentFiles;
   }
 
+  /// Where file dialogs start: beside the file that was last opened or chosen.
+  public Optional<Path> directory() {
+    return Optional.ofNullable(directory);
+  }
+
+  public void useDirectoryOf(Path file) {
+    directory = file.toAbsolutePath().normalize().getParent();
+  }
+
   /// Moves a file to the front of the list, and drops the oldest file if the list is full.
   public void addRecentFile(Path file) {
+    useDirectoryOf(file);
     var all = Stream.concat(Stream.of(file.toAbsolutePath().normalize()), recentFiles.stream());
     recentFiles.setAll(all.distinct().limit(MAX_RECENT_FILES).toList());
   }

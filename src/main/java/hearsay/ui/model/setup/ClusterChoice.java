@@ -294,8 +294,11 @@ public final class ClusterChoice {
     gate.press(() -> begin(setupWith(wanted)));
   }
 
+  /// Begins a new story with the cluster of the first screen.
   public void startDefault() {
-    start(LabSettings.DEFAULT.start().cluster());
+    var first = LabSettings.DEFAULT.start().cluster();
+    gate.press(
+        () -> start(Scene.Kind.USER, first.withSeed(run.settings().seed()), run::beginStory));
   }
 
   /// Begins a scene with the window's seed.

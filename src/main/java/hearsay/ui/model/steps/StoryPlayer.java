@@ -1,29 +1,27 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.run.Callback;
+import hearsay.run.OpenStory;
+import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
-import hearsay.story.StoryFile;
 import hearsay.story.StoryWriter;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
-import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.ui.model.task.BackgroundWork;
-import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 
-/// The commands that open, copy and save stories. Application thread only.
+/// The commands that play and copy stories. Application thread only.
 public final class StoryPlayer {
   private static final Texts TEXTS = Texts.of(StoryPlayer.class);
 
@@ -32,9 +30,11 @@ public final class StoryPlayer {
   private final ClusterChoice choice;
   private final Notices notices;
   private final Captions captions;
-  private final BooleanProperty entering = new SimpleBooleanProperty();
 
-  private String latestText = "";
+  /// The window's seed when each story began, which a scene's own seed may since have replaced.
+  private final Map<OpenStory, Long> seeds = new WeakHashMap<>();
+
+  private Consumer<Runnable> startGuard = Runnable::run;
   private boolean isSecret;
 
   public StoryPlayer(
@@ -50,14 +50,9 @@ public final class StoryPlayer {
     this.captions = captions;
   }
 
-  /// Whether the user is asked for a story's text.
-  public BooleanProperty enteringProperty() {
-    return entering;
-  }
-
-  /// The story that was last copied or typed; empty if there is none.
-  public String latestText() {
-    return latestText;
+  /// Sets what may hold back the press that opens another story, in order to ask the user.
+  public void setStartGuard(Consumer<Runnable> guard) {
+    startGuard = guard;
   }
 
   /// Opens a story at its start, on a new cluster.
@@ -67,71 +62,84 @@ public final class StoryPlayer {
     try {
       var story = Lecture.parse(text);
       if (!run.isBusy()) { // otherwise the rule may still change
-        check(story);
+        check(story, /* isRevision= */ false);
       }
       play(story);
-      latestText = text.strip();
-      entering.set(false);
       return Optional.empty();
     } catch (StoryException wrong) {
       return Optional.of(String.valueOf(wrong.getMessage()));
     }
   }
 
-  /// Returns the task that reads a story file and opens it.
-  public BackgroundWork.Task opener(Path file) {
-    return _ -> {
-      var story = StoryFile.read(file);
-      return () -> play(story, wrong -> notices.add(Sessions.unopened(file, wrong)));
-    };
-  }
-
-  private void check(Lecture lecture) throws StoryException {
+  /// Checks that each scene suits the rule on which [#start] would play it.
+  public void check(Lecture lecture, boolean isRevision) throws StoryException {
     for (var story : lecture.stories()) {
-      check(story);
-    }
-  }
-
-  private void check(Story story) throws StoryException {
-    var rule = ruleOf(story);
-    story.check(rule);
-    if (rule == run.settings().rule()) {
-      for (var side : run.engines()) {
-        story.check(side.settings().rule());
+      var rule = story.ruleAfter(inherited(isRevision).rule());
+      story.check(rule);
+      if (rule == run.settings().rule()) {
+        for (var side : run.engines()) {
+          story.check(side.settings().rule());
+        }
       }
     }
   }
 
-  private Rule ruleOf(Story story) {
-    return story.ruleAfter(run.setup().rule());
+  /// The setup whose rule applies if a story names none. A revision starts as its story did.
+  private ClusterSettings inherited(boolean isRevision) {
+    var first = run.script().outline().scenes().getFirst();
+    return isRevision && first.isStory() ? first.setup() : run.setup();
   }
 
   /// Opens a story with the rule that it names, or else with the rule in use, which it must suit.
   public void play(Lecture story) {
-    play(story, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
+    play(story, () -> {}, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
   }
 
-  private void play(Lecture story, Consumer<StoryException> unsuited) {
+  public void play(Lecture story, Runnable opened, Consumer<StoryException> unsuited) {
     choice.ifReplaceable(
         () -> {
           try {
-            check(story);
-            start(story);
+            check(story, /* isRevision= */ false);
+            startGuard.accept(() -> start(story, /* isRevision= */ false, opened));
           } catch (StoryException wrong) {
             unsuited.accept(wrong);
           }
         });
   }
 
-  private void start(Lecture story) {
-    if (run.abilities().isBuiltIn()) {
-      run.open(
-          story,
-          it -> choice.setupWith(ruleOf(it)),
-          Callback.of(
-              _ -> captions.showText(TEXTS.phrase("story.opened")), notices::failedToStart));
-    } else {
+  /// Starts a story that has passed [#check]. It belongs in a press.
+  ///
+  /// @param isRevision whether it replaces the story shown, and returns to the same place
+  public void start(Lecture story, boolean isRevision, Runnable done) {
+    if (!run.abilities().isBuiltIn()) {
       captions.showText(TEXTS.phrase("mode.engine"));
+      return;
+    }
+    choice.dismissConfirmation();
+    var inherited = inherited(isRevision);
+    long seed =
+        isRevision ? seeds.getOrDefault(run.script().story(), inherited.seed()) : inherited.seed();
+    Function<Story, ClusterSettings> base =
+        it -> {
+          var rule = it.ruleAfter(inherited.rule());
+          boolean needsOldCode = rule.isCustom() && rule != run.setup().rule();
+          return (needsOldCode ? inherited : choice.setupWith(rule)).withSeed(seed);
+        };
+    Callback<Run> callback =
+        Callback.of(
+            started -> {
+              seeds.put(run.script().story(), seed);
+              captions.clear();
+              if (!isRevision && started.scene().title().isEmpty()) {
+                captions.showText(TEXTS.phrase("story.opened"));
+              }
+              done.run();
+            },
+            notices::failedToStart);
+    if (isRevision) {
+      run.revise(story, base, callback);
+    } else {
+      run.open(story, base, callback);
     }
   }
 
@@ -147,31 +155,15 @@ public final class StoryPlayer {
   }
 
   private void copyNow(Consumer<String> clipboard) {
-    written("copy.failed")
+    written()
         .ifPresent(
             story -> {
-              latestText = story.line();
               clipboard.accept(story.line());
               var remark = remark(story);
               captions.showText(
                   remark.isEmpty()
                       ? TEXTS.phrase("copy.done", story.line())
                       : TEXTS.phrase("copy.remark", remark));
-            });
-  }
-
-  /// Returns what writes the story of the steps up to the moment shown to a file, or says why there
-  /// is none.
-  public Optional<Function<Path, Sessions.ExportTask>> saver() {
-    return written("save.failed")
-        .map(
-            story -> {
-              var remark = remark(story);
-              return file ->
-                  _ -> {
-                    StoryFile.write(file, story.file());
-                    return remark;
-                  };
             });
   }
 
@@ -194,7 +186,12 @@ public final class StoryPlayer {
     this.isSecret = isSecret;
   }
 
-  private Optional<StoryWriter.Text> written(String failureKey) {
+  /// Whether a lesson or a practice problem forbids showing the whole story.
+  public boolean isSecret() {
+    return isSecret || timeline.run().isProblem();
+  }
+
+  private Optional<StoryWriter.Text> written() {
     if (isSecret) {
       captions.showText(TEXTS.phrase("back.secret"));
       return Optional.empty();
@@ -203,7 +200,7 @@ public final class StoryPlayer {
     try {
       return Optional.of(StoryWriter.of(place.run().journal(), place.position()));
     } catch (StoryException inexpressible) {
-      captions.showText(TEXTS.phrase(failureKey, String.valueOf(inexpressible.getMessage())));
+      captions.showText(TEXTS.phrase("copy.failed", String.valueOf(inexpressible.getMessage())));
       return Optional.empty();
     }
   }

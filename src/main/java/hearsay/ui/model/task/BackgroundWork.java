@@ -1,6 +1,7 @@
 package hearsay.ui.model.task;
 
 import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.SessionException;
 import hearsay.run.Callback;
@@ -177,13 +178,19 @@ public final class BackgroundWork {
 
   /// Returns a user-facing description of a failure.
   public static String reason(Throwable cause) {
+    var inner = cause.getCause();
+    if (inner != null && inner.toString().equals(cause.getMessage())) {
+      return reason(inner); // a mere wrapper, whose message starts with a class name
+    }
     return switch (cause) {
       case NoSuchFileException missing -> TEXTS.get("session.missing", missing.getFile());
-      case StoryException wrong -> String.valueOf(wrong.getMessage());
-      case SessionException broken -> String.valueOf(broken.getMessage());
-      case IllegalArgumentException badName -> String.valueOf(badName.getMessage());
-      case IOException trouble when trouble.getMessage() != null -> trouble.getMessage();
-      default -> cause.toString();
+      case IOException trouble -> AtomicFile.reason(trouble);
+      case StoryException _, SessionException _, IllegalArgumentException _, OutOfMemoryError _ ->
+          String.valueOf(cause.getMessage());
+      default -> {
+        LOG.warn("A file task failed: {}", cause.toString());
+        yield TEXTS.get("session.unexpected");
+      }
     };
   }
 }

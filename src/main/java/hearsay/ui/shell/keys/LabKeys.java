@@ -16,6 +16,7 @@ import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.help.HelpController;
 import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.help.Overlays;
+import hearsay.ui.shell.pane.StoryPane;
 import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.KioskGuard;
 import hearsay.ui.shell.presenter.TeacherPen;
@@ -127,6 +128,7 @@ public final class LabKeys {
     // On some layouts, ? is a shifted digit.
     var isForOthers =
         isComposing
+            || StoryPane.needs(scene.getFocusOwner(), code)
             || CommandPalette.isOpen(scene)
             || Modifiers.of(event) == Modifiers.OTHER
             || reader.character(event).equals("?")

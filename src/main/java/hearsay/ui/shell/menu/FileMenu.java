@@ -15,13 +15,13 @@ import hearsay.ui.export.page.PageExport;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.model.MomentLinks;
+import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Scene;
@@ -58,7 +59,7 @@ public final class FileMenu {
   private static final List<String> TRACE_EXTENSIONS = List.of(".jsonl", ".json", ".log");
 
   private final Sessions sessions;
-  private final StoryPlayer stories;
+  private final StoryFiles stories;
   private final Lessons lessons;
   private final OpenQuestion question;
   private final Timeline timeline;
@@ -67,11 +68,9 @@ public final class FileMenu {
 
   private final BooleanProperty includeCaption = new SimpleBooleanProperty(true);
 
-  private @Nullable File directory;
-
   public FileMenu(
       Sessions sessions,
-      StoryPlayer stories,
+      StoryFiles stories,
       Lessons lessons,
       OpenQuestion question,
       Timeline timeline,
@@ -97,6 +96,7 @@ public final class FileMenu {
   }
 
   ActionGroup menu(Window owner, Action openRule) {
+    var saveKey = Shortcut.control(KeyCode.S);
     BooleanSupplier hasRecording = () -> !sessions.recordingProperty().get().isEmpty();
     return ActionGroup.of(
         "menu.file",
@@ -104,9 +104,11 @@ public final class FileMenu {
         openRule,
         ActionGroup.dynamic("file.recent", () -> recentFiles(sessions.activity().recentFiles())),
         SEPARATOR,
-        Action.of("file.save", () -> save(owner)).withKeys(Shortcut.control(KeyCode.S)),
-        Action.of("file.save_story", () -> saveStory(owner)).enabledIf(this::canExportRun),
-        Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
+        Action.of("file.save_story", () -> saveStory(owner))
+            .withText(this::saveText)
+            .withKeys(saveKey),
+        Action.of("file.save_story_as", () -> stories.saveAs(storyDialogs(owner))),
+        Action.of("file.save", () -> save(owner)).withKeys(saveKey.withShift(true)),
         ActionGroup.dynamic("export", () -> exports(owner)),
         SEPARATOR,
         Action.of("file.close", sessions::close).enabledIf(hasRecording),
@@ -155,6 +157,9 @@ public final class FileMenu {
               .enabledIf(this::canExportRun));
     }
     items.add(Action.of("export.html", () -> exportPage(owner)).enabledIf(this::canExportRun));
+    items.add(SEPARATOR);
+    items.add(
+        Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun));
     return items;
   }
 
@@ -233,8 +238,7 @@ public final class FileMenu {
       lessons.open(file);
       sessions.activity().addRecentFile(file);
     } else if (StoryFile.isStory(name)) {
-      sessions.open(file, stories.opener(file));
-      sessions.activity().addRecentFile(file);
+      stories.open(file);
     } else {
       sessions.open(file);
     }
@@ -258,16 +262,31 @@ public final class FileMenu {
     links.file().ifPresentOrElse(copy, () -> save(owner, TEXTS.get("link.title"), copy));
   }
 
-  private void saveStory(@Nullable Window owner) {
-    stories
-        .saver()
-        .ifPresent(
-            saver ->
-                chooseSaveFile(
-                        dialog(TEXTS.get("save_story.title"), storyFiles()),
-                        "demo" + StoryFile.EXTENSION,
-                        owner)
-                    .ifPresent(file -> sessions.saveStory(file, saver)));
+  public void saveStory(Window owner) {
+    stories.save(storyDialogs(owner));
+  }
+
+  private String saveText() {
+    return stories.savesRecording()
+        ? TEXTS.get("file.save_shown")
+        : TEXTS.get("file.save_story") + (stories.file().isPresent() ? "" : "…");
+  }
+
+  private StoryFiles.Dialogs storyDialogs(Window owner) {
+    return new StoryFiles.Dialogs(
+        then -> Platform.runLater(() -> chooseStoryFile(owner).ifPresent(then)),
+        () -> Platform.runLater(() -> save(owner)));
+  }
+
+  private Optional<Path> chooseStoryFile(Window owner) {
+    stories.file().ifPresent(sessions.activity()::useDirectoryOf);
+    var name =
+        stories
+            .file()
+            .map(it -> it.getFileName().toString().replaceFirst("\\.[^.]*$", ""))
+            .orElse("demo");
+    return chooseSaveFile(
+        dialog(TEXTS.get("save_story.title"), storyFiles()), name + StoryFile.EXTENSION, owner);
   }
 
   private void saveAsLesson(@Nullable Window owner) {
@@ -330,15 +349,18 @@ public final class FileMenu {
     var dialog = new FileChooser();
     dialog.setTitle(title);
     dialog.getExtensionFilters().setAll(filters);
-    if (directory != null && directory.isDirectory()) {
-      dialog.setInitialDirectory(directory);
-    }
+    sessions
+        .activity()
+        .directory()
+        .map(Path::toFile)
+        .filter(File::isDirectory)
+        .ifPresent(dialog::setInitialDirectory);
     return dialog;
   }
 
   private Optional<Path> rememberDirectory(@Nullable File file) {
     if (file != null) {
-      directory = file.getParentFile();
+      sessions.activity().useDirectoryOf(file.toPath());
     }
     return Optional.ofNullable(file).map(File::toPath);
   }

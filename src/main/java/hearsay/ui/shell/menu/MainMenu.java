@@ -81,8 +81,9 @@ public final class MainMenu {
                 undoKey.withShift(true)),
         SEPARATOR,
         Action.of("story.copy", () -> lab.storyPlayer().copy(Clipboards::copy)),
-        Action.of("story.play", () -> lab.storyPlayer().enteringProperty().set(true))
-            .enabledIf(() -> !lab.lessons().isPlaying()),
+        Action.of("story.edit", this::editStory)
+            .withKeys(Shortcut.control(KeyCode.E))
+            .enabledIf(lab.editor()::isAvailable),
         SEPARATOR,
         Action.of("edit.preferences", dialogs::showPreferences)
             .withKeys(Shortcut.control(KeyCode.COMMA)));
@@ -112,6 +113,11 @@ public final class MainMenu {
                     .map(topic -> Action.named(topic.title(), () -> practice.open(topic)))
                     .toList())
         .enabledIf(lab.lessons()::areOffered);
+  }
+
+  private void editStory() {
+    lab.editor().open();
+    Optional.ofNullable(stage.getScene().lookup("#storyText")).ifPresent(Node::requestFocus);
   }
 
   private void startNextLesson() {

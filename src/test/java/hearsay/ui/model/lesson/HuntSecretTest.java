@@ -7,6 +7,7 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.LessonDriver;
+import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.steps.Steps;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -69,7 +70,15 @@ class HuntSecretTest {
 
       assertThat(clipboard).isEmpty();
       assertThat(user.lab.caption().text()).isEqualTo(SECRET);
-      assertThat(user.model.storyPlayer().saver()).isEmpty();
+      var asked = new ArrayList<String>();
+      var dialogs = new StoryFiles.Dialogs(_ -> asked.add("story"), () -> asked.add("recording"));
+      user.model.lessons().toggle();
+      user.model.editor().open();
+      user.model.storyFiles().saveAs(dialogs);
+      user.model.storyFiles().save(dialogs);
+      user.lab.pulse();
+      assertThat(asked).containsExactly("recording");
+      assertThat(user.model.editor().textProperty().get()).isEmpty();
     }
   }
 

@@ -14,14 +14,12 @@ import hearsay.run.RunController;
 import hearsay.run.StepTargets;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class BackAndNextTest {
   private static final Texts TEXTS = Texts.of(Steps.class);
@@ -178,19 +176,14 @@ class BackAndNextTest {
   }
 
   @Test
-  void savingOrCopyingSaysThatLaterStepsAreLeftOut(@TempDir Path directory) throws IOException {
+  void copyingSaysThatLaterStepsAreLeftOut() {
     user.open("nodes 3; manual off; n1+1; n2+1; n3+1");
     user.next();
     user.next();
     user.back();
-    var file = directory.resolve("demo.story");
 
-    var remark = user.model.storyPlayer().saver().orElseThrow().apply(file).write(_ -> {});
-
-    assertThat(file).content().contains("n1+1").doesNotContain("n2+1");
-    assertThat(remark).isEqualTo(TEXTS.get("story.part", 1, 3));
-    var _ = user.copy();
-    assertThat(user.lab.caption().text()).contains(remark);
+    assertThat(user.copy()).contains("n1+1").doesNotContain("n2+1");
+    assertThat(user.lab.caption().text()).contains(TEXTS.get("story.part", 1, 3));
   }
 
   @Test

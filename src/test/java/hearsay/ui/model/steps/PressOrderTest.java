@@ -120,7 +120,7 @@ class PressOrderTest {
   void nextWaitsForTheFileThatIsBeingOpened(@TempDir Path folder) throws IOException {
     var file = Files.writeString(folder.resolve("two.story"), "n1+1 n2+2");
     try (var user = new Presenter(3, Rule.PN)) {
-      user.model.sessions().open(file, user.model.storyPlayer().opener(file));
+      user.model.storyFiles().open(file);
       user.next();
 
       assertThat(user.values()).containsExactly(1L, 0L);

@@ -81,7 +81,7 @@ class ScaleWindowTest {
         model.sessions(),
         new FileMenu(
             model.sessions(),
-            model.storyPlayer(),
+            model.storyFiles(),
             model.lessons(),
             model.question(),
             model.timeline(),

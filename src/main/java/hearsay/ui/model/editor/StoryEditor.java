@@ -1,0 +1,298 @@
+package hearsay.ui.model.editor;
+
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.run.OpenStory;
+import hearsay.run.RunController;
+import hearsay.story.Lecture;
+import hearsay.story.StoryException;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.message.Confirmation;
+import hearsay.ui.model.steps.StoryPlayer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.ReadOnlyIntegerWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import org.jspecify.annotations.Nullable;
+
+/// The view model of *Edit story*. The text follows the run until the user types, and then stays
+/// until it is applied or discarded, even if another story is shown. Application thread only.
+public final class StoryEditor {
+  private static final Texts TEXTS = Texts.of(StoryEditor.class);
+
+  /// Why the text cannot be applied.
+  ///
+  /// @param line counted from 1, or 0 if no single line is wrong
+  public record Mistake(int line, String message) {}
+
+  private final RunController run;
+  private final StoryPlayer player;
+  private final Lessons lessons;
+  private final Confirmation confirmation;
+  private final Map<OpenStory, StoryDocument> documents = new WeakHashMap<>();
+  private final ReadOnlyBooleanWrapper shown = new ReadOnlyBooleanWrapper();
+  private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
+  private final ReadOnlyIntegerWrapper line = new ReadOnlyIntegerWrapper(1);
+  private final ReadOnlyStringWrapper status = new ReadOnlyStringWrapper("");
+  private final ReadOnlyObjectWrapper<@Nullable Mistake> mistake = new ReadOnlyObjectWrapper<>();
+  private boolean isOpen;
+
+  /// The story to which the text belongs.
+  private StoryDocument owner = new StoryDocument();
+
+  /// The text before the user typed.
+  private String original = "";
+
+  private List<String> omissions = List.of();
+
+  /// The state of the run that [#original] describes. Writing a story is too slow for each frame.
+  private List<Object> followed = List.of();
+
+  public StoryEditor(
+      RunController run, StoryPlayer player, Lessons lessons, Confirmation confirmation) {
+    this.run = run;
+    this.player = player;
+    this.lessons = lessons;
+    this.confirmation = confirmation;
+    player.setStartGuard(this::askToDiscard);
+    lessons.setStartGuard(this::askToDiscard);
+  }
+
+  public ReadOnlyBooleanProperty shownProperty() {
+    return shown.getReadOnlyProperty();
+  }
+
+  public ReadOnlyStringProperty textProperty() {
+    return text.getReadOnlyProperty();
+  }
+
+  /// The line of the place shown, counted from 1. It does not change while the text is edited.
+  public ReadOnlyIntegerProperty lineProperty() {
+    return line.getReadOnlyProperty();
+  }
+
+  /// Says whether the text is complete, applied and saved.
+  public ReadOnlyStringProperty statusProperty() {
+    return status.getReadOnlyProperty();
+  }
+
+  /// What [#apply] has found; null once the text changes.
+  public ReadOnlyObjectProperty<@Nullable Mistake> mistakeProperty() {
+    return mistake.getReadOnlyProperty();
+  }
+
+  /// Whether the editor may be shown, which a lesson or a practice problem forbids.
+  public boolean isAvailable() {
+    return !lessons.isPlaying() && !player.isSecret();
+  }
+
+  public void open() {
+    run.submit(
+        () -> {
+          isOpen |= isAvailable();
+          update();
+        });
+  }
+
+  /// Shows the text of a file that cannot be played. It becomes a new story when it is applied.
+  void repair(Path file, String content, StoryException wrong) {
+    askToDiscard(
+        () -> {
+          owner = new StoryDocument();
+          owner.setSaved(file, content);
+          original = "";
+          type(content);
+          isOpen = true;
+          update();
+          mark(wrong);
+        });
+  }
+
+  /// Closes the editor. Asks first if that loses text; what was applied stays in the story.
+  public void close() {
+    Runnable close =
+        () -> {
+          isOpen = false;
+          shown.set(false);
+          revert();
+        };
+    run.submit(() -> discardIf(hasUnsavedTyping(), "discard.typed", close));
+  }
+
+  /// Takes the whole text after the user has changed it.
+  public void type(String typed) {
+    text.set(typed);
+    mistake.set(null);
+  }
+
+  /// Whether the text has changes that are not applied.
+  boolean isEdited() {
+    return !text.get().equals(original);
+  }
+
+  private boolean hasUnsavedTyping() {
+    return isEdited() && !text.get().equals(owner.savedText);
+  }
+
+  /// Whether any edited text, applied or not, is in no file. Clicked steps do not count.
+  public boolean hasUnsavedEdits() {
+    return hasUnsavedTyping() || documents.values().stream().anyMatch(it -> it.unsavedText != null);
+  }
+
+  /// Runs a press that leaves the story, once the user has agreed to lose any unsaved edits.
+  public void askToDiscard(Runnable leave) {
+    Runnable discard =
+        () -> {
+          revert();
+          documents.values().forEach(it -> it.unsavedText = null);
+          leave.run();
+        };
+    run.submit(() -> discardIf(hasUnsavedEdits(), "discard.unsaved", discard));
+  }
+
+  private void discardIf(boolean isLoss, String question, Runnable discard) {
+    if (isLoss) {
+      lessons.practice().close(); // it would cover the prompt
+      confirmation.ask(TEXTS.phrase(question), TEXTS.phrase("discard"), () -> run.submit(discard));
+    } else {
+      discard.run();
+    }
+  }
+
+  private void revert() {
+    type(original);
+    followed = List.of();
+  }
+
+  /// The document of the edited text, or else of the story shown.
+  StoryDocument document() {
+    return isEdited() ? owner : shownDocument();
+  }
+
+  StoryDocument shownDocument() {
+    return documents.computeIfAbsent(run.script().story(), _ -> new StoryDocument());
+  }
+
+  /// Plays the text up to the place shown, or marks its first mistake. Asks first if the run has
+  /// steps that the text lacks.
+  public void apply() {
+    run.submit(
+        () -> {
+          update();
+          if (shown.get() && parse().isPresent()) {
+            loss()
+                .ifPresentOrElse(
+                    question ->
+                        confirmation.ask(
+                            question, TEXTS.phrase("apply.yes"), () -> run.submit(this::applyNow)),
+                    this::applyNow);
+          }
+        });
+  }
+
+  /// Returns the question to ask if applying the text would drop a part of the run.
+  Optional<Phrase> loss() {
+    if (!owner.equals(shownDocument())) {
+      return Optional.empty();
+    }
+    var draft = run.draft();
+    if (!draft.omissions().isEmpty()) {
+      return Optional.of(TEXTS.phrase("apply.omitted"));
+    }
+    return isEdited() && !draft.text().equals(original)
+        ? Optional.of(TEXTS.phrase("apply.clicked"))
+        : Optional.empty();
+  }
+
+  /// Reads the text, or marks its first mistake.
+  Optional<Lecture> parse() {
+    mistake.set(null);
+    try {
+      var story = Lecture.parse(text.get());
+      player.check(story, /* isRevision= */ owner.equals(shownDocument()));
+      return Optional.of(story);
+    } catch (StoryException wrong) {
+      mark(wrong);
+      return Optional.empty();
+    }
+  }
+
+  private void mark(StoryException wrong) {
+    int number = text.get().contains("\n") ? wrong.line() : 1;
+    mistake.set(new Mistake(number, String.valueOf(wrong.getMessage())));
+  }
+
+  private void applyNow() {
+    var applied = text.get();
+    var document = owner;
+    Runnable done =
+        () -> {
+          if (!applied.equals(original)) {
+            document.unsavedText = applied.equals(document.savedText) ? null : applied;
+            document.isFileAhead = false;
+          }
+          documents.values().remove(document);
+          documents.put(run.script().story(), document);
+          original = applied;
+        };
+    parse()
+        .ifPresent(it -> player.start(it, /* isRevision= */ owner.equals(shownDocument()), done));
+  }
+
+  public void onFrame() {
+    if (isOpen && !(run.isBusy() && isAvailable())) {
+      update();
+    }
+  }
+
+  private void update() {
+    boolean isShown = isOpen && isAvailable();
+    if (isShown && !isEdited()) {
+      follow();
+    }
+    status.set(describe());
+    shown.set(isShown);
+  }
+
+  private void follow() {
+    var script = run.script();
+    var place = script.place();
+    var state =
+        List.<Object>of(
+            script.story(),
+            place.run(),
+            List.copyOf(place.run().steps()),
+            place.run().journal().latest().waiting().size(),
+            place.taken(),
+            script.outline().pressIndex());
+    if (!state.equals(followed)) {
+      followed = state;
+      var draft = run.draft();
+      owner = shownDocument();
+      omissions = draft.omissions();
+      original = draft.text();
+      type(original);
+      line.set(draft.line());
+    }
+  }
+
+  private String describe() {
+    if (isEdited()) {
+      return TEXTS.get("status.edited");
+    } else if (!omissions.isEmpty()) {
+      return TEXTS.get("status.omitted", omissions.getFirst());
+    } else if (owner.file != null && original.equals(owner.savedText)) {
+      return TEXTS.get("status.saved", String.valueOf(owner.file.getFileName()));
+    }
+    return TEXTS.get(owner.unsavedText == null ? "status.following" : "status.applied");
+  }
+}

@@ -1,0 +1,231 @@
+package hearsay.ui.shell.pane;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.model.editor.StoryEditor;
+import hearsay.ui.shell.action.Shortcut;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.TraversalDirection;
+import javafx.scene.control.IndexRange;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/// The text of the story, beside the stage. JavaFX thread only.
+public final class StoryPane extends VBox {
+  private static final Texts TEXTS = Texts.of(StoryPane.class);
+  private static final String SHEET = "/hearsay/assets/styles/editor.css";
+  private static final String TEXT_ID = "storyText";
+  private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
+  private static final double MAX_WIDTH_FRACTION = 0.36;
+
+  private final StoryEditor editor;
+  private final Node home;
+  private final TextArea area = new TextArea();
+
+  /// Whether the area is taking the model's text. It drops control characters, which is no edit.
+  private boolean isFollowing;
+
+  private StoryPane(StoryEditor editor, Consumer<Window> save, Node home) {
+    this.editor = editor;
+    this.home = home;
+    setId("storyPane");
+    getStyleClass().add("story-pane");
+    getStylesheets()
+        .add(Objects.requireNonNull(StoryPane.class.getResource(SHEET)).toExternalForm());
+    setMinSize(0, 0);
+    area.setId(TEXT_ID);
+    area.setWrapText(true);
+    area.setPrefHeight(0);
+    setVgrow(area, Priority.ALWAYS);
+    LocalizedBindings.bind(area.accessibleTextProperty(), () -> TEXTS.get("editor.title"));
+    getChildren().addAll(hints(), area, status(), buttons(save));
+    addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+    editor.textProperty().subscribe(this::follow);
+    editor.lineProperty().subscribe((_, _) -> showPlace());
+    editor.mistakeProperty().subscribe(this::mark);
+    area.textProperty()
+        .subscribe(
+            (_, typed) -> {
+              if (!isFollowing) {
+                editor.type(typed);
+              }
+            });
+  }
+
+  /// Shows the pane at the right of `room` while the editor is open. It is created on first use.
+  ///
+  /// @param home what takes the focus when the user has finished typing
+  public static void install(
+      BorderPane room, StoryEditor editor, Consumer<Window> save, Node home) {
+    editor
+        .shownProperty()
+        .subscribe(
+            (_, isShown) -> {
+              if (room.getRight() == null) {
+                var pane = new StoryPane(editor, save, home);
+                pane.maxWidthProperty().bind(room.widthProperty().multiply(MAX_WIDTH_FRACTION));
+                room.setRight(pane);
+              }
+              ((StoryPane) room.getRight()).show(isShown);
+            });
+  }
+
+  /// Whether the story's text has the focus and uses this key, with or without Ctrl.
+  public static boolean needs(@Nullable Node focused, KeyCode code) {
+    return focused != null
+        && TEXT_ID.equals(focused.getId())
+        && (code.isNavigationKey() || code.isDigitKey() || code == KeyCode.ENTER);
+  }
+
+  private void show(boolean isShown) {
+    if (isFocusWithin()) {
+      home.requestFocus();
+    }
+    setVisible(isShown);
+    setManaged(isShown);
+    if (isShown) {
+      // The click that opened the pane moves the focus to the graph first.
+      Platform.runLater(
+          () -> {
+            area.requestFocus();
+            showPlace();
+            mark(editor.mistakeProperty().get());
+          });
+    }
+  }
+
+  private static Node hints() {
+    var grid = new GridPane();
+    grid.getStyleClass().add("story-hints");
+    for (var kind : List.of("scene", "say", "ask", "note", "step")) {
+      var example = new Label(kind.equals("step") ? "n1+1" : kind + ":");
+      example.getStyleClass().add("story-example");
+      example.setMinWidth(USE_PREF_SIZE);
+      grid.addRow(
+          grid.getRowCount(),
+          example,
+          FormControls.label(() -> TEXTS.get("editor.hint." + kind), "story-hint"));
+    }
+    grid.setMinHeight(USE_PREF_SIZE);
+    return grid;
+  }
+
+  private Node status() {
+    var status = new Label();
+    status.setId("storyStatus");
+    status.getStyleClass().add("story-status");
+    status.setWrapText(true);
+    status.setMinHeight(USE_PREF_SIZE);
+    LocalizedBindings.bind(
+        status.textProperty(),
+        () -> {
+          var mistake = editor.mistakeProperty().get();
+          return mistake == null
+              ? editor.statusProperty().get()
+              : TEXTS.get("editor.status.wrong", mistake.message());
+        },
+        editor.mistakeProperty(),
+        editor.statusProperty());
+    area.accessibleHelpProperty().bind(status.textProperty());
+    return status;
+  }
+
+  private Node buttons(Consumer<Window> save) {
+    var apply =
+        FormControls.button(
+            () -> TEXTS.get("editor.apply", Shortcut.control(KeyCode.ENTER).text()),
+            "storyApply",
+            this::apply);
+    apply.getStyleClass().add("accent");
+    var row =
+        new FlowPane(
+            apply,
+            FormControls.button(
+                () -> TEXTS.get("editor.save"),
+                "storySave",
+                () -> {
+                  home.requestFocus();
+                  save.accept(getScene().getWindow());
+                }),
+            FormControls.button(() -> TEXTS.get("editor.close"), "storyClose", editor::close));
+    row.getStyleClass().add("story-buttons");
+    return row;
+  }
+
+  private void pressed(KeyEvent key) {
+    if (key.getCode() == KeyCode.ENTER && key.isShortcutDown()) {
+      apply();
+      key.consume();
+    } else if (key.getCode() == KeyCode.ESCAPE) {
+      editor.close();
+      key.consume();
+    } else if (key.getCode() == KeyCode.TAB && !key.isShiftDown() && area.equals(key.getTarget())) {
+      area.requestFocusTraversal(TraversalDirection.NEXT);
+      key.consume();
+    }
+  }
+
+  private void apply() {
+    home.requestFocus();
+    editor.apply();
+  }
+
+  private void follow(String text) {
+    if (!text.equals(area.getText())) {
+      isFollowing = true;
+      area.setText(text);
+      isFollowing = false;
+      showPlace();
+    }
+  }
+
+  private void showPlace() {
+    int end = range(editor.lineProperty().get()).getEnd();
+    select(end, end);
+  }
+
+  private void mark(StoryEditor.@Nullable Mistake mistake) {
+    pseudoClassStateChanged(WRONG, mistake != null);
+    if (mistake != null) {
+      area.requestFocus();
+      if (mistake.line() > 0) {
+        var wrong = range(mistake.line());
+        select(wrong.getStart(), wrong.getEnd());
+      }
+    }
+  }
+
+  /// The area scrolls to its caret only if that moves after the area has its size.
+  private void select(int anchor, int caret) {
+    if (getScene() != null) {
+      area.positionCaret(Math.max(0, caret - 1));
+      applyCss();
+      getScene().getRoot().layout();
+    }
+    area.selectRange(anchor, caret);
+  }
+
+  /// Returns the characters of a line, which is counted from 1.
+  private IndexRange range(int line) {
+    var lines = area.getText().split("\\R", -1);
+    int index = Math.min(line, lines.length) - 1;
+    int start = Stream.of(lines).limit(index).mapToInt(it -> it.length() + 1).sum();
+    return new IndexRange(start, start + lines[index].length());
+  }
+}

@@ -1,0 +1,89 @@
+package hearsay.ui.model.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.MemoryHost;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Topology;
+import hearsay.journal.verdict.Settling;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.PulsedLab;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Prepares a story in the window's model, and waits for the consequences of each action.
+final class Author implements AutoCloseable {
+  final PulsedLab lab =
+      new PulsedLab(
+          new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1).withHost(new MemoryHost()));
+  final LabViewModel model = lab.model();
+  final StoryEditor editor = model.editor();
+
+  /// The dialogs that have opened: "story" or "recording".
+  final List<String> dialogs = new ArrayList<>();
+
+  Author() throws IOException {}
+
+  void act(Runnable action) {
+    action.run();
+    lab.until(
+        () ->
+            model.sessions().progressProperty().get().isEmpty()
+                && Settling.isSettled(model.cluster().journal().latest()));
+  }
+
+  void play(String story) {
+    act(() -> assertThat(model.storyPlayer().open(story)).isEmpty());
+  }
+
+  void increment(String node) {
+    act(() -> model.operations().operate(node, 1));
+  }
+
+  void next() {
+    act(model.steps()::next);
+  }
+
+  String text() {
+    return editor.textProperty().get();
+  }
+
+  void edit(String from, String to) {
+    act(editor::open);
+    assertThat(text()).contains(from);
+    act(() -> editor.type(text().replace(from, to)));
+  }
+
+  /// Presses Ctrl+S, and chooses `file` if asked.
+  void save(Path file) {
+    var answers =
+        new StoryFiles.Dialogs(
+            then -> {
+              dialogs.add("story");
+              then.accept(file);
+            },
+            () -> dialogs.add("recording"));
+    act(() -> model.storyFiles().save(answers));
+  }
+
+  String question() {
+    return model.gate().confirmation().questionProperty().get();
+  }
+
+  void confirm() {
+    assertThat(question()).isNotEmpty();
+    act(model.gate().confirmation()::confirm);
+  }
+
+  boolean mayQuit() {
+    return model.run().mayQuit(() -> {});
+  }
+
+  @Override
+  public void close() {
+    lab.close();
+  }
+}

@@ -1,0 +1,150 @@
+package hearsay.ui.model.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
+import java.io.IOException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoryEditorTest {
+  private static final Texts TEXTS = Texts.of(StoryEditor.class);
+  private static final String STORY =
+      "# mine\nscene: One\nrule pn; nodes 3\nn1+1\nask: Why?\nn2+1\nscene: Two\nn3+1\n";
+
+  @AutoClose private final Author user = new Author();
+  private final StoryEditor editor = user.editor;
+
+  StoryEditorTest() throws IOException {}
+
+  @Test
+  void correctedStepKeepsThePlaceAndTheLaterSteps() {
+    user.play(STORY);
+    assertThat(user.lab.caption().isShown()).isFalse();
+    user.next();
+    user.next();
+    user.edit("n1+1", "n1+5");
+
+    user.act(editor::apply);
+
+    assertThat(user.lab.value("n1")).isEqualTo(5);
+    assertThat(editor.lineProperty().get()).isEqualTo(5);
+    assertThat(user.text()).isEqualTo(STORY.replace("n1+1", "n1+5"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"explode n2", "n2+milk", "say:"})
+  void mistakeNamesItsLineAndKeepsTextAndRun(String wrong) {
+    user.play(STORY);
+    var cluster = user.model.cluster();
+    user.edit("n2+1", wrong);
+
+    user.act(editor::apply);
+
+    assertThat(editor.mistakeProperty().get()).extracting("line").isEqualTo(6);
+    assertThat(user.text()).contains(wrong);
+    assertThat(user.model.cluster()).isSameAs(cluster);
+  }
+
+  @Test
+  void textFollowsClicksUntilItIsEditedAndApplyAsksAboutLaterOnes() {
+    user.act(editor::open);
+    user.increment("n1");
+    user.increment("n3");
+    user.edit("n1+1", "n1+5");
+    user.increment("n2");
+
+    user.act(editor::apply);
+
+    assertThat(user.text()).contains("n1+5").doesNotContain("n2+1");
+    assertThat(user.question()).isEqualTo(TEXTS.get("apply.clicked"));
+    user.confirm();
+    assertThat(user.lab.value("n1")).isEqualTo(6);
+  }
+
+  @Test
+  void storyWithoutARuleKeepsTheOneOnWhichItStarted() {
+    user.act(() -> user.model.choice().startOver(Rule.VERSIONED));
+    user.play("n1+1\nstart over with pn\nn2+1\n");
+    user.next();
+    user.next();
+    user.edit("n2+1", "n2+2");
+
+    user.act(editor::apply);
+
+    assertThat(user.model.timeline().script().outline().scenes())
+        .extracting(it -> it.setup().rule())
+        .containsExactly(Rule.VERSIONED, Rule.PN);
+  }
+
+  @Test
+  void editsDoNotReplaceAnEarlierStoryThatBackHasReached() {
+    user.increment("n1");
+    user.play(STORY);
+    user.edit("Why?", "How?");
+    user.act(user.model.steps()::back);
+
+    user.act(editor::apply);
+
+    assertThat(user.text()).contains("How?");
+    user.act(user.model.steps()::back);
+    assertThat(user.text()).contains("n1+1").doesNotContain("How?");
+  }
+
+  @Test
+  void closingAsksOnlyAboutTextThatIsNotApplied() {
+    user.play(STORY);
+    user.edit("Why?", "How?");
+    user.act(editor::apply);
+    user.act(editor::close);
+    assertThat(editor.shownProperty().get()).isFalse();
+    user.edit("How?", "Who?");
+
+    user.act(editor::close);
+
+    user.confirm();
+    user.act(editor::open);
+    assertThat(user.text()).contains("How?");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"story, true", "story, false", "lesson, true", "reset, true", "reset, false"})
+  void leavingAsksAboutUnsavedEdits(String way, boolean isApplied) {
+    user.play(STORY);
+    user.edit("Why?", "How?");
+    if (isApplied) {
+      user.act(editor::apply);
+    }
+    var cluster = user.model.cluster();
+    assertThat(user.mayQuit()).isFalse();
+
+    switch (way) {
+      case "story" -> user.play("n1+1");
+      case "lesson" -> user.act(user.model.lessons()::startNextLesson);
+      default -> user.act(user.model.run()::resetAll);
+    }
+
+    user.lab.until(() -> user.question().equals(TEXTS.get("discard.unsaved")));
+    assertThat(user.model.cluster()).isSameAs(cluster);
+    user.confirm();
+    assertThat(user.model.cluster()).isNotSameAs(cluster);
+    assertThat(user.mayQuit()).isTrue();
+  }
+
+  @Test
+  void presentingNeedsNoQuestionAndResetBeginsANewStory() {
+    user.play(STORY);
+    user.act(editor::open);
+    user.next();
+    user.increment("n3");
+    assertThat(user.mayQuit()).isTrue();
+
+    user.act(user.model.run()::resetAll);
+
+    assertThat(user.text()).contains("nodes 5").doesNotContain("scene:");
+  }
+}

@@ -1,0 +1,180 @@
+package hearsay.ui.model.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
+import hearsay.story.Lecture;
+import hearsay.ui.model.session.Sessions;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoryFilesTest {
+  private static final Texts TEXTS = Texts.of(StoryEditor.class);
+  private static final String STORY =
+      "# mine\nscene: One\nrule pn; nodes 3\nn1+1\nask: Why?\nn2+1\nscene: Two\nn3+1\n";
+
+  @AutoClose private final Author user = new Author();
+  @TempDir private Path directory;
+
+  StoryFilesTest() throws IOException {}
+
+  private Path file() {
+    return directory.resolve("demo.story");
+  }
+
+  private void open(String text) throws IOException {
+    Files.writeString(file(), text);
+    user.act(() -> user.model.storyFiles().open(file()));
+  }
+
+  @Test
+  void everyClickedSceneIsSavedAndTheFileIsChosenOnce() {
+    user.increment("n1");
+    user.save(file());
+    user.act(() -> user.model.choice().startOver(Rule.VERSIONED));
+    user.increment("n2");
+    user.act(user.model.steps()::back);
+    user.act(user.model.steps()::back);
+
+    user.save(file());
+
+    assertThat(file()).content().containsSubsequence("n1+1", "scene:", "versioned", "n2+1");
+    assertThat(user.dialogs).containsExactly("story");
+    assertThat(user.lab.caption().text()).startsWith(TEXTS.get("saved", 2, "demo.story"));
+  }
+
+  @Test
+  void editedTextGoesToItsOwnFileWithItsComments() throws IOException {
+    open("\uFEFF" + STORY.replace("\n", "\r\n"));
+    assertThat(user.model.activity().directory()).contains(directory);
+    user.edit("Why?", "How?");
+
+    user.save(file());
+    user.act(user.editor::close);
+    user.save(file());
+
+    assertThat(file()).hasContent(STORY.replace("Why?", "How?"));
+    assertThat(user.dialogs).isEmpty();
+    assertThat(user.question()).isEmpty();
+    assertThat(user.mayQuit()).isTrue();
+  }
+
+  @Test
+  void anotherStoryDoesNotInheritTheFile() throws IOException {
+    open(STORY);
+    user.play("n1+7");
+
+    user.save(directory.resolve("other.story"));
+
+    assertThat(file()).hasContent(STORY);
+    assertThat(directory.resolve("other.story")).hasContent("n1+7");
+  }
+
+  @Test
+  void wrongTextIsSavedAndCanBeRepairedLater() throws IOException {
+    open(STORY);
+    user.edit("n2+1", "explode");
+    user.save(file());
+    user.act(user.editor::close);
+    user.save(file());
+    assertThat(file()).content().contains("explode");
+
+    user.act(() -> user.model.storyFiles().open(file()));
+    user.act(user.model.notices().shown().getLast().action());
+    user.edit("explode", "n2+2");
+    user.save(file());
+
+    assertThat(file()).hasContent(STORY.replace("n2+1", "n2+2"));
+    assertThat(user.dialogs).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void fileThatDiffersFromTheOpenedTextIsReplacedOnlyOnRequest(boolean hasOtherRule)
+      throws Exception {
+    var onDisk = hasOtherRule ? STORY : STORY + "n1+9\n";
+    var story = Lecture.parse(STORY);
+    var played = hasOtherRule ? story.withRule(Rule.VERSIONED) : story;
+    user.act(() -> user.model.storyFiles().play(played, file()));
+    Files.writeString(file(), onDisk);
+
+    user.save(file());
+
+    assertThat(file()).hasContent(onDisk);
+    user.confirm();
+    assertThat(file()).hasContent(played.text());
+  }
+
+  @Test
+  void failedWriteLeavesTheEditsUnsaved() {
+    user.play(STORY);
+    user.edit("Why?", "How?");
+
+    user.save(directory.resolve("absent/demo.story"));
+
+    assertThat(user.model.notices().shown()).hasSize(1);
+    assertThat(user.mayQuit()).isFalse();
+  }
+
+  @Test
+  void sceneThatOutgrowsAStoryIsNotDroppedSilently() {
+    user.increment("n1");
+    user.act(user.model.run()::startOver);
+    user.increment("n2");
+    user.save(file());
+    user.act(() -> user.model.operations().operate("n3", 1_000_000));
+    user.act(user.editor::open);
+
+    user.act(user.editor::apply);
+    assertThat(user.question()).isEqualTo(TEXTS.get("apply.omitted"));
+    user.save(file());
+
+    assertThat(file()).content().contains("n2+1");
+    user.confirm();
+    user.confirm();
+    assertThat(user.dialogs).containsExactly("story", "recording");
+  }
+
+  @Test
+  void runThatFitsNoStoryIsOfferedAsARecording() {
+    user.act(() -> user.model.operations().operate("n3", 1_000_000));
+
+    user.save(file());
+
+    user.confirm();
+    assertThat(user.dialogs).containsExactly("recording");
+  }
+
+  @Test
+  void recordingIsSavedAsARecording() {
+    user.increment("n1");
+    user.act(() -> user.model.sessions().show(user.model.sessions().current(), "old"));
+
+    user.save(file());
+
+    assertThat(user.dialogs).containsExactly("recording");
+  }
+
+  @Test
+  void failureToOpenNamesNoJavaClass() {
+    var causes =
+        List.of(
+            new IllegalStateException(),
+            new UncheckedIOException(new EOFException()),
+            new IOException(new IOException("full")));
+
+    assertThat(causes)
+        .map(it -> Sessions.unopened(file(), it).text())
+        .noneMatch(it -> it.contains("Exception"));
+  }
+}
