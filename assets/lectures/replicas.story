@@ -19,15 +19,15 @@ note: The promise has no deadline, and says nothing about the reads in between.
 scene: A broken cable
 note: 4 minutes. Point at the ports on the cards. The nodes are servers on this computer, and the messages are bytes on their sockets.
 rule pn; nodes 5; manual off
-say: This is no cartoon: these servers really talk over TCP. Watch a like travel from n1 to n3.
+say: These are real servers, with real TCP connections. Watch a like travel from n1 to n3.
 n1+1
 cut n1-n3
 note: The cut really closes the link's TCP connections. To show a node's sockets, right-click it and choose Inspect.
-ask: The link from n1 to n3 is cut. Must the next like at n1 wait for the repair to reach n3?
-note: Answer: no. The other servers pass the like on.
+ask: The link between n1 and n3 stays cut. Somebody likes the post at n1. Will n3 ever know?
+note: Answer: yes. The other servers pass the like on.
 note: Misconception: an update must come from the server that made it.
 n1+1
-say: No: replicas pass on what they hear, so any path will do. This is gossip.
+say: Yes: replicas pass on what they hear, so any path will do. This is gossip.
 note: Let a student choose further links to cut. Click them, add a like, and then return to the story.
 
 scene: The highest version wins
@@ -40,23 +40,24 @@ note: Answer: 2. Each of these servers makes version 2 with the count 2, so neit
 note: Misconception: 3, because no message is lost and no server fails.
 together n1 +1, n2 +1
 say: There were 3 likes, but all servers agree on 2. This is a lost update.
-note: Agreement is not correctness. Let neighbours look for a repair. Adding the counts fails, because it counts the shared like again.
+note: Agreement is not correctness. Let students look for a repair. Adding the counts fails, because it counts the shared like again.
 
 scene: An entry for each server
 note: 7 minutes. This is the G-counter. Hearsay's PN-counter keeps a further set of entries for decrements.
 rule pn; nodes 2
 say: A repair: each server counts its own likes in its own entry, and shows the sum of all entries.
+n2+1
 n1+1>m1
 n1+1>m2
-n2+1>m3
 m2>n2
 ask: m2 has overtaken m1. What will n2 show when m1 arrives at last?
 note: Answer: still 3. m1 says that n1's entry is 1, and n2 already knows that it is 2.
 note: Misconception: 4 if messages are added, or 2 if the last message overwrites the entry.
 m1>n2
 say: Still 3. An entry only grows, so a merge keeps the maximum of each entry.
+n2>m3
 m3>n1
-ask: The network delivers m3 to n1 again. Does that like count again?
+ask: The network delivers m3 to n1 again. Will its likes be counted again?
 note: Answer: no. The maximum of a number and itself is that number.
 note: Misconception: the receiver must remember which messages it has seen.
 m3>n1
@@ -66,11 +67,11 @@ note: Write on the board: the merge is commutative, associative and idempotent, 
 scene: The ocean cable fails
 note: 4 minutes. Unlike the broken cable, this fault leaves no path between the sides.
 rule pn; nodes 5; manual off
-say: n2 and n3 are in America, and the others in Europe. Every link across the ocean fails: a partition.
+say: n2 and n3 are in Europe, and the others in America. Every link across the ocean fails: a partition.
 split n1 n4 n5 | n2 n3
 n1+1
 n2+2
-ask: Europe shows 1, and America 2. What will they show when the network heals?
+ask: America shows 1, and Europe 2. What will they show when the network heals?
 note: Answer: 3. The sides raised different entries.
 note: Misconception: the larger side wins, or the maximum is taken of the totals.
 heal everything
@@ -87,14 +88,14 @@ note: Misconception: nobody, since servers are missing; or everybody, since no s
 n1+1
 n2+2
 note: Ben's write waits for its timeout. Meanwhile, ask what n2 could honestly tell him.
+say: In a partition, replicas cannot act as a single copy and also answer everywhere. This is the CAP theorem.
+note: The likes gave up consistency, and the bank gave up availability. Partitions are not a choice.
+note: CAP's consistency is linearizability. Overlapping quorums alone fall short of it: a read must also make sure that a majority holds what it returns.
 ask: Ana got "OK", and Ben a timeout. What is the balance after the network heals?
 note: Answer: €3. Ben's write was never undone, and now it spreads. Had he tried again, his retry would count as well.
 note: Misconception: €1, because a timeout means that the write failed.
 heal everything
-say: It is €3. A timeout means "outcome unknown", not "undone".
-say: In a partition, replicas cannot act as a single copy and also answer everywhere. This is the CAP theorem.
-note: The likes gave up consistency, and the bank gave up availability. Partitions are not a choice.
-note: CAP's consistency is linearizability. Overlapping quorums alone fall short of it: a read must also make sure that a majority holds what it returns.
+say: It is €3. A timeout undoes nothing. It only leaves the client with an unknown outcome.
 
 scene: A shopping cart
 note: 6 minutes. A shop chooses availability, because a cart that refuses an item loses a sale. But unlike likes, changes to a cart can conflict.
@@ -112,7 +113,7 @@ say: The milk is back! Concurrent versions are called siblings, and their union 
 note: Amazon's Dynamo had this anomaly. Ask what the merge would need to know to tell "removed" from "never added".
 
 scene: A tag for each add
-note: 6 minutes. Begin with the same steps as before, and point at the tags on the cards.
+note: 6 minutes. Begin with the same steps as before, and point at the tags on the cards. The legend calls them dots.
 rule or-set; names Phone Laptop; manual off
 say: Now each add gets a unique tag, and a remove cancels tags. Ana does the same again.
 Phone+milk

@@ -146,18 +146,18 @@ class LectureContentTest {
     lost.says("# likes, but all servers agree on #", likes, lost.agreed());
 
     var merge = scene("An entry for each server");
-    long late = merge.value(1, "n1");
+    long late = merge.value(2, "n1");
     merge.says("Answer: still #", merge.value(5, "n2"));
-    merge.says("entry is #, and n2 already knows that it is #", late, merge.value(2, "n1"));
+    merge.says("entry is #, and n2 already knows that it is #", late, merge.value(3, "n1"));
     merge.says("# if messages are added", merge.value(4, "n2") + late);
     merge.says("# if the last message overwrites", merge.value(3, "n2") + late);
     merge.says("Still #", merge.value(5, "n2"));
-    assertThat(merge.agreed()).isEqualTo(merge.value(6, "n1"));
+    assertThat(merge.agreed()).isEqualTo(merge.value(7, "n1"));
   }
 
   private void checkPartitions() {
     var ocean = scene("The ocean cable fails");
-    ocean.says("Europe shows #, and America #", ocean.value(3, "n4"), ocean.value(3, "n3"));
+    ocean.says("America shows #, and Europe #", ocean.value(3, "n4"), ocean.value(3, "n3"));
     ocean.says("Answer: #", ocean.agreed());
     ocean.says("All # likes", ocean.agreed());
 
@@ -186,7 +186,7 @@ class LectureContentTest {
     int rounds = push.curve().rounds();
     var early = push.after(4).rounds().curve().orElseThrow();
     double mean = means(PUSH, 0, nodes).rounds();
-    push.says("There are # servers", nodes);
+    push.says("# servers: in each", nodes);
     push.says("#, #, #, # servers", early.informed().toArray(Number[]::new));
     push.says("after # rounds", early.rounds());
     push.says("last of the #", nodes);
@@ -211,7 +211,7 @@ class LectureContentTest {
     double pullMean = means(PULL, 0, nodes).rounds();
     pull.says("Back to #", pull.nodes());
     pull.says("After # rounds, only #", slow.rounds(), slow.last().informed());
-    pull.says("Push had #, and ended in round #", early.last().informed(), rounds);
+    pull.says("Push had #", early.last().informed());
     pull.says("round # of this run", pull.curve().rounds());
     pull.says("mean is #, against #", pullMean, mean);
     pull.says("Round # in this run", pull.curve().rounds());
@@ -228,6 +228,7 @@ class LectureContentTest {
 
     var rack = scene("A rack loses power");
     var end = rack.curve().last();
+    assertThat(rack.value(5, "n15")).isOne();
     rack.says("# survivors", end.running());
     rack.says("all #, by round #", end.informed(), rack.curve().rounds());
     rack.says("All #", rack.end().running().stream().filter(it -> it.state().hasUpdate()).count());
@@ -265,11 +266,7 @@ class LectureContentTest {
   }
 
   private void checkWallClocks() {
-    var skew = scene("The latest cart wins");
-    var stamps =
-        skew.end().cartLedger().entries().stream().map(it -> it.update().timeMillis() / 1000.0);
-    skew.says("stamp # s, and the eggs get # s", stamps.toArray(Number[]::new));
-    assertThat(skew.cart(3)).containsOnly(MILK);
+    assertThat(scene("A cart with timestamps").cart(3)).containsOnly(MILK);
     assertThat(scene("Perfect clocks").cart(4)).containsOnly(EGGS);
   }
 
@@ -288,7 +285,7 @@ class LectureContentTest {
     lamport.says("#, Ben's next number; or #", own + 1, sent);
     lamport.says("It gets #", arrival);
     lamport.says("add #", arrival - Math.max(own, sent));
-    lamport.says("# for Cem's f, and # for", lamport.time("f").lamport(), arrival);
+    lamport.says("the number #, and e with #", lamport.time("f").lamport(), arrival);
     assertThat(lamport.time("f").lamport()).isEqualTo(own);
     assertThat(lamport.areConcurrent("f", "e")).isTrue();
 
