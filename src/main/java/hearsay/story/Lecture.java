@@ -43,7 +43,7 @@ public record Lecture(List<Story> stories) {
   ///
   /// @throws StoryException naming the first command that is wrong, and its line
   public static Lecture parse(String text) throws StoryException {
-    return LectureParser.parse(text);
+    return LectureParser.parse(text, _ -> false);
   }
 
   /// The text, with all its comments.

@@ -3,8 +3,10 @@ package hearsay.story;
 import hearsay.journal.event.Command;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// Takes the words out of a text and splits it at its `scene:` lines. One [StoryParser] for each
 /// scene reads the commands.
 final class LectureParser {
-  /// The longest text, with its words and comments.
+  /// The longest text, with its words and comments. The last line end does not count.
   static final int MAX_CHARS = 1_000_000;
 
   private static final String GAP = "[\\h\\p{Cf}]*+";
 
   /// The start of words, or else of a comment.
   private static final Pattern KEYWORD =
-      Pattern.compile("(?i)#|(?<![^;])" + GAP + "(scene|say|ask|note)" + GAP + "[:：]");
+      Pattern.compile("(?i)#|(?<![^;；])" + GAP + "(scene|say|ask|note)" + GAP + "[:：]");
 
   private static final Pattern MARGINS = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
 
@@ -37,8 +39,10 @@ final class LectureParser {
   }
 
   private final List<String> lines;
+  private final Predicate<String> mayBeGarbled;
   private final int maxNode;
   private final List<Story> stories = new ArrayList<>();
+  private final BitSet linesWithWords = new BitSet();
 
   // The scene that is being read
   private final StringBuilder text = new StringBuilder();
@@ -46,26 +50,50 @@ final class LectureParser {
   private @Nullable String title;
   private int firstLine;
 
-  private LectureParser(String whole) {
+  private LectureParser(String whole, Predicate<String> mayBeGarbled) {
+    this.mayBeGarbled = mayBeGarbled;
     lines = List.of(whole.split("\\R", -1));
     maxNode = StoryParser.maxNode(lines);
     commands = new StoryParser(maxNode);
   }
 
-  static Lecture parse(String text) throws StoryException {
-    if (text.length() > MAX_CHARS) {
-      throw StoryException.of("story.long", Story.MAX_STEPS, Story.MAX_CHARS);
+  /// @param mayBeGarbled whether words depend on a guess about the file's encoding
+  static Lecture parse(String text, Predicate<String> mayBeGarbled) throws StoryException {
+    if (text.length() - (text.endsWith("\n") ? 1 : 0) > MAX_CHARS) {
+      throw StoryException.of("text.long", MAX_CHARS);
     }
-    var parser = new LectureParser(text);
-    for (int index = 0; index < parser.lines.size(); index++) {
+    var parser = new LectureParser(text, mayBeGarbled);
+    try {
+      return parser.readAll();
+    } catch (StoryException wrong) {
+      throw parser.explain(wrong);
+    }
+  }
+
+  private Lecture readAll() throws StoryException {
+    for (int index = 0; index < lines.size(); index++) {
       try {
-        parser.read(index);
+        read(index);
       } catch (StoryException wrong) {
-        throw wrong.orAtLine(parser.number(index));
+        throw wrong.orAtLine(number(index));
       }
     }
-    parser.endScene();
-    return new Lecture(parser.stories);
+    endScene();
+    return new Lecture(stories);
+  }
+
+  /// Replaces an error about commands if their line was probably meant as words.
+  private StoryException explain(StoryException wrong) {
+    int index = lines.size() == 1 ? 0 : wrong.line() - 1;
+    if (index < 0 || linesWithWords.get(index)) {
+      return wrong;
+    }
+    int words = linesWithWords.previousSetBit(index);
+    boolean followsWords =
+        words >= 0 && lines.subList(words + 1, index).stream().allMatch(String::isBlank);
+    return LineSlips.find(lines.get(index), followsWords, commands.names())
+        .map(it -> it.orAtLine(wrong.line()))
+        .orElse(wrong);
   }
 
   private int number(int index) {
@@ -88,6 +116,7 @@ final class LectureParser {
       hasWords = !commands.isRestart(found.group(1), rest);
     }
     if (hasWords) {
+      linesWithWords.set(index);
       readWords(
           found.group(1),
           MARGINS.matcher(line.substring(found.end())).replaceAll(""),
@@ -98,10 +127,18 @@ final class LectureParser {
     text.append(line, from, line.length()).append(index + 1 < lines.size() ? "\n" : "");
   }
 
-  private void readWords(String typed, String words, int line) throws StoryException {
+  private void readWords(String typed, String written, int line) throws StoryException {
     var keyword = Keyword.valueOf(typed.toUpperCase(Locale.ROOT));
     commands.closeStep();
-    long length = Normalizer.normalize(words, Normalizer.Form.NFC).codePoints().count();
+    if (mayBeGarbled.test(written)) {
+      throw StoryException.of("words.encoding", typed);
+    }
+    // Some editors save accents apart from their letters. Composing them can take quadratic time.
+    var words =
+        written.length() > Story.MAX_CHARS
+            ? written
+            : Normalizer.normalize(written, Normalizer.Form.NFC);
+    long length = words.codePoints().count();
     if (length > keyword.maxChars) {
       throw StoryException.of("words.long", typed, keyword.maxChars, length);
     }

@@ -10,9 +10,11 @@ import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.story.syntax.TokenStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ final class Opening {
           "manual");
 
   private final Set<String> given = new HashSet<>();
+  private final Map<String, Integer> lines = new HashMap<>();
   private @Nullable Rule rule;
   private @Nullable Integer nodes;
   private Topology topology = Topology.MESH;
@@ -51,6 +54,11 @@ final class Opening {
 
   boolean isEmpty() {
     return given.isEmpty();
+  }
+
+  /// See [Prose#setupLines].
+  Map<String, Integer> lines() {
+    return lines;
   }
 
   @Nullable Rule rule() {
@@ -82,7 +90,8 @@ final class Opening {
     names = given;
   }
 
-  void read(String verb, CommandParser parser, TokenStream tokens) {
+  void read(String verb, int line, CommandParser parser, TokenStream tokens) {
+    lines.put(verb, line);
     given.add(verb);
     switch (verb) {
       case "rule" -> rule = parser.rule();
@@ -110,15 +119,18 @@ final class Opening {
   /// Returns the setup, with `highestNode` nodes unless the story says otherwise.
   ClusterSettings setup(int highestNode) throws StoryException {
     if (!bug.appliesTo(Rule.PN, isLogged)) {
-      throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on");
+      throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on")
+          .orAtLine(lines.getOrDefault("bug", 0));
     }
     int size = nodes == null ? Math.max(highestNode, names.list().size()) : nodes;
     if (size > Story.maxNodes(gossip.hasRounds())) {
-      throw StoryException.of("story.nodes", size, Story.MAX_NODES, Story.MAX_NODES_IN_ROUNDS);
+      throw StoryException.of("story.nodes", size, Story.MAX_NODES, Story.MAX_NODES_IN_ROUNDS)
+          .orAtLine(lines.getOrDefault("nodes", 0));
     }
     var refusal = ClusterSettings.gossipRefusal(gossip, Rule.PN, bug, consistency);
     if (refusal.isPresent()) {
-      throw StoryException.of("story.command", new Step.SetGossip(gossip), refusal.get());
+      throw StoryException.of("story.command", new Step.SetGossip(gossip), refusal.get())
+          .orAtLine(lines.getOrDefault(GossipNotation.VERB, 0));
     }
     return ClusterSettings.of(size)
         .withTopology(topology)

@@ -47,16 +47,16 @@ final class RuleFit {
   private static void checkSetup(Story story, Rule rule) throws StoryException {
     var setup = story.opening();
     if (setup.isLogged()) {
-      require(Feature.LOG, rule, "log on");
+      require(story, Feature.LOG, rule, "log on");
     }
     if (setup.bug() != InjectedBug.NONE) {
-      require(Feature.INJECTED_BUGS, rule, "bug " + setup.bug().keyword());
+      require(story, Feature.INJECTED_BUGS, rule, "bug " + setup.bug().keyword());
     }
     if (!story.consistency().isEventual()) {
       var command = new Step.SetConsistency(story.consistency()).toString();
-      require(Feature.QUORUMS, rule, command);
+      require(story, Feature.QUORUMS, rule, command);
       if (setup.bug().affectsReplication()) {
-        throw StoryException.of("story.unsuited", command, reason("refused.quorums"));
+        throw unsuited(story, command, reason("refused.quorums"));
       }
     }
   }
@@ -70,7 +70,7 @@ final class RuleFit {
     var consistency = story.consistency();
     var missing = mode.missingFeature(rule);
     if (missing.isPresent()) {
-      require(missing.get(), rule, new Step.SetGossip(mode).toString());
+      require(story, missing.get(), rule, new Step.SetGossip(mode).toString());
     }
     for (int i = 0; i < story.entries().size(); i++) {
       switch (story.entries().get(i).command()) {
@@ -90,10 +90,16 @@ final class RuleFit {
     }
   }
 
-  private static void require(Feature feature, Rule rule, String command) throws StoryException {
+  private static void require(Story story, Feature feature, Rule rule, String command)
+      throws StoryException {
     if (!rule.supports(feature)) {
-      throw StoryException.of("story.unsuited", command, feature.reason().text());
+      throw unsuited(story, command, feature.reason().text());
     }
+  }
+
+  private static StoryException unsuited(Story story, String command, String reason) {
+    int line = story.prose().setupLines().getOrDefault(command.split(" ", 2)[0], 0);
+    return StoryException.of("story.unsuited", command, reason).orAtLine(line);
   }
 
   private static Optional<String> refusal(Command command, Rule rule) {

@@ -104,21 +104,18 @@ public record Story(
   /// Refuses a story whose setup or steps do not suit the rule on which it starts. It calls no
   /// user's rule.
   public void check(Rule rule) throws StoryException {
-    try {
-      RuleFit.check(this, rule);
-    } catch (StoryException wrong) {
-      throw wrong.orAtLine(prose.line());
-    }
+    RuleFit.check(this, rule);
   }
 
-  /// Returns the cluster on which the story starts.
+  /// Returns the cluster on which the story starts. A `scene:` line resets the tree's settings.
   ///
   /// @param base supplies the rule, which must have passed [#check], and the
   ///   [surroundings][ClusterSettings#withSurroundingsOf]
   public ClusterSettings setup(ClusterSettings base) {
     var code = base.custom();
     var setup = code == null ? opening.withRule(base.rule()) : opening.withRule(code);
-    return setup.withSurroundingsOf(seed == null ? base : base.withSeed(seed));
+    var around = prose.title() == null ? base : base.withGossip(opening.gossip());
+    return setup.withSurroundingsOf(seed == null ? around : around.withSeed(seed));
   }
 
   /// Returns this story for another built-in rule, or for the rule in use if `rule` is null.
@@ -145,7 +142,7 @@ public record Story(
         consistency,
         entries.subList(0, count),
         sources.subList(0, count),
-        new Prose(prose.title(), prose.line(), List.of(), ""));
+        new Prose(prose.title(), prose.line(), prose.setupLines(), List.of(), ""));
   }
 
   /// Returns the entry at `index` and the concurrent ones that follow it.

@@ -216,7 +216,7 @@ final class StoryBuilder {
             opening.consistency(),
             entries,
             sources,
-            new Prose(title, line, cues, text));
+            new Prose(title, line, opening.lines(), cues, text));
     NodeCheck.check(story);
     checkWaiting(story);
     return story;

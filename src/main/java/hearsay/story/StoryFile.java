@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 public final class StoryFile {
   public static final String EXTENSION = ".story";
 
-  /// Leaves ample room for comments.
-  private static final int MAX_BYTES = 256 << 10;
+  /// Holds the longest text that can be parsed, in UTF-8 or UTF-16 and with any line ends.
+  private static final int MAX_BYTES = 4 << 20;
 
   private static final Pattern NAME = Pattern.compile("(?is)(.*\\.story)(\\.(?:txt|rtf|docx?))?");
 
@@ -33,13 +33,15 @@ public final class StoryFile {
     if (name.matches() && name.group(2) != null) {
       throw failure("file.misnamed", file, name.group(1));
     }
-    String text;
+    TextFile content;
     try {
-      text = TextFile.read(file, MAX_BYTES).text();
+      content = TextFile.read(file, MAX_BYTES);
     } catch (IOException unreadable) {
       throw failure("file.unreadable", file, AtomicFile.reason(unreadable));
     }
-    return Lecture.parse(text);
+    return LectureParser.parse(
+        content.text(),
+        words -> !content.guessedLines().isEmpty() && content.mayHaveGarbled(words));
   }
 
   private static IOException failure(String key, Path file, String detail) {

@@ -28,7 +28,7 @@ final class StoryParser {
 
   private static final Texts TEXTS = Texts.of(StoryParser.class);
 
-  private static final List<String> VERBS =
+  static final List<String> VERBS =
       Stream.of(CommandParser.VERBS, Opening.VERBS, List.of(KEEP, CONCURRENT, SHOW))
           .flatMap(List::stream)
           .distinct()
@@ -86,7 +86,9 @@ final class StoryParser {
   static int maxNode(List<String> lines) {
     return Story.maxNodes(
         lines.stream()
-            .map(it -> ShortNotation.normalized(it.split("#", 2)[0]))
+            .map(it -> it.split("#", 2)[0].strip())
+            .map(it -> it.substring(0, Math.min(it.length(), Story.MAX_CHARS)))
+            .map(ShortNotation::normalized)
             .anyMatch(GOSSIP.asPredicate()));
   }
 
@@ -100,7 +102,7 @@ final class StoryParser {
     }
   }
 
-  private static String withoutComment(String line) {
+  static String withoutComment(String line) {
     return COMMENT.matcher(line).replaceAll("$1").strip();
   }
 
@@ -119,11 +121,21 @@ final class StoryParser {
             .findFirst()
             .orElse(List.of(""));
     return words.getFirst().matches("(?i)restarts?")
-        && words.stream().skip(1).allMatch(it -> it.matches(".*[-+>:=←↔].*"));
+        && words.stream()
+            .skip(1)
+            .allMatch(
+                it ->
+                    it.matches(".*[-+>:=←↔].*")
+                        || ShortNotation.isUnfinished(it, names())
+                        || it.matches("(?i)m\\d+"));
   }
 
   void add(Cue.Content cue, int line) throws StoryException {
     steps.add(cue, line);
+  }
+
+  ProcessNames names() {
+    return opening.names();
   }
 
   boolean hasPress() {
@@ -280,7 +292,7 @@ final class StoryParser {
       var parser = new CommandParser(text, tokens, this::node);
       var verb = tokens.oneOf(VERBS);
       if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(NameList.VERB)) {
-        opening.read(verb, parser, tokens);
+        opening.read(verb, place.line(), parser, tokens);
       } else if (verb.equals(SHOW)) {
         steps.add(readShow(tokens), place.line());
       } else if (verb.equals(KEEP)) {

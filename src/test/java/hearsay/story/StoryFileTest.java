@@ -1,0 +1,66 @@
+package hearsay.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoryFileTest {
+  @TempDir private Path directory;
+
+  private Lecture read(String text, String charset) throws IOException, StoryException {
+    return StoryFile.read(
+        Files.writeString(directory.resolve("a.story"), text, Charset.forName(charset)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void wordsSurviveAnyWayOfSaving(String charset) throws IOException, StoryException {
+    var sample = StoryFile.read(Path.of("src/test/resources/hearsay/story/likes.story"));
+    var text = sample.text();
+
+    for (var saved :
+        List.of("\ufeff" + text, text.replace("\n", "\r\n"), text.replace('\n', '\r'))) {
+      assertThat(read(saved, charset)).isEqualTo(sample);
+    }
+    assertThat(read(Normalizer.normalize(text, Normalizer.Form.NFD), charset).scenes())
+        .isEqualTo(sample.scenes());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"scene: Işık, windows-1254", "say: Привет, windows-1251", "note: 你好, GBK"})
+  void unknownCodePageIsRefusedInWordsButNotInComments(String line, String charset)
+      throws IOException, StoryException {
+    assertThatThrownBy(() -> read("n1+1\n" + line, charset))
+        .hasMessageContainingAll("line 2", "UTF-8");
+    assertThat(read("n1+1 # " + line, charset).only().entries()).hasSize(1);
+  }
+
+  @Test
+  void lettersThatCodePagesShareAreRead() throws IOException, StoryException {
+    assertThat(read("scene: „Zähler“", "windows-1252").only().title()).isEqualTo("„Zähler“");
+  }
+
+  @Tag("long")
+  @Test
+  void longestTextOpensAgainAfterEverySave() throws IOException, StoryException {
+    var text = "n1+1#" + "字".repeat(LectureParser.MAX_CHARS - 5);
+
+    var opened = read(Lecture.parse(text).text(), "UTF-8");
+
+    assertThat(read(opened.text(), "UTF-16")).isEqualTo(opened);
+    assertThatThrownBy(() -> read(text + "x", "UTF-8"))
+        .hasMessage(StoryException.of("text.long", LectureParser.MAX_CHARS).getMessage());
+  }
+}
