@@ -7,4 +7,12 @@
     <icon name="hearsay"/>
     <glob pattern="*.hearsay"/>
   </mime-type>
+  <mime-type type="application/x-hearsay-story">
+    <comment>Hearsay story</comment>
+    <comment xml:lang="de">Hearsay-Geschichte</comment>
+    <comment xml:lang="tr">Hearsay hikâyesi</comment>
+    <sub-class-of type="text/plain"/>
+    <icon name="hearsay"/>
+    <glob pattern="*.story"/>
+  </mime-type>
 </mime-info>

@@ -18,6 +18,7 @@
   <provides>
     <binary>hearsay</binary>
     <mediatype>application/x-hearsay-session</mediatype>
+    <mediatype>application/x-hearsay-story</mediatype>
   </provides>
   <content_rating type="oars-1.1"/>
 </component>

@@ -1,5 +1,5 @@
 @echo off
-rem Associates .hearsay files with this copy of Hearsay for the current user.
+rem Associates .hearsay and .story files with this copy of Hearsay for the current user.
 setlocal
 set "classes=HKCU\Software\Classes"
 set "program=%~dp0hearsayw.exe"
@@ -9,4 +9,8 @@ reg add "%classes%\Hearsay.Recording" /f /ve /d "Hearsay recording"
 reg add "%classes%\Hearsay.Recording\DefaultIcon" /f /ve /d "!program!,0"
 reg add "%classes%\Hearsay.Recording\shell\open\command" /f /ve /d "\"!program!\" \"%%1\""
 reg add "%classes%\.hearsay" /f /ve /d Hearsay.Recording
+reg add "%classes%\Hearsay.Story" /f /ve /d "Hearsay story"
+reg add "%classes%\Hearsay.Story\DefaultIcon" /f /ve /d "!program!,0"
+reg add "%classes%\Hearsay.Story\shell\open\command" /f /ve /d "\"!program!\" \"%%1\""
+reg add "%classes%\.story" /f /ve /d Hearsay.Story
 pause

@@ -13,7 +13,7 @@ public final class StoryFile {
   public static final String EXTENSION = ".story";
 
   /// Holds the longest text that can be parsed, in UTF-8 or UTF-16 and with any line ends.
-  private static final int MAX_BYTES = 4 << 20;
+  public static final int MAX_BYTES = 4 << 20;
 
   private static final Pattern NAME = Pattern.compile("(?is)(.*\\.story)(\\.(?:txt|rtf|docx?))?");
 
@@ -39,9 +39,19 @@ public final class StoryFile {
     } catch (IOException unreadable) {
       throw failure("file.unreadable", file, AtomicFile.reason(unreadable));
     }
-    return LectureParser.parse(
-        content.text(),
-        words -> !content.guessedLines().isEmpty() && content.mayHaveGarbled(words));
+    try {
+      return LectureParser.parse(
+          content.text(),
+          words -> !content.guessedLines().isEmpty() && content.mayHaveGarbled(words));
+    } catch (StoryException wrong) {
+      try {
+        var _ = content.unambiguousText();
+      } catch (IOException _) {
+        // Correcting this text and saving it would garble the file.
+        throw failure("file.unreadable", file, String.valueOf(wrong.getMessage()));
+      }
+      throw wrong;
+    }
   }
 
   private static IOException failure(String key, Path file, String detail) {

@@ -2,6 +2,8 @@ package hearsay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.file.SessionFile;
+import hearsay.story.StoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +42,28 @@ class NativeLaunchersTest {
     assertThat(find("src/\\S+", JPACKAGE.resolve(file)))
         .isNotEmpty()
         .allSatisfy(name -> assertThat(Path.of(name)).isRegularFile());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"recording", "story"})
+  void everySystemAssociatesTheFileType(String name) throws IOException {
+    var association = JPACKAGE.resolve(name + ".properties");
+    var extension = "." + find("(?<=extension=).+", association).getFirst();
+    var type = find("(?<=mime-type=).+", association).getFirst();
+    var debian = JPACKAGE.resolveSibling("debian");
+    var registry = JPACKAGE.resolve("register-file-type.cmd");
+    var key = find("(?<=" + extension + "\" /f /ve /d ).+", registry).getFirst();
+
+    assertThat(extension).isIn(SessionFile.EXTENSION, StoryFile.EXTENSION);
+    assertThat(find("--file-associations .+", JPACKAGE.resolve("mac.args")))
+        .anyMatch(it -> it.endsWith(name + ".properties"));
+    assertThat(registry).content().contains(key + "\\shell\\open\\command");
+    assertThat(debian.resolve("hearsay.desktop")).content().contains(type + ";");
+    assertThat(debian.resolve("hearsay.metainfo.xml")).content().contains(type);
+    assertThat(find("(?s)" + type + ".*?</mime-type>", debian.resolve("hearsay-mime.xml")))
+        .singleElement()
+        .asString()
+        .contains("*" + extension);
   }
 
   private static List<String> find(String regex, Path file) throws IOException {

@@ -43,6 +43,7 @@ class StoryFileTest {
   void unknownCodePageIsRefusedInWordsButNotInComments(String line, String charset)
       throws IOException, StoryException {
     assertThatThrownBy(() -> read("n1+1\n" + line, charset))
+        .isInstanceOf(IOException.class)
         .hasMessageContainingAll("line 2", "UTF-8");
     assertThat(read("n1+1 # " + line, charset).only().entries()).hasSize(1);
   }

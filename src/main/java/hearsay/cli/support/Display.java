@@ -3,6 +3,7 @@ package hearsay.cli.support;
 import hearsay.base.platform.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -19,6 +20,16 @@ public final class Display {
     return system != OperatingSystem.LINUX
         || !environment.getOrDefault("DISPLAY", "").isEmpty()
         || !environment.getOrDefault("WAYLAND_DISPLAY", "").isEmpty();
+  }
+
+  /// Whether a desktop's launcher has started Hearsay, so that nobody would see a printed error.
+  public static boolean isOnlyOutput() {
+    return isOnlyOutput(System.getenv(), System.getProperty("jpackage.app-path", ""));
+  }
+
+  static boolean isOnlyOutput(Map<String, String> environment, String launcher) {
+    return environment.containsKey("HEARSAY_NO_TERMINAL")
+        || launcher.toLowerCase(Locale.ROOT).endsWith("hearsayw.exe");
   }
 
   /// Selects software rendering on Linux machines that have no GPU, unless `-Dprism.order` is set.

@@ -48,6 +48,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /// The window's command-line options, shared by `hearsay` and `hearsay lab`.
@@ -172,6 +173,8 @@ public final class LabArguments {
           }
           if (presented != null && storyFile != null) {
             window.viewModel().storyFiles().play(presented, storyFile);
+          } else if (storyFile != null) {
+            window.viewModel().storyFiles().open(storyFile);
           }
         };
     if (voice == null) {
@@ -192,7 +195,16 @@ public final class LabArguments {
       throw Usage.error(spec, "rule.misplaced", session);
     }
     if (session != null && StoryFile.isStory(session.toString())) {
-      readStory(spec, session);
+      try {
+        readStory(spec, session);
+      } catch (ParameterException wrong) {
+        if (!Display.isOnlyOutput()) {
+          throw wrong;
+        }
+        storyFile = session; // the window reads it again, and shows the error
+        lesson = "";
+        session = null;
+      }
     }
     var opening = opening(spec);
     checkGossip(spec, opening);

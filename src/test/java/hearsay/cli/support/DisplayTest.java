@@ -34,4 +34,11 @@ class DisplayTest {
     Files.createDirectory(devices.resolve("dri"));
     assertThat(Display.hasGraphicsCard(devices)).isTrue();
   }
+
+  @Test
+  void onlyDesktopLaunchersLackATerminal() {
+    assertThat(Display.isOnlyOutput(Map.of("HEARSAY_NO_TERMINAL", "1"), "")).isTrue();
+    assertThat(Display.isOnlyOutput(Map.of(), "C:\\bin\\hearsayw.exe")).isTrue();
+    assertThat(Display.isOnlyOutput(Map.of(), "C:\\bin\\hearsay.exe")).isFalse();
+  }
 }
