@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.ActionSearch;
+import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
 import javafx.scene.control.ListView;
@@ -30,11 +31,10 @@ class SearchTest {
           lab.window().actions().get("palette").run();
           ((TextField) lab.node("#commandQuery")).setText("CAP");
         });
+    ListView<?> results = lab.onFx(() -> (ListView<?>) lab.node("#commandResults"));
     lab.until(
-        () ->
-            ((ListView<?>) lab.node("#commandResults")).getSelectionModel().getSelectedItem()
-                    instanceof ActionSearch.Result result
-                && result.title().startsWith("3.4"));
+        () -> ((ActionSearch.Result) results.getItems().getFirst()).title().startsWith("3.4"));
+    lab.run(() -> results.getSelectionModel().selectFirst());
 
     lab.robot().type(KeyCode.ENTER);
 
@@ -62,6 +62,20 @@ class SearchTest {
                       .as(word)
                       .anyMatch(result -> result.title().contains(SHELL.text(key))));
         });
+  }
+
+  @Test
+  void lecturesAreFoundByKindOrderAndTitle() {
+    var search = lab.onFx(() -> new ActionSearch(lab.window().actions()));
+
+    for (var query : List.of("first lecture", "CAP", "replicas, crdts")) {
+      assertThat(lab.onFx(() -> search.find(query).getFirst().action().id()))
+          .as(query)
+          .isEqualTo("lectures.replicas");
+    }
+    assertThat(lab.onFx(() -> search.find("lecture")))
+        .map(it -> it.action().id())
+        .contains("lectures.replicas", "lectures.gossip", "lectures.time");
   }
 
   @Test

@@ -91,17 +91,20 @@ public final class MainMenu {
 
   private ActionGroup lessons() {
     var lessons = lab.lessons();
+    var restart = Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying);
     return ActionGroup.of(
-        "menu.lessons",
-        Action.of("lessons.next", this::startNextLesson).enabledIf(lessons::areOffered),
-        Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying),
-        practice(),
-        SEPARATOR,
-        Action.of(KeyCommand.LESSONS, this::toggleLessons)
-            .enabledIf(lessons::areOffered)
-            .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
-        Action.of(KeyCommand.NOTES, lab.notes()::toggle)
-            .checkedIf(lab.notes().shownProperty()::get));
+            "menu.lessons",
+            new LectureMenu(lab).menu(),
+            Action.of("lessons.next", this::startNextLesson).enabledIf(lessons::areOffered),
+            restart,
+            practice(),
+            SEPARATOR,
+            Action.of(KeyCommand.LESSONS, this::toggleLessons)
+                .enabledIf(lessons::areOffered)
+                .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
+            Action.of(KeyCommand.NOTES, lab.notes()::toggle)
+                .checkedIf(lab.notes().shownProperty()::get))
+        .keeping(entry -> !entry.equals(restart) || restart.isEnabled());
   }
 
   private ActionGroup practice() {

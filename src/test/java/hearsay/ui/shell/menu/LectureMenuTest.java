@@ -1,0 +1,111 @@
+package hearsay.ui.shell.menu;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.event.GossipSettings;
+import hearsay.story.BundledLecture;
+import hearsay.story.StoryException;
+import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.settings.StageView;
+import hearsay.verify.rule.check.PythonRules;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("long")
+class LectureMenuTest {
+  private static final long HOP_NANOS = 20_000_000;
+
+  @TempDir private Path directory;
+
+  enum Use {
+    COMPARISON,
+    LESSON,
+    PRACTICE,
+    RULE_FILE,
+    PAUSE,
+    RECORDING,
+    TREE_SETTINGS,
+    DIAGRAM
+  }
+
+  @Test
+  void everyFileIsListedUnderItsTitle() throws IOException, StoryException {
+    assertThat(Stream.of(BundledLecture.values()).map(BundledLecture::fileName))
+        .containsExactlyInAnyOrder(new File("assets/lectures").list());
+    for (var lecture : BundledLecture.values()) {
+      assertThat(lecture.read().text()).startsWith("# " + lecture.title() + "\n");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void lectureStartsAsInANewWindow(Use use) throws IOException, StoryException {
+    var lecture = BundledLecture.REPLICAS.read();
+    try (var lab = new PulsedLab(ClusterSettings.of(3).withHopNanos(HOP_NANOS))) {
+      var model = lab.model();
+      var expected = lecture.stories().getFirst().setup(model.choice().setup());
+      use(use, lab);
+
+      new LectureMenu(model).open(BundledLecture.REPLICAS);
+      lab.until(
+          () -> model.timeline().run().scene().steps().equals(lecture.scenes().getFirst().steps()));
+
+      assertThat(model.choice().setup())
+          .usingRecursiveComparison()
+          .ignoringFields("host", "discovery")
+          .isEqualTo(expected);
+      assertThat(model.twin().engine()).isEmpty();
+      assertThat(model.lessons().viewProperty().get()).isInstanceOf(Lessons.View.Closed.class);
+      assertThat(model.lessons().practice().modeProperty().get()).isEqualTo(Practice.Mode.CLOSED);
+      assertThat(model.appearance().stageProperty().get()).isEqualTo(StageView.GRAPH);
+      lab.until(
+          () -> {
+            model.steps().next();
+            return lab.value("n3") == 1;
+          });
+    }
+  }
+
+  private void use(Use use, PulsedLab lab) throws IOException {
+    var model = lab.model();
+    switch (use) {
+      case COMPARISON -> {
+        model.choice().askFor(model.twin().variants().getFirst());
+        lab.until(() -> model.twin().engine().isPresent());
+      }
+      case LESSON -> {
+        model.lessons().startBuiltIn("cant-have-it-all");
+        lab.until(model.lessons()::isPlaying);
+      }
+      case PRACTICE -> {
+        model.lessons().practice().open();
+        lab.until(() -> model.lessons().practice().attemptProperty().get() != null);
+      }
+      case RULE_FILE -> {
+        model
+            .rules()
+            .askToOpen(PythonRules.write(directory.resolve("own.py"), PythonRules.PN_COUNTER));
+        lab.until(() -> lab.now().rule().isCustom());
+      }
+      case PAUSE -> {
+        model.pace().togglePause();
+        lab.until(() -> lab.now().isPaused());
+      }
+      case RECORDING -> model.sessions().show(model.sessions().current(), "earlier");
+      case TREE_SETTINGS ->
+          model.choice().gossip().changeTree(_ -> new GossipSettings(1, 10_000, 1));
+      case DIAGRAM -> model.appearance().stageProperty().set(StageView.DIAGRAM);
+    }
+    lab.pulse();
+  }
+}
