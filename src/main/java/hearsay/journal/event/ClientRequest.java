@@ -67,6 +67,13 @@ public record ClientRequest(
     return call instanceof Read;
   }
 
+  /// Returns the request as its client knows it, who cannot tell that a value is stale.
+  public ClientRequest asSeenByClient() {
+    return status == Status.STALE
+        ? new ClientRequest(id, node, call, Status.CONFIRMED, answers, required, state)
+        : this;
+  }
+
   public boolean isWaiting() {
     return status == Status.WAITING;
   }

@@ -21,9 +21,12 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.lesson.ShownPage;
+import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -123,6 +126,18 @@ final class CardLayer {
     return lag;
   }
 
+  /// During a story's question, a read shows its value without a verdict on it.
+  private Map<String, Badge> badges() {
+    var badges = model.badges().getValue();
+    if (model.question().isAtLeast(Suspense.ASKING)) {
+      badges = new HashMap<>(badges);
+      badges.replaceAll(
+          (_, it) ->
+              new Badge(it.request().asSeenByClient(), it.isFaded(), false, it.timerStartNanos()));
+    }
+    return badges;
+  }
+
   /// Styles the cards that have changed during a layout pass, which comes after the CSS pass.
   void styleChanges() {
     Stream.concat(cards.getChildren().stream(), popover.getChildren().stream())
@@ -149,7 +164,7 @@ final class CardLayer {
                         new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
                     .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
                     .withLag(lag(now.snapshot())),
-            model.badges().getValue());
+            badges());
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());

@@ -7,6 +7,8 @@ import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.practice.Marking;
 import hearsay.ui.model.lesson.LessonSpeech;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.narration.SpokenEvents;
@@ -89,7 +91,7 @@ public final class Announcer {
   void onFrame(
       List<JournalEntry> fresh,
       boolean isHunt,
-      boolean isStatusHidden,
+      OpenQuestion question,
       boolean omitsValues,
       ProcessNames names) {
     if (fresh.isEmpty() && waiting.isEmpty()) {
@@ -101,6 +103,9 @@ public final class Announcer {
                 SpokenEvents.of(
                     fresh.stream()
                         .map(JournalEntry::event)
+                        .map(
+                            event ->
+                                question.isAtLeast(Suspense.ASKING) ? withoutVerdict(event) : event)
                         .filter(event -> !omitsValues || !statesAValue(event))
                         .filter(
                             event ->
@@ -109,13 +114,19 @@ public final class Announcer {
                                         || event instanceof JournalEvent.ClockChanged))
                         .toList(),
                     MAX_EVENTS,
-                    isStatusHidden));
+                    question.isStatusHidden()));
     var lines = new ArrayList<>(waiting);
     waiting.clear();
     events.forEach(event -> lines.add(names.in(event)));
     if (!lines.isEmpty()) {
       line.set(String.join(" ", lines.stream().map(Announcer::sentence).toList()));
     }
+  }
+
+  private static JournalEvent withoutVerdict(JournalEvent event) {
+    return event instanceof JournalEvent.RequestEnded(var request)
+        ? new JournalEvent.RequestEnded(request.asSeenByClient())
+        : event;
   }
 
   private static boolean statesAValue(JournalEvent event) {

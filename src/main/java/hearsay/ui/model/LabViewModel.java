@@ -641,7 +641,7 @@ public final class LabViewModel implements AutoCloseable {
     announcer.onFrame(
         isAhead ? List.of() : reading.fresh(),
         lessons.isHunt(),
-        question.isStatusHidden(),
+        question,
         diagram.isNarrated(now.nodes().size()),
         now.names());
   }

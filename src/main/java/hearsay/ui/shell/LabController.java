@@ -173,7 +173,19 @@ public final class LabController {
         .subscribe(
             status -> {
               if (status != null && body.getTop() == null) {
-                body.setTop(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
+                var strip =
+                    new StackPane(
+                        RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
+                // Its verdict would answer a story's question. It keeps its room, so no card moves.
+                strip
+                    .visibleProperty()
+                    .bind(
+                        viewModel
+                            .question()
+                            .openProperty()
+                            .and(viewModel.press().presentingProperty())
+                            .not());
+                body.setTop(strip);
               }
             });
   }

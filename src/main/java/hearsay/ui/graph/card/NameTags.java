@@ -38,6 +38,7 @@ public final class NameTags extends Pane {
     this.selectionState = selectionState;
     setMouseTransparent(true);
     setManaged(false);
+    verdict.coveredProperty().subscribe((_, _) -> show(plan));
     story.textProperty().subscribe((_, _) -> show(plan));
     verdict.whyProperty().subscribe((_, _) -> show(plan));
   }
@@ -58,9 +59,11 @@ public final class NameTags extends Pane {
 
   private List<String> named(CardPlan among) {
     var why = verdict.whyProperty().get();
+    var narrated =
+        verdict.coveredProperty().get() ? List.<String>of() : story.textProperty().get().nodes();
     return Stream.concat(
             Stream.of(selectionState.selectedNodeProperty().get()),
-            (why.lines().isEmpty() ? story.textProperty().get().nodes() : why.nodes()).stream())
+            (why.lines().isEmpty() ? narrated : why.nodes()).stream())
         .filter(among.boxes()::containsKey)
         .filter(node -> !node.equals(CollapsedNodes.NAME))
         .distinct()

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 public final class LayoutChanges {
   private LayoutChanges() {}
 
-  /// Whether nodes, links, faults or discovery differ between two arbitrary snapshots.
+  /// Whether the rule, nodes, links, faults or discovery differ between two arbitrary snapshots.
   public static boolean differ(ClusterSnapshot one, ClusterSnapshot other) {
     return !one.topology().equals(other.topology())
+        || one.rule() != other.rule()
+        || !one.names().equals(other.names())
         || !Objects.equals(one.environment().discovery(), other.environment().discovery())
         || !one.nodes().keySet().equals(other.nodes().keySet())
         || !one.links().keySet().equals(other.links().keySet())

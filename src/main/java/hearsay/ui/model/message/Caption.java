@@ -13,7 +13,8 @@ import java.util.Set;
 public record Caption(Object content, Action action) {
   private static final Texts TEXTS = Texts.of(Caption.class);
 
-  private static final Set<String> ROUTINE_KEYS = Set.of("story.opened", "scene.rewound");
+  private static final Set<String> ROUTINE_KEYS =
+      Set.of("story.opened", "scene.rewound", "choice.fresh", "choice.replayed");
 
   public static final Caption NONE = of("");
 
@@ -55,7 +56,7 @@ public record Caption(Object content, Action action) {
     return !content.equals("");
   }
 
-  /// Whether it only tells the presenter of a story to press *Next*.
+  /// Whether it only says that a scene has begun, which a story shows by itself.
   public boolean isRoutine() {
     return content instanceof Phrase phrase && ROUTINE_KEYS.contains(phrase.key());
   }

@@ -351,7 +351,7 @@ public final class ClusterChoice {
         rules += " · " + StepText.of(new Step.SetGossip(settings.gossipMode()));
       }
       captions.showText(
-          TEXTS.get(
+          TEXTS.phrase(
               run.script().live().steps().isEmpty() ? "choice.fresh" : "choice.replayed",
               rules,
               settings.isLogged() ? 1 : 0));

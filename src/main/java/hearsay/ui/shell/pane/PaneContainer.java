@@ -36,6 +36,7 @@ final class PaneContainer extends Region {
   private final BooleanProperty twinned = new SimpleBooleanProperty();
   private final BooleanProperty projector = new SimpleBooleanProperty();
   private final BooleanProperty predicting = new SimpleBooleanProperty();
+  private final BooleanProperty presenting = new SimpleBooleanProperty();
   private final Region center;
   private final PaneChoice choice;
   private final BooleanExpression isAllowed;
@@ -68,6 +69,7 @@ final class PaneContainer extends Region {
             twinned,
             projector,
             predicting,
+            presenting,
             isAllowed)) {
       dependency.addListener((_, _, _) -> requestLayout());
     }
@@ -122,10 +124,15 @@ final class PaneContainer extends Region {
     return projector;
   }
 
-  /// Whether a lesson awaits a prediction. The bottom pane is then hidden, because its charts and
-  /// events would reveal the answer.
+  /// Whether a lesson or a story awaits a prediction. The bottom pane is then hidden, because its
+  /// charts and events would reveal the answer.
   BooleanProperty predictingProperty() {
     return predicting;
+  }
+
+  /// Whether a story is presented. A hidden bottom pane then keeps its room, so that no card moves.
+  BooleanProperty presentingProperty() {
+    return presenting;
   }
 
   private Region divider(Orientation orientation, DoubleConsumer resize, DoubleSupplier size) {
@@ -205,7 +212,8 @@ final class PaneContainer extends Region {
 
   private void layout(Sides sides) {
     var hasRight = isAllowed.get() && choice.rightVisible().get();
-    var hasBottom = isAllowed.get() && choice.bottomProperty().get() && !predicting.get();
+    var wantsBottom = isAllowed.get() && choice.bottomProperty().get();
+    var hasBottom = wantsBottom && !predicting.get();
     var hasTab = choice.bottomTabProperty().get() != LabSettings.Panes.NO_TAB;
     place(sides.right(), sides.rightDivider(), hasRight);
     place(sides.bottom(), sides.bottomDivider(), hasBottom);
@@ -217,7 +225,7 @@ final class PaneContainer extends Region {
             ? PaneSizes.bottom(getHeight(), choice.bottomHeightProperty().get(), zoom)
             : sides.bottom().minHeight(getWidth());
     var width = getWidth() - (hasRight ? right : 0);
-    var height = getHeight() - (hasBottom ? bottom : 0);
+    var height = getHeight() - (hasBottom || (wantsBottom && presenting.get()) ? bottom : 0);
     layoutCenter(width, height);
     sides.right().resizeRelocate(width, 0, right, height);
     sides.rightDivider().resizeRelocate(width - DIVIDER_WIDTH / 2, 0, DIVIDER_WIDTH, height);

@@ -42,6 +42,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     frame.twinnedProperty().bind(twin.shownProperty().isNotNull().and(twin.visibleProperty()));
     frame.projectorProperty().bind(model.appearance().projectorProperty());
     frame.predictingProperty().bind(model.question().openProperty());
+    frame.presentingProperty().bind(model.press().presentingProperty());
     return frame;
   }
 

@@ -1,12 +1,14 @@
 package hearsay.ui.shell.status;
 
 import hearsay.story.Press;
+import hearsay.ui.control.LineBreaks;
 import hearsay.ui.model.ShownPress;
 import java.text.Bidi;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.css.PseudoClass;
 import javafx.geometry.NodeOrientation;
 import javafx.scene.layout.Region;
+import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 
 /// A story's title, statement or question, in the place of the message bar. The text is as large as
@@ -19,8 +21,13 @@ public final class WordsBar extends Region {
   /// The share of a message bar's height that lies above its line.
   private static final double HEADLINE_SHARE = 0.45;
 
+  /// The most of its height that the text may fill.
+  private static final double TEXT_SHARE = 0.9;
+
   private final Text text = new Text();
   private final ObservableDoubleValue em;
+  private String written = "";
+  private boolean isLeftToRight;
   private double largestEm;
 
   public WordsBar(ShownPress press, ObservableDoubleValue em) {
@@ -40,8 +47,9 @@ public final class WordsBar extends Region {
   }
 
   private void show(ShownPress.Words words) {
-    text.setText(words.text());
-    boolean isLeftToRight =
+    written = words.text();
+    text.setAccessibleText(written);
+    isLeftToRight =
         new Bidi(words.text(), Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT).baseIsLeftToRight();
     text.setNodeOrientation(
         isLeftToRight ? NodeOrientation.LEFT_TO_RIGHT : NodeOrientation.RIGHT_TO_LEFT);
@@ -74,13 +82,21 @@ public final class WordsBar extends Region {
       return;
     }
     double margin = Math.round(1.4 * em.get());
-    text.setWrappingWidth(Math.max(1, getWidth() - 2 * margin));
-    long size = Math.round(largestEm * em.get());
+
+    int size = (int) Math.round(largestEm * em.get());
+    text.applyCss();
+    var ruler = new Text();
     do {
-      text.setStyle("-fx-font-size: " + size + "px;");
-      text.applyCss();
+      ruler.setFont(new Font(text.getFont().getName(), size));
+      ruler.setText(LineBreaks.wrap(written, ruler.getFont(), getWidth() - 2 * margin));
       size--;
-    } while (size > 0 && text.getLayoutBounds().getHeight() > 0.94 * getHeight());
-    text.relocate(margin, snapPositionY((getHeight() - text.getLayoutBounds().getHeight()) / 2));
+    } while (size > 0 && ruler.getLayoutBounds().getHeight() > TEXT_SHARE * getHeight());
+    text.setText(ruler.getText());
+    text.setStyle("-fx-font-size: " + ruler.getFont().getSize() + "px;");
+    text.applyCss();
+    var bounds = text.getLayoutBounds();
+    text.relocate(
+        isLeftToRight ? margin : getWidth() - margin - bounds.getWidth(),
+        snapPositionY((getHeight() - bounds.getHeight()) / 2));
   }
 }

@@ -1,0 +1,135 @@
+package hearsay.ui.shell;
+
+import static javafx.scene.input.KeyCode.PAGE_DOWN;
+import static javafx.scene.input.KeyCode.PAGE_UP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Wording;
+import hearsay.story.Lecture;
+import hearsay.story.Press;
+import hearsay.story.StoryException;
+import hearsay.ui.Clipped;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("long")
+class LecturesOnScreenTest {
+  @RegisterExtension private final LectureHall hall = new LectureHall();
+  private final Set<String> clipped = new LinkedHashSet<>();
+
+  static List<Path> lectures() throws IOException {
+    try (var files = Files.list(Path.of("assets/lectures"))) {
+      return files.sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void twoKeysLeadToTheEndAndBackWithNoTextCutOff(Path file) throws Exception {
+    present(Files.readString(file));
+  }
+
+  @Test
+  void theLongestWordsInAnyScriptAreShownAsWritten() throws Exception {
+    var story = new StringBuilder("scene: " + "W".repeat(80) + "\nnames Ana Ben; gossip push\n");
+    for (var sample :
+        List.of("W", "最终一致性", "שלום עולם ", "هل تتفق النسخ؟ ", "<b>n1</b> {0} it's _a_ %s; #")) {
+      var text = sample.repeat(200).substring(0, 199) + "?";
+      story.append("say: " + text + "\nask: " + text + "\n");
+    }
+    present(story + "Ana+1");
+  }
+
+  private void present(String story) throws StoryException {
+    var scenes = Lecture.parse(story).scenes();
+    var presses = scenes.stream().flatMap(it -> it.presses().stream()).toList();
+
+    hall.run(
+        () -> {
+          hall.open(story);
+          check(presses.getFirst());
+        });
+    presses.stream().skip(1).forEach(it -> hall.run(() -> pressAndCheck(PAGE_DOWN, it)));
+    presses.reversed().stream().skip(1).forEach(it -> hall.run(() -> pressAndCheck(PAGE_UP, it)));
+    assertThat(clipped).isEmpty();
+  }
+
+  private void pressAndCheck(KeyCode key, Press expected) {
+    double height = hall.bounds("#stage").getHeight();
+    hall.press(key);
+    var script = hall.model().timeline().script();
+    // Back undoes concurrent steps one at a time.
+    while (key == PAGE_UP
+        && script.place().taken() < script.outline().press().orElseThrow().taken()) {
+      hall.press(key);
+    }
+    assertThat(hall.bounds("#stage").getHeight()).as("stage at %s", expected).isEqualTo(height);
+    check(expected);
+  }
+
+  private void check(Press press) {
+    assertThat(hall.model().timeline().script().outline().press()).contains(press);
+    var placeholder = press.isConcealed() ? Wording.QUESTION.text("question.follows") : "";
+    assertThat(hall.words()).isEqualTo(press.text().isEmpty() ? placeholder : press.text());
+    assertThat(hall.speech()).contains(press.text());
+    clipped.addAll(Clipped.in(hall.root()));
+    if (!hall.words().isEmpty()) {
+      assertThat(hall.bounds(".words-bar").contains(hall.bounds("#storyWords")))
+          .as("%s fits", press)
+          .isTrue();
+      assertThat(hall.model().verdict().lineBorrowedProperty().get())
+          .as("feedback at %s", press)
+          .isFalse();
+    }
+    if (!press.note().isEmpty()) {
+      assertThat(hall.allText()).doesNotContain(press.note().lines().toList());
+    }
+  }
+
+  @Test
+  void feedbackAppearsBelowTheWords() {
+    hall.run(
+        () -> {
+          hall.open("scene: " + "Title ".repeat(13) + "\nn1+1");
+          hall.press(PAGE_UP);
+
+          var refusal = hall.model().captions().currentProperty().get().text();
+          assertThat(refusal).isNotEmpty();
+          assertThat(hall.allText()).contains(refusal, "Title");
+          assertThat(hall.bounds(".words-bar").contains(hall.bounds("#storyWords"))).isTrue();
+          assertThat(hall.bounds(".words-bar").getMaxY())
+              .isLessThanOrEqualTo(hall.bounds("#captionText").getMinY());
+        });
+  }
+
+  @Test
+  void cardsFitTheirRuleAfterTheGraphWasHidden() {
+    hall.run(
+        () -> {
+          hall.open(
+              """
+              scene: Operations
+              rule operations fifo; nodes 2
+              scene: Diagram
+              rule pn; nodes 2; show diagram
+              scene: Cart
+              rule lww; nodes 2; show graph
+              """);
+          var buffered = hall.bounds("#node-n1");
+          hall.press(PAGE_DOWN);
+          hall.press(PAGE_DOWN);
+
+          assertThat(hall.bounds("#node-n1").getHeight()).isLessThan(buffered.getHeight());
+        });
+  }
+}
