@@ -137,6 +137,12 @@ final class CartFace implements CardFace {
     var head = new Box(inner.x(), inner.y(), inner.width(), spacing.header() * em).snapped();
     var footHeight = spacing.foot() * em;
     var foot = new Box(inner.x(), inner.bottom() - footHeight, inner.width(), footHeight).snapped();
+    if (!cart.clock().isEmpty()) {
+      header.applyCss();
+      if (header.prefWidth(-1) > head.width()) {
+        clock.setText(cart.clock()); // the error matters more than the time
+      }
+    }
     header.resizeRelocate(head.x(), head.y(), head.width(), head.height());
     down.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
     var maxNotes = isSmall ? (hasSiblings ? 2 : 1) : CardContent.MAX_NOTES;
