@@ -25,7 +25,7 @@ record Navigator(
     if (script.said() > 0) {
       run.slot.setSaid(place.taken(), script.said() - 1);
     } else if (run.stepsBefore(place.position()) > 0) {
-      int taken = place.taken() - 1;
+      int taken = run.pressBefore(place.taken());
       if (taken < run.planned()) { // an improvised step returns to the words that it interrupted
         run.slot.setSaid(taken, script.wordsAfter(taken));
       }
@@ -132,11 +132,12 @@ record Navigator(
     } else if (scene != null) {
       jump(scene, scene.replay.scene().presses().getFirst());
     } else if (taken < run.taken() && (taken >= run.hurried || run.isImprovised())) {
+      int target = run.pressAfter(taken);
       if (taken < run.planned()) {
-        run.slot.setSaid(taken + 1, 0);
+        run.slot.setSaid(target, 0);
       }
-      script.moveBefore(run, taken + 1);
-      listener.get().passed(run.stepsBefore(place.position()));
+      script.moveBefore(run, target);
+      listener.get().passed(target - 1 - run.forgotten());
     } else if (!run.isImprovised() && taken < run.scene().steps().size()) {
       launcher.continueHere(/* isReplacing= */ false, () -> queue.submit(this::playPlanned));
     } else {

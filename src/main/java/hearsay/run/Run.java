@@ -179,6 +179,21 @@ public final class Run {
     planned = count;
   }
 
+  /// Returns the steps that remain after *Back*. A story's concurrent steps are one press.
+  int pressBefore(int taken) {
+    return scene.isStory() && taken <= planned
+        ? Math.max(forgotten(), presses.get(Press.indexAt(presses, taken, 0) - 1).taken())
+        : taken - 1;
+  }
+
+  /// The same for *Next*, over steps that have been taken.
+  int pressAfter(int taken) {
+    int played = Math.min(planned, taken());
+    return scene.isStory() && taken < played
+        ? Math.min(played, presses.get(Press.indexAt(presses, taken + 1, 0)).taken())
+        : taken + 1;
+  }
+
   public boolean isImprovised() {
     return taken() > planned;
   }

@@ -88,7 +88,7 @@ class LectureNavigationTest {
         (Lecturer.EXAMPLE
                 + "scene:\n"
                 + "say: a\n"
-                + "ask: b\n"
+                + "ask: b\nmanual off; n1+1; meanwhile n2+1; meanwhile n1+1\n"
                 + "scene: c\n"
                 + "n1+1>m1\n"
                 + "say: d\n"
