@@ -100,8 +100,10 @@ class StoryOnScreenTest {
     lab.until(() -> !area.getText().contains("p3"));
     untilValues("1", "0", "0");
     lab.run(() -> area.setText(story));
-    lab.robot().type(KeyCode.ESCAPE).type(KeyCode.PAGE_DOWN);
+    lab.robot().type(KeyCode.PAGE_DOWN);
     untilValues("1", "1", "0");
+    lab.robot().type(KeyCode.ESCAPE, KeyCode.PAGE_UP);
+    untilValues("1", "0", "0");
     assertThat(lab.isShown("#storyPane")).isFalse();
   }
 

@@ -46,6 +46,9 @@ public final class StoryEditor {
   private final ReadOnlyObjectWrapper<@Nullable Mistake> mistake = new ReadOnlyObjectWrapper<>();
   private boolean isOpen;
 
+  /// Whether the text was just applied, which leaves the caret where the user is working.
+  private boolean keepsCaret;
+
   /// The story to which the text belongs.
   private StoryDocument owner = new StoryDocument();
 
@@ -75,7 +78,7 @@ public final class StoryEditor {
     return text.getReadOnlyProperty();
   }
 
-  /// The line of the place shown, counted from 1. It does not change while the text is edited.
+  /// The line of the place shown, counted from 1. Typing and applying do not change it.
   public ReadOnlyIntegerProperty lineProperty() {
     return line.getReadOnlyProperty();
   }
@@ -135,7 +138,7 @@ public final class StoryEditor {
   }
 
   /// Whether the text has changes that are not applied.
-  boolean isEdited() {
+  public boolean isEdited() {
     return !text.get().equals(original);
   }
 
@@ -171,6 +174,7 @@ public final class StoryEditor {
   private void revert() {
     type(original);
     followed = List.of();
+    keepsCaret = false;
   }
 
   /// The document of the edited text, or else of the story shown.
@@ -243,6 +247,7 @@ public final class StoryEditor {
           documents.values().remove(document);
           documents.put(run.script().story(), document);
           original = applied;
+          keepsCaret = true;
         };
     parse()
         .ifPresent(it -> player.start(it, /* isRevision= */ owner.equals(shownDocument()), done));
@@ -281,7 +286,10 @@ public final class StoryEditor {
       omissions = draft.omissions();
       original = draft.text();
       type(original);
-      line.set(draft.line());
+      if (!keepsCaret) {
+        line.set(draft.line());
+      }
+      keepsCaret = false;
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
+import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.TraversalDirection;
 import javafx.scene.control.IndexRange;
@@ -30,9 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class StoryPane extends VBox {
   private static final Texts TEXTS = Texts.of(StoryPane.class);
   private static final String SHEET = "/hearsay/assets/styles/editor.css";
-  private static final String TEXT_ID = "storyText";
+
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
   private static final double MAX_WIDTH_FRACTION = 0.36;
+  private static final int CONTEXT_CHARS = 120;
 
   private final StoryEditor editor;
   private final Node home;
@@ -49,7 +51,7 @@ public final class StoryPane extends VBox {
     getStylesheets()
         .add(Objects.requireNonNull(StoryPane.class.getResource(SHEET)).toExternalForm());
     setMinSize(0, 0);
-    area.setId(TEXT_ID);
+    area.setId("storyText");
     area.setWrapText(true);
     area.setPrefHeight(0);
     setVgrow(area, Priority.ALWAYS);
@@ -86,11 +88,15 @@ public final class StoryPane extends VBox {
             });
   }
 
-  /// Whether the story's text has the focus and uses this key, with or without Ctrl.
+  /// Whether the story's text has the focus and uses this key, with or without Ctrl. The keys of a
+  /// remote play the story, unless the text has changes that are not applied.
   public static boolean needs(@Nullable Node focused, KeyCode code) {
-    return focused != null
-        && TEXT_ID.equals(focused.getId())
-        && (code.isNavigationKey() || code.isDigitKey() || code == KeyCode.ENTER);
+    if (!(focused instanceof TextArea && focused.getParent() instanceof StoryPane pane)) {
+      return false;
+    }
+    return code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP
+        ? pane.editor.isEdited()
+        : code.isNavigationKey() || code.isDigitKey() || code == KeyCode.ENTER;
   }
 
   private void show(boolean isShown) {
@@ -117,6 +123,7 @@ public final class StoryPane extends VBox {
       var example = new Label(kind.equals("step") ? "n1+1" : kind + ":");
       example.getStyleClass().add("story-example");
       example.setMinWidth(USE_PREF_SIZE);
+      GridPane.setValignment(example, VPos.TOP);
       grid.addRow(
           grid.getRowCount(),
           example,
@@ -211,12 +218,15 @@ public final class StoryPane extends VBox {
     }
   }
 
-  /// The area scrolls to its caret only if that moves after the area has its size.
+  /// Selects a range, and scrolls to it and to what follows. The area scrolls only when a layout
+  /// finds that its caret has moved.
   private void select(int anchor, int caret) {
     if (getScene() != null) {
-      area.positionCaret(Math.max(0, caret - 1));
       applyCss();
-      getScene().getRoot().layout();
+      for (int position : List.of(0, caret + CONTEXT_CHARS)) {
+        area.positionCaret(position);
+        getScene().getRoot().layout();
+      }
     }
     area.selectRange(anchor, caret);
   }

@@ -27,13 +27,15 @@ class StoryEditorTest {
     assertThat(user.lab.caption().isShown()).isFalse();
     user.next();
     user.next();
-    user.edit("n1+1", "n1+5");
+    user.edit("n1+1", "n1+2\nn1+3");
 
     user.act(editor::apply);
 
     assertThat(user.lab.value("n1")).isEqualTo(5);
     assertThat(editor.lineProperty().get()).isEqualTo(5);
-    assertThat(user.text()).isEqualTo(STORY.replace("n1+1", "n1+5"));
+    user.next();
+    assertThat(user.lab.value("n2")).isEqualTo(1);
+    assertThat(editor.lineProperty().get()).isEqualTo(7);
   }
 
   @ParameterizedTest
