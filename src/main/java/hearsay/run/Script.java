@@ -1,6 +1,5 @@
 package hearsay.run;
 
-import hearsay.journal.event.Command;
 import hearsay.journal.steps.TakenStep;
 import hearsay.story.Story;
 import java.util.ArrayList;
@@ -278,21 +277,8 @@ public final class Script {
     return shown.exit >= place().taken() ? shown.exit : Integer.MAX_VALUE;
   }
 
-  /// What *Next* would play after those [#steps], with `start over` between scenes.
+  /// The planned steps that *Next* would play after those [#steps], in the same scene.
   public List<Story.Entry> upcoming() {
-    var entries = new ArrayList<Story.Entry>();
-    shown.unplayed().stream().limit(Math.max(0, exitAhead() - shown.taken())).forEach(entries::add);
-    if (leadsOn(shown.exit >= 0 || isAsPlanned()).isPresent()) {
-      var rule = shown.scene().setup().rule();
-      for (var slot : following().stream().takeWhile(Slot::isPlanned).toList()) {
-        var scene = slot.replay.scene();
-        var start =
-            new Command.StartOver(scene.setup().rule() == rule ? null : scene.setup().rule());
-        rule = scene.setup().rule();
-        entries.add(new Story.Entry(start, false, ""));
-        entries.addAll(scene.steps());
-      }
-    }
-    return entries;
+    return shown.unplayed().stream().limit(Math.max(0, exitAhead() - shown.taken())).toList();
   }
 }

@@ -20,8 +20,8 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
-/// The presenter view, with the teacher's notes, elapsed time, revealed answer and next page. Must
-/// be used on the JavaFX application thread.
+/// The presenter view: the notes for a lesson's page or a story's press, and what comes next.
+/// JavaFX thread only.
 public final class NotesPane extends ScrollPane {
   private static final Texts TEXTS = Texts.of(NotesPane.class);
 
@@ -41,6 +41,12 @@ public final class NotesPane extends ScrollPane {
     Visibility.whileShown(this, lessons.viewProperty()).subscribe((_, _) -> show());
     Visibility.whileShown(this, lessons.votes().stateProperty()).subscribe((_, _) -> show());
     Visibility.whileShown(this, notes.secondsProperty()).subscribe(_ -> showTime());
+    Visibility.whileShown(this, notes.storyProperty())
+        .subscribe(
+            (_, _) -> {
+              show();
+              setVvalue(0);
+            });
     LocalizedBindings.onLanguageChange(this, this::show);
   }
 
@@ -48,6 +54,8 @@ public final class NotesPane extends ScrollPane {
     var column = FormControls.column("lesson-body");
     if (lessons.viewProperty().get() instanceof View.Playing playing) {
       fill(column, playing);
+    } else if (notes.storyProperty().get().isPresent()) {
+      fill(column, notes.storyProperty().get().orElseThrow());
     } else {
       column.getChildren().add(label(TEXTS.get("notes.none"), "quiet"));
     }
@@ -75,6 +83,23 @@ public final class NotesPane extends ScrollPane {
       addPage(column, lesson.pages().get(next));
     } else if (next == lesson.pages().size()) {
       add(column, "notes.next", lessons.text(lesson.idea()), "lesson-say");
+    }
+  }
+
+  /// The note comes last, because a long one would push the next press out of view.
+  private static void fill(VBox column, TeacherNotes.StoryPage page) {
+    column.getChildren().add(FormControls.label(page.scene(), "lesson-idea"));
+    addAsWritten(column, "notes.words", page.words());
+    addAsWritten(column, "notes.next", page.next());
+    addAsWritten(column, "notes.teacher", page.note());
+  }
+
+  private static void addAsWritten(VBox column, String heading, String text) {
+    if (!text.isEmpty()) {
+      column
+          .getChildren()
+          .addAll(
+              label(TEXTS.get(heading), "notes-heading"), FormControls.label(text, "lesson-say"));
     }
   }
 

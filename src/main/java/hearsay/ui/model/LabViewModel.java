@@ -582,6 +582,7 @@ public final class LabViewModel implements AutoCloseable {
     gossip.onFrame(timeline.script(), showing.snapshot());
     steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
     editor.onFrame();
+    notes.followStory(steps::storyPage);
     var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
     updateShownParts(paced);
     pulses.dispatch(paced);

@@ -94,9 +94,7 @@ public final class LabWindow {
             viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage);
     var menus = new ClusterMenus(viewModel, stage, scale, files);
     actions = new MainMenu(menus, files, graph, panels, pen).actions();
-    var remote = new RemoteKeys(actions, panels, stage);
-    new NotesWindow(
-        viewModel.notes(), viewModel.lessons(), viewModel.appearance(), stage, remote::install);
+    createNotesWindow();
     // An explicit size avoids an extra layout pass at the preferred size.
     var scene = new Scene(load(pictures, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
     LabTheme.apply(scene, viewModel.appearance());
@@ -136,6 +134,20 @@ public final class LabWindow {
     stage.setFullScreenExitHint("");
     stage.setMinWidth(LabSettings.MIN_WIDTH);
     stage.setMinHeight(LabSettings.MIN_HEIGHT);
+  }
+
+  private void createNotesWindow() {
+    var remote = new RemoteKeys(actions, panels, stage);
+    new NotesWindow(
+        viewModel.notes(),
+        viewModel.lessons(),
+        viewModel.appearance(),
+        stage,
+        scene -> {
+          // Words change no journal, so nothing else would ask for a frame.
+          scene.addEventFilter(InputEvent.ANY, _ -> clock.onInput());
+          remote.install(scene);
+        });
   }
 
   private void onCloseRequest(WindowEvent request) {

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import javafx.scene.Parent;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +117,49 @@ class BackAndNextOnScreenTest {
     assertThat(lab.onFx(() -> lab.isShown("#pastBanner"))).isFalse();
     push(KeyCode.PAGE_UP);
     untilShown(1, 3, 1);
+  }
+
+  @Test
+  void theClickerWorksAfterEachClickInALecturesStrip() throws IOException {
+    var scene = "scene: %s\nnodes 2\nsay: Look\nnote: n1_a + 1\nn1+1\nn2+1\n";
+    push(KeyCode.P);
+    lab.run(() -> lab.stage().setWidth(1024));
+    lab.until(() -> lab.stage().getScene().getWidth() == 1024);
+    double height = lab.onFx(() -> lab.node("#stepStrip").getLayoutBounds().getHeight());
+    open(scene.formatted("W_".repeat(40)).repeat(50));
+
+    lab.click("#steps .say");
+    push(KeyCode.PAGE_DOWN);
+    lab.until(() -> list().taken() == 1);
+    push(KeyCode.DIGIT2);
+    lab.until(
+        () -> lab.isShown("#steps .improvised") && isLatestInView() && lab.isInside("#sceneMenu"));
+    assertThat(lab.onFx(() -> lab.node("#stepStrip").getLayoutBounds().getHeight()))
+        .isEqualTo(height);
+    lab.click("#storyReturn");
+    push(KeyCode.PAGE_UP);
+    lab.until(() -> list().taken() == 0);
+
+    var menu = lab.onFx(() -> (MenuButton) lab.node("#sceneMenu"));
+    lab.robot().clickOn(menu);
+    lab.until(menu::isShowing);
+    push(KeyCode.PAGE_DOWN);
+    lab.until(() -> list().taken() == 1 && !menu.isShowing());
+    for (int tabs = 0; tabs < 50 && !lab.onFx(menu::isFocused); tabs++) {
+      push(KeyCode.TAB);
+    }
+    push(KeyCode.ENTER);
+    lab.until(menu::isShowing);
+    lab.run(() -> menu.getItems().getLast().fire());
+    lab.until(() -> lab.viewModel().steps().scenesProperty().get().index() == 49);
+
+    push(KeyCode.N);
+    lab.until(() -> LabOnScreen.notes().isPresent());
+    lab.pushInNotes(KeyCode.PAGE_DOWN);
+    lab.until(
+        () ->
+            LabOnScreen.notes().orElseThrow().getScene().getRoot().lookupAll(".lesson-say").stream()
+                .anyMatch(it -> ((Label) it).getText().equals("n1_a + 1")));
   }
 
   @Test

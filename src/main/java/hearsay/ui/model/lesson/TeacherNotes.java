@@ -3,10 +3,14 @@ package hearsay.ui.model.lesson;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.settings.LabSettings.NotesBounds;
+import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +22,15 @@ public final class TeacherNotes {
   private final BooleanProperty shown = new SimpleBooleanProperty();
   private final ObjectProperty<@Nullable NotesBounds> place = new SimpleObjectProperty<>();
   private final ReadOnlyLongWrapper seconds = new ReadOnlyLongWrapper();
+  private final ReadOnlyObjectWrapper<Optional<StoryPage>> story =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
   private boolean isTiming;
   private long beginNanos;
+
+  /// The notes for one press of a story. The words and the note may be empty.
+  ///
+  /// @param next what the next press will do
+  public record StoryPage(String scene, String words, String note, String next) {}
 
   public TeacherNotes(@Nullable NotesBounds remembered) {
     place.set(remembered);
@@ -41,6 +52,15 @@ public final class TeacherNotes {
   /// The lesson's elapsed time in seconds. The value stops increasing when the lesson ends.
   public ReadOnlyLongProperty secondsProperty() {
     return seconds.getReadOnlyProperty();
+  }
+
+  public ReadOnlyObjectProperty<Optional<StoryPage>> storyProperty() {
+    return story.getReadOnlyProperty();
+  }
+
+  /// Updates [#storyProperty] once per frame. A closed window does not ask for the page.
+  public void followStory(Supplier<Optional<StoryPage>> page) {
+    story.set(shown.get() ? page.get() : Optional.empty());
   }
 
   public void onFrame(long nanos, View view) {

@@ -371,7 +371,7 @@ public final class ClusterChoice {
     return name(cluster.rule(), cluster.ruleName());
   }
 
-  static String name(ClusterSettings settings) {
+  public static String name(ClusterSettings settings) {
     return name(settings.rule(), Objects.requireNonNullElse(settings.ruleName(), ""));
   }
 

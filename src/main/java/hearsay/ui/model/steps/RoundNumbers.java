@@ -50,7 +50,7 @@ final class RoundNumbers {
   private void pass(Command command) {
     switch (command) {
       case Step.Round _ -> round++;
-      case Step.Operate _, Step.Update _, Step.Together _, Command.StartOver _ -> countAfresh();
+      case Step.Operate _, Step.Update _, Step.Together _ -> countAfresh();
       case Step.SetManual it -> isManual = it.isOn();
       case Step.SetGossip(var mode) -> {
         if (!isOn) {

@@ -6,34 +6,40 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.text.GossipText;
 import hearsay.journal.text.StepText;
-import hearsay.ui.model.setup.ClusterChoice;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
 /// What the list of steps shows.
 ///
-/// @param steps those that have been taken, followed by those that *Next* would play
+/// @param steps those that have been taken in this scene, followed by those that are still planned
+/// @param chips what the class may see of the steps and of the words between them
 /// @param notes the descriptions of a trace's events, by index
 /// @param rounds the [RoundNumbers] of the steps that are rounds of gossip, by index
 /// @param processNames the names that a story has given to n1, n2 and so on
-/// @param taken how many of them lie before the moment shown
+/// @param taken how many steps lie before the moment shown
+/// @param canJump whether a click on a chip leads there
 public record StepList(
     List<Command> steps,
+    List<Chip> chips,
     Map<Integer, String> notes,
     Map<Integer, Integer> rounds,
     ProcessNames processNames,
     int taken,
-    boolean isManual) {
+    boolean isManual,
+    boolean canJump) {
   private static final Texts TEXTS = Texts.of(StepList.class);
-
-  static final StepList EMPTY =
-      new StepList(List.of(), Map.of(), Map.of(), ProcessNames.NONE, 0, false);
 
   public StepList {
     steps = List.copyOf(steps);
+    chips = List.copyOf(chips);
     notes = Map.copyOf(notes);
     rounds = Map.copyOf(rounds);
+  }
+
+  static StepList empty(boolean isManual) {
+    return new StepList(
+        List.of(), List.of(), Map.of(), Map.of(), ProcessNames.NONE, 0, isManual, false);
   }
 
   public static String label(Command command) {
@@ -41,8 +47,7 @@ public record StepList(
       case Step step -> StepText.label(step);
       case Command.StoryStep it ->
           label(it.step()) + (it.name().isEmpty() ? "" : " = " + ProcessNames.verbatim(it.name()));
-      case Command.StartOver(var rule) when rule != null -> ClusterChoice.name(rule);
-      case Command.StartOver _ -> TEXTS.get("start.over");
+
       case Command _ -> command.toString();
     };
   }
@@ -55,6 +60,15 @@ public record StepList(
     }
     var note = notes.get(index);
     return note == null ? processNames.in(() -> label(steps.get(index))) : note;
+  }
+
+  /// Returns a step's label, or a mark that does not reveal the words.
+  public String label(Chip chip) {
+    return switch (chip.kind()) {
+      case STEP, IMPROVISED -> label(chip.step());
+      case SAY -> "“ ”";
+      case ASK -> "?";
+    };
   }
 
   public List<String> labels() {

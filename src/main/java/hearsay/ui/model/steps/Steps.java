@@ -4,40 +4,44 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.steps.TakenStep;
-import hearsay.journal.verdict.Settling;
+import hearsay.run.Outline;
+import hearsay.run.Run;
 import hearsay.run.RunController;
-import hearsay.run.StepTargets;
+import hearsay.story.Press;
+import hearsay.story.Story;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// The list of steps, and the buttons *Back* and *Next*. Application thread only.
+/// The lists of steps and scenes, and the commands that move through them. Application thread only.
 public final class Steps {
   private static final Texts TEXTS = Texts.of(Steps.class);
 
   private final RunController run;
   private final Timeline timeline;
   private final CommandGate gate;
-  private final PaceControl pace;
+  private final AfterLastStep afterLast;
   private final StoryPlayer player;
   private final Lessons lessons;
   private final Captions captions;
-  private final ReadOnlyObjectWrapper<StepList> list = new ReadOnlyObjectWrapper<>(StepList.EMPTY);
+  private final ReadOnlyObjectWrapper<StepList> list =
+      new ReadOnlyObjectWrapper<>(StepList.empty(false));
+  private final ReadOnlyObjectWrapper<SceneList> scenes =
+      new ReadOnlyObjectWrapper<>(SceneList.NONE);
 
   private boolean isSecret;
 
@@ -55,7 +59,7 @@ public final class Steps {
     this.run = run;
     this.timeline = timeline;
     this.gate = gate;
-    this.pace = pace;
+    this.afterLast = new AfterLastStep(timeline, gate, pace, player, captions);
     this.player = player;
     this.lessons = lessons;
     this.captions = captions;
@@ -63,6 +67,10 @@ public final class Steps {
 
   public ReadOnlyObjectProperty<StepList> listProperty() {
     return list.getReadOnlyProperty();
+  }
+
+  public ReadOnlyObjectProperty<SceneList> scenesProperty() {
+    return scenes.getReadOnlyProperty();
   }
 
   /// Shows the moment before the latest step. In a lesson, it takes back the student's latest move
@@ -109,85 +117,164 @@ public final class Steps {
     if (lessons.isPlaying()) {
       lessons.next();
     } else {
-      timeline.finishStep();
-      captions.clear();
-      gate.confirmation().dismiss();
-      run.next(this::afterLastStep);
+      leaveMoment();
+      run.next(afterLast::play);
     }
   }
 
-  private void afterLastStep() {
-    if (!timeline.isAtEnd() && !Settling.isSettled(timeline.place().snapshot())) {
-      timeline.playRest();
-    } else {
-      timeline.toEnd();
-      goOn();
+  private void leaveMoment() {
+    timeline.finishStep();
+    captions.clear();
+    gate.confirmation().dismiss();
+  }
+
+  /// Shows the moment after a chip of the list, unless an earlier press leaves its scene.
+  public void goTo(Chip chip) {
+    var clicked = timeline.run();
+    int taken = clicked.forgotten() + chip.step() + 1;
+    jump(
+        () -> {
+          if (!timeline.run().scene().equals(clicked.scene())) {
+            return;
+          }
+          if (chip.press() < 0) {
+            run.goToStep(taken);
+          } else {
+            run.goToPress(clicked.presses().get(chip.press()));
+          }
+        });
+  }
+
+  /// Shows the start of one of the [SceneList#scenes], unless an earlier press removes it.
+  public void goToScene(int index) {
+    jump(
+        () -> {
+          if (index < run.script().outline().scenes().size()) {
+            run.goToScene(index);
+          }
+        });
+  }
+
+  /// Discards what the user has improvised, and shows where they left the story.
+  public void returnToStory() {
+    jump(run::returnToStory);
+  }
+
+  private void jump(Runnable move) {
+    gate.press(
+        () -> {
+          if (canJump()) {
+            leaveMoment();
+            move.run();
+          }
+        });
+  }
+
+  private boolean canJump() {
+    return !isSecret && !lessons.isPlaying() && !timeline.run().isProblem();
+  }
+
+  /// Returns the presenter's notes for this frame; empty outside a story and its detours.
+  public Optional<TeacherNotes.StoryPage> storyPage() {
+    var sceneList = scenes.get();
+    if (!canJump() || !(timeline.run().scene().isStory() || sceneList.isAside())) {
+      return Optional.empty();
     }
+    var outline = timeline.script().outline();
+    var press = outline.press();
+    return Optional.of(
+        new TeacherNotes.StoryPage(
+            sceneList.heading(),
+            press.filter(Press::hasWords).map(Press::text).orElse(""),
+            press.map(Press::note).orElse(""),
+            describeNext(outline)));
   }
 
-  /// Does what comes next by itself after the last step, or says why nothing does.
-  private void goOn() {
-    var now = timeline.run().journal().latest();
-    var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
-    if (now.rounds().isManual()) {
-      pace.playRound();
-    } else if (oldest.isPresent()) {
-      new MessageCommands(gate, captions).deliver(oldest.get());
-    } else if (!now.waiting().isEmpty()) {
-      captions.showText(TEXTS.phrase("next.blocked"));
-    } else if (now.isManual() && timeline.isLive() && player.ownsRun()) {
-      // A broken law often gives a wrong value only once the nodes have merged.
-      Runnable resume = () -> gate.take(new Step.SetManual(false));
-      captions.offer(
-          TEXTS.phrase("story.end"), new Caption.Run(TEXTS.phrase("story.resume"), resume));
-    } else if (now.isManual()) {
-      captions.showText(TEXTS.phrase("next.manual"));
-    } else if (now.isPaused() && (timeline.isLive() || !Settling.isSettled(now))) {
-      pace.step();
-    } else if (now.rounds().isOn() && !Settling.isSettled(now)) {
-      captions.showText(TEXTS.phrase("next.rounds"));
-    } else {
-      captions.showText(
-          TEXTS.phrase(run.script().outline().isAside() ? "next.story" : "next.none"));
+  private String describeNext(Outline outline) {
+    int taken = list.get().taken();
+    boolean isReplay = taken < timeline.script().steps().size();
+    var next = outline.nextPress().orElse(null);
+    if (next == null) {
+      return isReplay || !timeline.script().upcoming().isEmpty()
+          ? list.get().label(taken)
+          : afterLast.move().description().toString();
     }
+    return switch (next.kind()) {
+      case SCENE ->
+          next.text().isEmpty()
+              ? TEXTS.get("notes.scene.untitled")
+              : TEXTS.get("notes.scene", next.text());
+      case SAY -> TEXTS.get("notes.say", next.text());
+      case ASK -> TEXTS.get("notes.ask", next.text());
+      case STEP -> {
+        // Concurrent steps take one press when they are played, and one each when they are
+        // replayed.
+        int end = isReplay ? taken + 1 : next.taken() - timeline.run().forgotten();
+        yield IntStream.range(taken, Math.min(end, list.get().steps().size()))
+            .mapToObj(list.get()::label)
+            .collect(Collectors.joining(" · "));
+      }
+    };
   }
 
-  private boolean canArriveOnAllSides(InFlightMessage message, ClusterSnapshot now) {
-    var to = message.link().to();
-    var name = Objects.requireNonNull(message.name());
-    return now.node(to).filter(NodeSnapshot::isRunning).isPresent()
-        && gate.snapshots().stream()
-            .skip(1)
-            .allMatch(it -> StepTargets.waiting(it, name, to).isPresent());
-  }
-
-  /// Updates the list. `isSecret` empties it, because a lesson asks what has been done.
+  /// Updates the lists. `isSecret` empties them, because a lesson asks what has been done.
   public void onFrame(ShownMoment showing, boolean isSecret) {
     this.isSecret = isSecret;
     player.setSecret(isSecret);
-    var done = timeline.script().steps();
-    var upcoming = timeline.script().upcoming();
-    // The live view may lag behind the journal.
-    int taken =
-        timeline
-            .run()
-            .stepsBefore(
-                timeline.isLive() ? showing.snapshot().position() : timeline.place().position());
-    boolean isManual = showing.snapshot().isManual();
-    var names = showing.snapshot().names();
-    var inputs = List.of(done, upcoming, names, taken, isManual, isSecret);
-    if (!inputs.equals(listed)) {
-      listed = inputs;
-      var steps =
-          Stream.concat(
-              done.stream().map(it -> named(it.step(), it.name())),
-              upcoming.stream().map(it -> named(it.command(), it.name())));
-      var rounds = RoundNumbers.of(done, timeline.run().journal().latest(), upcoming);
-      list.set(
-          isSecret
-              ? new StepList(List.of(), Map.of(), Map.of(), names, 0, isManual)
-              : new StepList(steps.toList(), notes(done), rounds, names, taken, isManual));
+    var outline = timeline.script().outline();
+    var sceneList = canJump() ? SceneList.of(outline) : SceneList.NONE;
+    if (!sceneList.equals(scenes.get())) {
+      scenes.set(sceneList);
     }
+    updateList(showing.snapshot(), outline.pressIndex(), sceneList.isAside());
+  }
+
+  private void updateList(ClusterSnapshot now, int press, boolean isAside) {
+    var shown = timeline.run();
+    var done = timeline.script().steps();
+    var plan = shown.scene().steps();
+    var upcoming =
+        isAside && shown.scene().isStory() && done.size() + shown.forgotten() > shown.planned()
+            ? plan.subList(shown.planned(), plan.size())
+            : timeline.script().upcoming();
+    // The live view may lag behind the journal.
+    int taken = shown.stepsBefore(timeline.isLive() ? now.position() : timeline.place().position());
+    var inputs =
+        List.of(
+            shown.scene(),
+            done,
+            upcoming,
+            now.names(),
+            taken,
+            press,
+            now.isManual(),
+            isAside,
+            isSecret,
+            canJump());
+    if (inputs.equals(listed)) {
+      return;
+    }
+    listed = inputs;
+    var steps =
+        Stream.concat(
+                done.stream().map(it -> named(it.step(), it.name())),
+                upcoming.stream().map(it -> named(it.command(), it.name())))
+            .toList();
+    var chips = ChipRow.of(shown, press, isAside, steps.size(), done.size(), taken);
+    var rounds = RoundNumbers.of(done, planEnd(shown, upcoming), upcoming);
+    list.set(
+        isSecret
+            ? StepList.empty(now.isManual())
+            : new StepList(
+                steps, chips, notes(done), rounds, now.names(), taken, now.isManual(), canJump()));
+  }
+
+  /// Returns the state from which the `upcoming` steps start, which precedes any improvised step.
+  private static ClusterSnapshot planEnd(Run shown, List<Story.Entry> upcoming) {
+    int first = shown.planned() - shown.forgotten();
+    return upcoming.isEmpty() || !shown.isImprovised() || first < 0
+        ? shown.journal().latest()
+        : shown.journal().snapshotAt(shown.steps().get(first).begin());
   }
 
   private static Command named(Command command, String name) {

@@ -7,15 +7,18 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.MouseClicks;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.steps.Chip;
 import hearsay.ui.model.steps.StepList;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
@@ -27,8 +30,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The strip below the stage with the list of steps. Its height does not depend on the steps, so
-/// the cards stay where they are. JavaFX thread only.
+/// The strip below the stage with the lists of steps and scenes. Its height does not depend on the
+/// steps, so the cards stay where they are. JavaFX thread only.
 public final class StepStrip {
   private static final Texts TEXTS = Texts.of(StepStrip.class);
   private static final String SHEET = "/hearsay/assets/styles/steps.css";
@@ -41,6 +44,9 @@ public final class StepStrip {
 
   /// A narrower strip leaves *Copy story* to the menu, and its room to the steps.
   private static final double WIDTH_FOR_COPY_EM = 40;
+
+  /// The most of the strip's width that a scene's title takes; half of it beside *Return to story*.
+  private static final double TITLE_SHARE = 0.4;
 
   private final Steps steps;
   private final Lessons lessons;
@@ -63,6 +69,8 @@ public final class StepStrip {
       };
   private final Button copy;
   private final Button retry;
+  private final Button returnToStory;
+  private final SceneMenu scenes;
   private final VBox strip;
   private @Nullable Label latest;
 
@@ -73,6 +81,8 @@ public final class StepStrip {
     copy = button("copy", "copy.tip", "storyCopy", () -> player.copy(Clipboards::copy));
     copy.getStyleClass().add("flat");
     retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
+    returnToStory = button("return", "return.tip", "storyReturn", steps::returnToStory);
+    scenes = new SceneMenu(steps);
     count.setId("stepTitle");
     count.getStyleClass().add("step-title");
     count.setMinWidth(Region.USE_PREF_SIZE);
@@ -88,15 +98,15 @@ public final class StepStrip {
     scroll.setMinSize(0, 0);
     scroll.setPrefSize(0, 0);
     HBox.setHgrow(scroll, Priority.ALWAYS);
-    var row = new HBox(scroll, count, copy, retry);
+    var row = new HBox(scroll, returnToStory, count, copy, retry, scenes);
     row.getStyleClass().addAll("step-row", "step-line");
     strip = new VBox(row);
     strip.setId("stepStrip");
     strip.getStyleClass().add("step-strip");
     strip.setMinWidth(0);
-    strip.widthProperty().subscribe((_, _) -> showCopy());
-    count.fontProperty().subscribe((_, _) -> showCopy());
-    appearance.projectorProperty().subscribe((_, _) -> showCopy());
+    strip.widthProperty().subscribe((_, _) -> shareWidth());
+    count.fontProperty().subscribe((_, _) -> shareWidth());
+    appearance.projectorProperty().subscribe((_, _) -> shareWidth());
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
@@ -111,6 +121,7 @@ public final class StepStrip {
         .styleProperty()
         .bind(appearance.barTextSize().map(pixels -> "-fx-font-size: " + pixels + "px"));
     steps.listProperty().subscribe((_, _) -> view.update());
+    steps.scenesProperty().subscribe((_, _) -> view.update());
     lessons.viewProperty().subscribe((_, _) -> view.update());
     LocalizedBindings.onLanguageChange(view.strip, view::update);
     return view.strip;
@@ -126,8 +137,16 @@ public final class StepStrip {
   private void update() {
     var list = steps.listProperty().get();
     int total = list.steps().size();
-    showCopy();
-    Visibility.set(count, list.taken() < total);
+    shareWidth();
+    var sceneList = steps.scenesProperty().get();
+    Visibility.set(returnToStory, sceneList.isAside());
+    // The count could answer a question, or be taken for that of the scenes.
+    Visibility.set(
+        count,
+        list.taken() < total
+            && !sceneList.isShown()
+            && !sceneList.isAside()
+            && list.chips().stream().noneMatch(Chip::isWords));
     Visibility.set(
         retry,
         lessons.viewProperty().get() instanceof Lessons.View.Playing it
@@ -137,8 +156,12 @@ public final class StepStrip {
     chips.getChildren().setAll(chips(list));
   }
 
-  private void showCopy() {
-    boolean hasRoom = strip.getWidth() >= WIDTH_FOR_COPY_EM * count.getFont().getSize();
+  private void shareWidth() {
+    var sceneList = steps.scenesProperty().get();
+    double titleWidth = sceneList.isShown() ? TITLE_SHARE * strip.getWidth() : 0;
+    scenes.limitTitle(sceneList.isAside() ? titleWidth / 2 : titleWidth);
+    boolean hasRoom =
+        strip.getWidth() - titleWidth >= WIDTH_FOR_COPY_EM * count.getFont().getSize();
     boolean hasSteps = !steps.listProperty().get().steps().isEmpty();
     boolean isProjected = appearance.projectorProperty().get();
     Visibility.set(copy, hasRoom && !isProjected && hasSteps && !lessons.isPlaying());
@@ -146,30 +169,42 @@ public final class StepStrip {
 
   private List<Label> chips(StepList list) {
     var all = new ArrayList<Label>();
-    int first = Math.max(0, list.taken() - REACH);
-    int end = Math.min(list.steps().size(), list.taken() + REACH);
-    for (int index = first; index < end; index++) {
-      all.add(chip(list.label(index), index < list.taken()));
-    }
+    int taken = (int) list.chips().stream().filter(Chip::isTaken).count();
+    int end = Math.min(list.chips().size(), taken + REACH);
     latest = null;
-    all.stream()
-        .takeWhile(chip -> !chip.getStyleClass().contains("ahead"))
-        .reduce((_, later) -> later)
-        .ifPresent(
-            chip -> {
-              chip.getStyleClass().add("latest");
-              latest = chip;
-            });
-    if (list.steps().isEmpty()) {
-      all.add(hint);
+    for (int index = Math.max(0, taken - REACH); index < end; index++) {
+      var label = label(list, list.chips().get(index));
+      if (index == taken - 1) {
+        label.getStyleClass().add("latest");
+        latest = label;
+      }
+      all.add(label);
     }
-    return all;
+    return all.isEmpty() ? List.of(hint) : all;
   }
 
-  private static Label chip(String step, boolean isTaken) {
-    var chip = new Label(step);
-    chip.getStyleClass().addAll("step", isTaken ? "taken" : "ahead");
-    return chip;
+  private Label label(StepList list, Chip chip) {
+    var label = new Label(list.label(chip));
+    label.getStyleClass().addAll("step", chip.isTaken() ? "taken" : "ahead");
+    if (chip.kind() != Chip.Kind.STEP) {
+      var kind = chip.kind().name().toLowerCase(Locale.ROOT);
+      label.getStyleClass().add(kind);
+      label.setAccessibleText(TEXTS.get("chip." + kind, label.getText()));
+      Tooltips.install(label, label::getAccessibleText);
+    }
+    if (list.canJump()) {
+      label.getStyleClass().add("clickable");
+      label.setOnMouseClicked(
+          click -> {
+            // A drag scrolls the list. So may a jump, which puts another chip under a double click.
+            if (MouseClicks.isPrimary(click)
+                && click.isStillSincePress()
+                && click.getClickCount() == 1) {
+              steps.goTo(chip);
+            }
+          });
+    }
+    return label;
   }
 
   private void scrollToLatest() {

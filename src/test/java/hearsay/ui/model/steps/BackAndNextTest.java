@@ -149,7 +149,8 @@ class BackAndNextTest {
     user.next();
     user.act(it -> it.nodes().crash("n2"));
     user.increment("n3");
-    assertThat(user.list().steps()).hasSize(3);
+    assertThat(user.taken()).hasSize(3);
+    assertThat(user.list().steps()).hasSize(6);
 
     user.back();
     user.back();

@@ -117,7 +117,14 @@ class StepsPropertyTest {
           }
         }
         assertThat(user.list().taken()).as("after %s", line).isEqualTo(offset + taken);
-        assertThat(user.list().steps()).as("after %s", line).hasSize(offset + line.size());
+        var run = user.model.timeline().run();
+        int setAside =
+            run.scene().isStory() && run.isImprovised()
+                ? run.scene().steps().size() - run.planned()
+                : 0;
+        assertThat(user.list().steps())
+            .as("after %s", line)
+            .hasSize(offset + line.size() + setAside);
       }
       checkAgainstPlainRun(mode, user, line.subList(0, taken));
       checkCopy(user);

@@ -1,0 +1,84 @@
+package hearsay.ui.model.steps;
+
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Settling;
+import hearsay.run.StepTargets;
+import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.command.MessageCommands;
+import hearsay.ui.model.command.PaceControl;
+import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.message.Captions;
+import java.util.Objects;
+
+/// Decides what *Next* does when no step, words or scene follow. Application thread only.
+record AfterLastStep(
+    Timeline timeline, CommandGate gate, PaceControl pace, StoryPlayer player, Captions captions) {
+  private static final Texts TEXTS = Texts.of(AfterLastStep.class);
+
+  /// An action, and its description for the presenter's notes.
+  record Move(Phrase description, Runnable action) {}
+
+  void play() {
+    if (!timeline.isAtEnd() && !Settling.isSettled(timeline.place().snapshot())) {
+      timeline.playRest();
+    } else {
+      timeline.toEnd();
+      move().action().run();
+    }
+  }
+
+  /// Returns what comes next by itself, or a move that says why nothing does.
+  Move move() {
+    var outline = timeline.script().outline();
+    boolean isAside = outline.isAside() && !timeline.run().isProblem();
+    var now = timeline.run().journal().latest();
+    var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
+    if (!isAside && outline.press().isPresent() && SceneList.of(outline).hasWords()) {
+      return say("next.end");
+    } else if (now.rounds().isManual()) {
+      return new Move(TEXTS.phrase("notes.round"), pace::playRound);
+    } else if (oldest.isPresent()) {
+      return new Move(
+          TEXTS.phrase("notes.deliver"),
+          () -> new MessageCommands(gate, captions).deliver(oldest.get()));
+    } else if (!now.waiting().isEmpty()) {
+      return say("next.blocked");
+    } else if (now.isManual() && !isAside && timeline.isLive() && player.ownsRun()) {
+      return new Move(TEXTS.phrase("next.end"), this::offerGossip);
+    } else if (now.isManual()) {
+      return say(isAside ? "next.story" : "next.manual");
+    } else if (now.isPaused() && (timeline.isLive() || !Settling.isSettled(now))) {
+      return new Move(TEXTS.phrase("notes.change"), pace::step);
+    } else if (now.rounds().isOn() && !Settling.isSettled(now)) {
+      return say("next.rounds");
+    }
+    return say(isAside ? "next.story" : "next.none");
+  }
+
+  private Move say(String key) {
+    var reason = TEXTS.phrase(key);
+    return new Move(reason, () -> captions.showText(reason));
+  }
+
+  /// A broken law often gives a wrong value only once the nodes have merged.
+  private void offerGossip() {
+    Runnable resume = () -> gate.take(new Step.SetManual(false));
+    captions.offer(
+        TEXTS.phrase("story.end"), new Caption.Run(TEXTS.phrase("story.resume"), resume));
+  }
+
+  private boolean canArriveOnAllSides(InFlightMessage message, ClusterSnapshot now) {
+    var to = message.link().to();
+    var name = Objects.requireNonNull(message.name());
+    return now.node(to).filter(NodeSnapshot::isRunning).isPresent()
+        && gate.snapshots().stream()
+            .skip(1)
+            .allMatch(it -> StepTargets.waiting(it, name, to).isPresent());
+  }
+}

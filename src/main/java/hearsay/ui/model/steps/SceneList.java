@@ -1,0 +1,56 @@
+package hearsay.ui.model.steps;
+
+import hearsay.base.text.Texts;
+import hearsay.run.Outline;
+import hearsay.run.Scene;
+import hearsay.story.Cue;
+import hearsay.ui.model.setup.ClusterChoice;
+import java.util.List;
+
+/// What the list of scenes shows.
+///
+/// @param index the scene shown, or the one from which a detour began
+/// @param isAside whether the user has left a story to which they can return
+public record SceneList(List<Scene> scenes, int index, boolean isAside) {
+  private static final Texts TEXTS = Texts.of(SceneList.class);
+
+  static final SceneList NONE = new SceneList(List.of(), 0, false);
+
+  public SceneList {
+    scenes = List.copyOf(scenes);
+  }
+
+  static SceneList of(Outline outline) {
+    return new SceneList(outline.scenes(), outline.index(), outline.isAside());
+  }
+
+  /// Whether there is a title to show or another scene to choose.
+  public boolean isShown() {
+    return scenes.size() > 1 || scenes.stream().anyMatch(it -> !it.title().isEmpty());
+  }
+
+  /// Returns a scene's title as written, or else describes its setup.
+  public String name(int scene) {
+    var title = scenes.get(scene).title();
+    var setup = scenes.get(scene).setup();
+    return title.isEmpty()
+        ? TEXTS.get("scene.untitled", ClusterChoice.name(setup), setup.nodes())
+        : title;
+  }
+
+  /// Returns a text such as "scene 4 of 7".
+  public String position() {
+    return TEXTS.get("scene.position", index + 1, scenes.size());
+  }
+
+  /// Returns the current scene's name and position.
+  public String heading() {
+    return name(index) + " · " + position();
+  }
+
+  boolean hasWords() {
+    return scenes.stream()
+        .flatMap(it -> it.cues().stream())
+        .anyMatch(it -> it.content() instanceof Cue.Words);
+  }
+}
