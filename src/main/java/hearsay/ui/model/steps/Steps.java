@@ -192,10 +192,10 @@ public final class Steps {
 
   private String describeNext(Outline outline) {
     int taken = list.get().taken();
-    boolean isReplay = taken < timeline.script().steps().size();
+
     var next = outline.nextPress().orElse(null);
     if (next == null) {
-      return isReplay || !timeline.script().upcoming().isEmpty()
+      return taken < timeline.script().steps().size() || !timeline.script().upcoming().isEmpty()
           ? list.get().label(taken)
           : afterLast.move().description().toString();
     }
@@ -207,9 +207,7 @@ public final class Steps {
       case SAY -> TEXTS.get("notes.say", next.text());
       case ASK -> TEXTS.get("notes.ask", next.text());
       case STEP -> {
-        // Concurrent steps take one press when they are played, and one each when they are
-        // replayed.
-        int end = isReplay ? taken + 1 : next.taken() - timeline.run().forgotten();
+        int end = next.taken() - timeline.run().forgotten();
         yield IntStream.range(taken, Math.min(end, list.get().steps().size()))
             .mapToObj(list.get()::label)
             .collect(Collectors.joining(" · "));

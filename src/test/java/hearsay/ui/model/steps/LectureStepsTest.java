@@ -209,9 +209,10 @@ class LectureStepsTest {
   @Test
   void concurrentStepsAreOnePressThatTheUserMayInterrupt() {
     open("nodes 3; manual off; n1+1; meanwhile n2+1\nsay: Both count", 0);
-    assertThat(page().next()).isEqualTo("n1+1 · n2+1");
     user.next();
     user.back();
+    assertThat(page().next()).isEqualTo("n1+1 · n2+1");
+    user.act(it -> it.timeline().seek(it.timeline().run().steps().getLast().begin()));
     user.increment("n3");
 
     assertThat(row()).isEqualTo("n1+1 (n3+1) | n2+1 SAY");
