@@ -3,6 +3,7 @@ package hearsay.bench;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,13 +43,20 @@ record StorySteps() implements Benchmark {
         var _ = nanosUntilTaken(lab, steps::back, STEPS);
       }
     }
-    return List.of(
-        figure("step, median", stepNanos, 0.5),
-        figure("step, slowest", stepNanos, 1),
-        figure("undo, median", backNanos, 0.5),
-        figure("undo, slowest", backNanos, 1),
-        figure("continue, median", continueNanos, 0.5),
-        figure("start over, median", startOverNanos, 0.5));
+    var figures =
+        new ArrayList<>(
+            List.of(
+                figure("step, median", stepNanos, 0.5),
+                figure("step, slowest", stepNanos, 1),
+                figure("undo, median", backNanos, 0.5),
+                figure("undo, slowest", backNanos, 1),
+                figure("continue, median", continueNanos, 0.5),
+                figure("start over, median", startOverNanos, 0.5)));
+    figures.addAll(
+        effort.equals(Effort.FULL)
+            ? SceneJumps.measure(List.of("replicas", "gossip", "time"), 9)
+            : SceneJumps.measure(List.of("time"), 1));
+    return figures;
   }
 
   /// Each node in turn makes an update, which then arrives at the next node.
