@@ -38,7 +38,7 @@ public final class Outline {
       }
       if (slot.equals(current)) {
         index = Math.max(0, listed.size() - 1);
-        left = isDetour ? planned : null;
+        left = isDetour && !isOwn ? planned : null;
       }
     }
   }

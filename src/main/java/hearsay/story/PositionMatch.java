@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Follows a position through an edit, by aligning first the scenes and then the presses.
 final class PositionMatch {
@@ -21,9 +22,12 @@ final class PositionMatch {
     var old = keys(before);
     var edited = keys(after);
     var known = old.stream().flatMap(List::stream).collect(Collectors.toSet());
-    if (edited.stream()
-        .flatMap(List::stream)
-        .noneMatch(it -> !it.text().isEmpty() && known.contains(it))) {
+    boolean isSingleStep =
+        Stream.of(old, edited).allMatch(it -> it.size() == 1 && it.getFirst().size() == 2);
+    if (!isSingleStep
+        && edited.stream()
+            .flatMap(List::stream)
+            .noneMatch(it -> !it.text().isEmpty() && known.contains(it))) {
       return new Lecture.Position(0, 0); // another story was pasted
     }
     var shown = old.get(position.scene());

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a run as a story. It leaves out only what [StoryBuilder] and [LookAhead] will imply.
@@ -150,19 +152,23 @@ public final class StoryWriter {
     writeSteps(taken.subList(first, taken.size()));
     var rule = start.rule().isCustom() ? null : start.rule();
     var opening = Opening.write(rule, needsSeed(setup) ? seed : null, setup, highestNode);
+    // A file always states its nodes, so that correcting a step cannot resize the cluster.
+    var file =
+        Stream.concat(
+                Opening.write(rule, needsSeed(setup) ? seed : null, setup, 0).stream(),
+                lines.stream().map(Line::command))
+            .map(it -> end.names().in(it) + "\n")
+            .collect(Collectors.joining());
     lines.addAll(0, opening.stream().map(it -> new Line(it, false)).toList());
     var line = new StringBuilder();
-    var file = new StringBuilder();
+
     for (int i = 0; i < lines.size(); i++) {
       if (i > 0) {
         line.append(lines.get(i - 1).isShort() && lines.get(i).isShort() ? " " : "; ");
       }
-      var command = end.names().in(lines.get(i).command());
-      line.append(command);
-      file.append(command).append('\n');
+      line.append(end.names().in(lines.get(i).command()));
     }
-    return new Text(
-        line.toString(), file.toString(), dependsOnTiming || Timing.isCutShort(journal, end));
+    return new Text(line.toString(), file, dependsOnTiming || Timing.isCutShort(journal, end));
   }
 
   private boolean isManual(TakenStep step) {

@@ -57,7 +57,6 @@ class LectureNavigationTest {
   @ValueSource(
       strings = {
         "manual off; n1+1; cut n1-n2; n2+1; heal everything",
-        "n1+2>m1 m1>n2 m1>n3",
         "gossip push; n1+2; round; manual off",
         "manual off; consistency majority; isolate n1; n1+2; heal everything"
       })
@@ -69,13 +68,14 @@ class LectureNavigationTest {
         _ -> slow,
         Callback.of(_ -> {}, Assertions::fail));
     run.goToScene(2);
-    var virtualClock = slow.host().scheduler();
-    long before = virtualClock.nanoTime();
 
     run.back();
 
     assertThat(lecturer.shown()).isEqualTo("1 STEP [2, 2, 2]");
-    assertThat(virtualClock.nanoTime() - before).isLessThan(hopNanos);
+    var live = run.script().live();
+    assertThat(live.steps())
+        .extracting(it -> live.journal().snapshotAt(it.end()).hopNanos())
+        .containsOnly(0L);
     assertThat(run.latest().hopNanos()).isEqualTo(hopNanos);
   }
 

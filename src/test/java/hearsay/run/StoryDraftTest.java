@@ -166,6 +166,28 @@ class StoryDraftTest {
   }
 
   @Test
+  void correctingTheOnlyStepKeepsThePlaceAndTheNodes() throws StoryException {
+    lecturer.begin(lecturer.base);
+    lecturer.take(new Step.Operate("n3", 1));
+
+    lecturer.revise(run.draft().text().replace("n3+1", "n1+2"));
+
+    assertThat(lecturer.shown()).isEqualTo("0 STEP [2, 2, 2]");
+  }
+
+  @Test
+  void aNewStoryShowsNothingOfTheUnfinishedOne() throws StoryException {
+    lecturer.open(Lecturer.EXAMPLE);
+    lecturer.begin(lecturer.base);
+
+    run.beginStory();
+
+    assertThat(lecturer.outline().isAside()).isFalse();
+    assertThat(lecturer.outline().scenes()).hasSize(1);
+    assertThat(run.draft().text()).doesNotContain("scene:");
+  }
+
+  @Test
   void anUnrelatedTextOpensAtItsStart() throws StoryException {
     lecturer.open("n1+1 n1+2 n1+4");
     lecturer.next(2);
