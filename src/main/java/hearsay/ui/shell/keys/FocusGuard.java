@@ -39,12 +39,14 @@ public final class FocusGuard {
   }
 
   /// Focuses the graph when JavaFX moves the focus by itself, which happens at startup and when the
-  /// focused control is disabled or hidden.
+  /// focused control is disabled or hidden. A prompt that such a control has opened keeps the
+  /// focus.
   private void moved(@Nullable Node before, @Nullable Node now) {
     if (now != null
         && !keepInOverlay(now)
         && !managesOwnFocus(now)
-        && (before == null || before.isDisabled() || !Visibility.isShowing(before))) {
+        && (before == null || before.isDisabled() || !Visibility.isShowing(before))
+        && !isWithin(now, scene.lookup("#question"))) {
       graph.requestFocus();
     }
   }

@@ -210,6 +210,8 @@ public final class StoryPane extends VBox {
   private void mark(StoryEditor.@Nullable Mistake mistake) {
     pseudoClassStateChanged(WRONG, mistake != null);
     if (mistake != null) {
+      home.requestFocus(); // FocusGuard takes the focus away if it comes from a hidden button
+
       area.requestFocus();
       if (mistake.line() > 0) {
         var wrong = range(mistake.line());
