@@ -16,6 +16,7 @@ import javafx.scene.text.Text;
 public final class WordsBar extends Region {
   private static final PseudoClass SCENE = PseudoClass.getPseudoClass("scene");
   private static final PseudoClass STEP = PseudoClass.getPseudoClass("step");
+  private static final PseudoClass BIDI = PseudoClass.getPseudoClass("bidi");
   private static final PseudoClass ASK = PseudoClass.getPseudoClass("ask");
 
   /// The share of a message bar's height that lies above its line.
@@ -49,8 +50,9 @@ public final class WordsBar extends Region {
   private void show(ShownPress.Words words) {
     written = words.text();
     text.setAccessibleText(written);
-    isLeftToRight =
-        new Bidi(words.text(), Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT).baseIsLeftToRight();
+    var bidi = new Bidi(written, Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT);
+    isLeftToRight = bidi.baseIsLeftToRight();
+    pseudoClassStateChanged(BIDI, !bidi.isLeftToRight());
     text.setNodeOrientation(
         isLeftToRight ? NodeOrientation.LEFT_TO_RIGHT : NodeOrientation.RIGHT_TO_LEFT);
     pseudoClassStateChanged(SCENE, words.kind() == Press.Kind.SCENE);
@@ -83,9 +85,14 @@ public final class WordsBar extends Region {
     }
     double margin = Math.round(1.4 * em.get());
 
-    int size = (int) Math.round(largestEm * em.get());
     text.applyCss();
-    var ruler = new Text();
+    var ruler = new Text(written);
+    ruler.setFont(text.getFont());
+    // No larger size can fit, because the text would have a greater area than the bar.
+    var line = ruler.getLayoutBounds();
+    double growth =
+        Math.sqrt(getWidth() * getHeight() / Math.max(1, line.getWidth() * line.getHeight()));
+    int size = (int) Math.max(1, Math.min(largestEm * em.get(), growth * text.getFont().getSize()));
     do {
       ruler.setFont(new Font(text.getFont().getName(), size));
       ruler.setText(LineBreaks.wrap(written, ruler.getFont(), getWidth() - 2 * margin));
