@@ -37,6 +37,7 @@ class LecturesOnScreenTest {
   @MethodSource("lectures")
   void twoKeysLeadToTheEndAndBackWithNoTextCutOff(Path file) throws Exception {
     present(Files.readString(file));
+    assertThat(clipped).isEmpty();
   }
 
   @Test
@@ -48,6 +49,8 @@ class LecturesOnScreenTest {
       story.append("say: " + text + "\nask: " + text + "\n");
     }
     present(story + "Ana+1");
+    // The step strip only repeats the title, and may shorten it.
+    assertThat(clipped).filteredOn(it -> !it.contains("id=sceneTitle")).isEmpty();
   }
 
   private void present(String story) throws StoryException {
@@ -61,18 +64,12 @@ class LecturesOnScreenTest {
         });
     presses.stream().skip(1).forEach(it -> hall.run(() -> pressAndCheck(PAGE_DOWN, it)));
     presses.reversed().stream().skip(1).forEach(it -> hall.run(() -> pressAndCheck(PAGE_UP, it)));
-    assertThat(clipped).isEmpty();
   }
 
   private void pressAndCheck(KeyCode key, Press expected) {
     double height = hall.bounds("#stage").getHeight();
     hall.press(key);
-    var script = hall.model().timeline().script();
-    // Back undoes concurrent steps one at a time.
-    while (key == PAGE_UP
-        && script.place().taken() < script.outline().press().orElseThrow().taken()) {
-      hall.press(key);
-    }
+
     assertThat(hall.bounds("#stage").getHeight()).as("stage at %s", expected).isEqualTo(height);
     check(expected);
   }
