@@ -8,8 +8,8 @@ say: Each of Ana's devices stamps her shopping cart with the time. The cart with
 ask: Ana adds milk on her phone. She sees it on her laptop, and adds eggs there. Can the eggs get lost?
 note: Answer: yes, if the phone's clock is ahead of the laptop's.
 note: Misconception: a later write always has a later timestamp.
-clock Phone 720 min fast
-note: Ana mixed up a.m. and p.m. Point at the clocks on the cards.
+clock Phone 1 min fast
+note: Every clock drifts. Point at the clocks on the cards.
 Phone+milk
 Laptop+eggs
 say: The phone's clock was ahead, so the later write got the earlier stamp and lost. The cause is clock skew.
