@@ -1,5 +1,6 @@
 package hearsay.run;
 
+import hearsay.story.Cue;
 import hearsay.story.Press;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,12 @@ public final class Outline {
     return index;
   }
 
-  Slot slot(int scene) {
+  /// Whether any scene after this one asks a question.
+public boolean hasLaterQuestion() {
+ return scenes().stream().skip(index + 1L).flatMap(it -> it.cues().stream()).anyMatch(it -> it.content() instanceof Cue.Words words && words.isQuestion());
+}
+
+Slot slot(int scene) {
     return listed.get(scene);
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.model;
 
+import hearsay.run.Outline;
 import hearsay.run.Scene;
 import hearsay.run.Script;
 import hearsay.story.Press;
@@ -87,7 +88,7 @@ public final class ShownPress {
       scene = run.scene();
       press = now;
       var rest = run.presses().subList(outline.pressIndex(), run.presses().size());
-      suspense = suspenseOf(run.scene(), rest);
+      suspense = suspenseOf(run.scene(), rest, outline);
       stage.show(rest.getFirst().show(), isNewScene);
     }
     presenting.set(press.isPresent());
@@ -97,10 +98,10 @@ public final class ShownPress {
     }
   }
 
-  private Suspense suspenseOf(Scene shown, List<Press> rest) {
+  private Suspense suspenseOf(Scene shown, List<Press> rest, Outline outline) {
     if (press.filter(Press::isConcealed).isPresent()) {
       return Suspense.ASKING;
-    } else if (rest.stream().skip(1).anyMatch(Press::isConcealed)) {
+    } else if (rest.stream().skip(1).anyMatch(Press::isConcealed) || outline.hasLaterQuestion()) {
       return Suspense.QUESTION_AHEAD;
     }
     return shown.cues().isEmpty() ? Suspense.NONE : Suspense.LECTURE;

@@ -37,8 +37,7 @@ public record StoryFiles(
     Notices notices) {
   private static final Texts TEXTS = Texts.of(StoryFiles.class);
 
-  /// More than a story file may have.
-  private static final int MAX_BYTES = 4 << 20;
+  
 
   /// The dialogs that saving may need. They are requested during a frame, and must not block it.
   ///
@@ -223,7 +222,7 @@ public record StoryFiles(
   }
 
   private static String read(Path file) throws IOException {
-    return TextFile.read(file, MAX_BYTES).text().replaceAll("\\R", "\n");
+    return TextFile.read(file, StoryFile.MAX_BYTES).text().replaceAll("\\R", "\n");
   }
 
   private static ProcessNames.Verbatim name(Path file) {

@@ -103,7 +103,7 @@ public final class GossipViewModel {
   }
 
   /// Returns the simulated means once they are ready, if they apply to the cluster shown. A lesson
-  /// gets none, because they would answer its later questions, and nor does a story's scene before
+  /// gets none, because they would answer its later questions, and nor does a story before
   /// its last question.
   public Optional<SimulatedMeans.Result> means() {
     if (!shown.rounds().isOn()

@@ -23,7 +23,7 @@ public final class OpenQuestion {
     NONE,
     /// The scene is part of a lecture, so what follows the moment shown is hidden.
     LECTURE,
-    /// The scene has a question still to come, so predictions are hidden.
+    /// The story has a question still to come, so predictions are hidden.
     QUESTION_AHEAD,
     /// The question is open; see [hearsay.story.Press#isConcealed].
     ASKING

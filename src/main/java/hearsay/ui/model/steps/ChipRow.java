@@ -1,5 +1,6 @@
 package hearsay.ui.model.steps;
 
+import java.util.stream.IntStream;
 import hearsay.run.Run;
 import hearsay.story.Press;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class ChipRow {
       row.addFromJournal(isAside ? Chip.Kind.IMPROVISED : Chip.Kind.STEP, done);
       row.addPlanned(done + run.forgotten(), 1, run.presses().size());
     }
-    return run.presses().get(shownPress).isConcealed() ? row.upToNextStep() : row.chips;
+    return row.upToNextQuestion();
   }
 
   private void addStory(int done) {
@@ -76,8 +77,7 @@ final class ChipRow {
   }
 
   /// Later steps could answer a question, if only by their number.
-  private List<Chip> upToNextStep() {
-    long before = chips.stream().takeWhile(it -> it.isTaken() || it.isWords()).count();
-    return chips.stream().limit(before + 1).toList();
+  private List<Chip> upToNextQuestion() { long before = chips.stream().takeWhile(it -> it.kind() != Chip.Kind.ASK || it.press() < shownPress).count();
+    return IntStream.range(0, chips.size()).filter(it -> it <= before || chips.get(it).kind() == Chip.Kind.IMPROVISED).mapToObj(chips::get).toList();
   }
 }

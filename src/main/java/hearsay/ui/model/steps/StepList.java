@@ -28,7 +28,7 @@ public record StepList(
     int taken,
     boolean isManual,
     boolean canJump) {
-  private static final Texts TEXTS = Texts.of(StepList.class);
+  
 
   public StepList {
     steps = List.copyOf(steps);

@@ -92,7 +92,7 @@ public final class FileMenu {
   /// Whether exports that show more than the window are allowed. They would reveal the answer to a
   /// lesson's open question.
   boolean canExportRun() {
-    return !question.isOpen();
+    return !question.isLessonAsking();
   }
 
   ActionGroup menu(Window owner, Action openRule) {

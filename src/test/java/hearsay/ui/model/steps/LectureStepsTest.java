@@ -69,14 +69,14 @@ class LectureStepsTest {
   }
 
   @Test
-  void aQuestionHidesAllButTheNextStep() {
+  void theListEndsAtAQuestionUntilItIsAnswered() {
     open(LECTURE, 7);
-    assertThat(row()).isEqualTo("n1+1 | ASK r1");
+    assertThat(row()).isEqualTo("n1+1 | ASK");
     user.next();
-    assertThat(row()).isEqualTo("n1+1 ASK | r1");
+    assertThat(row()).isEqualTo("n1+1 ASK |");
     user.increment("n2");
     user.next();
-    assertThat(row()).isEqualTo("n1+1 ASK (n2+1) (r1) | r1");
+    assertThat(row()).isEqualTo("n1+1 ASK (n2+1) (r1) |");
     user.act(it -> it.steps().returnToStory());
     user.next();
     assertThat(row()).isEqualTo("n1+1 ASK r1 | r2 r3");
