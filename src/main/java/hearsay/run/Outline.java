@@ -55,11 +55,14 @@ public final class Outline {
   }
 
   /// Whether any scene after this one asks a question.
-public boolean hasLaterQuestion() {
- return scenes().stream().skip(index + 1L).flatMap(it -> it.cues().stream()).anyMatch(it -> it.content() instanceof Cue.Words words && words.isQuestion());
-}
+  public boolean hasLaterQuestion() {
+    return scenes().stream()
+        .skip(index + 1L)
+        .flatMap(it -> it.cues().stream())
+        .anyMatch(it -> it.content() instanceof Cue.Words words && words.isQuestion());
+  }
 
-Slot slot(int scene) {
+  Slot slot(int scene) {
     return listed.get(scene);
   }
 

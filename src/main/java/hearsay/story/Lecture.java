@@ -116,7 +116,9 @@ public record Lecture(List<Story> stories) {
     var press = scene.presses().get(position.press());
     int entries = scene.first() + press.taken();
     int line =
-        entries == 0 ? story.prose().setupLines().values().stream().reduce(story.prose().line(), Math::max) : story.sources().get(entries - 1).place().line();
+        entries == 0
+            ? story.prose().setupLines().values().stream().reduce(story.prose().line(), Math::max)
+            : story.sources().get(entries - 1).place().line();
     return Math.max(
         1,
         scene.cues().stream()

@@ -8,6 +8,7 @@ import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.play.ValueText;
 import hearsay.teach.lesson.vote.VoteTable;
 import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LineBreaks;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
@@ -26,6 +27,9 @@ public final class NotesPane extends ScrollPane {
   private static final Texts TEXTS = Texts.of(NotesPane.class);
 
   private static final int MINUTE_SECONDS = 60;
+
+  /// The pixels that the padding and the scroll bar take at most.
+  private static final double MARGINS = 80;
 
   private final Lessons lessons;
   private final TeacherNotes notes;
@@ -87,20 +91,23 @@ public final class NotesPane extends ScrollPane {
   }
 
   /// The note comes last, because a long one would push the next press out of view.
-  private static void fill(VBox column, TeacherNotes.StoryPage page) {
-    column.getChildren().add(FormControls.label(page.scene(), "lesson-idea"));
+  private void fill(VBox column, TeacherNotes.StoryPage page) {
+    column.getChildren().add(asWritten(page.scene(), "lesson-idea"));
     addAsWritten(column, "notes.words", page.words());
     addAsWritten(column, "notes.next", page.next());
     addAsWritten(column, "notes.teacher", page.note());
   }
 
-  private static void addAsWritten(VBox column, String heading, String text) {
+  private void addAsWritten(VBox column, String heading, String text) {
     if (!text.isEmpty()) {
       column
           .getChildren()
-          .addAll(
-              label(TEXTS.get(heading), "notes-heading"), FormControls.label(text, "lesson-say"));
+          .addAll(label(TEXTS.get(heading), "notes-heading"), asWritten(text, "lesson-say"));
     }
+  }
+
+  private Label asWritten(String text, String style) {
+    return LineBreaks.label(text, style, widthProperty().subtract(MARGINS));
   }
 
   private Optional<String> answer(View.Playing playing) {

@@ -100,15 +100,15 @@ class ShownPressTest {
   }
 
   @Test
-void meansAlsoWaitForTheQuestionsOfLaterScenes() {
- open(GOSSIP + "scene:\nask: Which style is faster?");
- next(4);
+  void meansAlsoWaitForTheQuestionsOfLaterScenes() {
+    open(GOSSIP + "scene:\nask: Which style is faster?");
+    next(4);
 
- assertThat(model.gossip().means()).isEmpty();
- assertThat(model.gossip().awaitsMeans()).isFalse();
-}
+    assertThat(model.gossip().means()).isEmpty();
+    assertThat(model.gossip().awaitsMeans()).isFalse();
+  }
 
-@Test
+  @Test
   void curvesAndThePanelFollowTheOrderOfTheScenes() {
     open(GOSSIP + "scene: Again\nrule pn; nodes 4; gossip push-pull; n1+1; round");
     next(4);

@@ -37,8 +37,6 @@ public record StoryFiles(
     Notices notices) {
   private static final Texts TEXTS = Texts.of(StoryFiles.class);
 
-  
-
   /// The dialogs that saving may need. They are requested during a frame, and must not block it.
   ///
   /// @param chooseFile passes on a file that the user has agreed to write, unless they cancel

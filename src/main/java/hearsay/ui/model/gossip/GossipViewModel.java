@@ -103,8 +103,8 @@ public final class GossipViewModel {
   }
 
   /// Returns the simulated means once they are ready, if they apply to the cluster shown. A lesson
-  /// gets none, because they would answer its later questions, and nor does a story before
-  /// its last question.
+  /// gets none, because they would answer its later questions, and nor does a story before its last
+  /// question.
   public Optional<SimulatedMeans.Result> means() {
     if (!shown.rounds().isOn()
         || question.isLessonPlaying()

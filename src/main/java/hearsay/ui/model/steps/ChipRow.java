@@ -1,10 +1,10 @@
 package hearsay.ui.model.steps;
 
-import java.util.stream.IntStream;
 import hearsay.run.Run;
 import hearsay.story.Press;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Orders the [Chip]s of a scene. Improvised steps stand where they interrupted the story.
 final class ChipRow {
@@ -77,7 +77,14 @@ final class ChipRow {
   }
 
   /// Later steps could answer a question, if only by their number.
-  private List<Chip> upToNextQuestion() { long before = chips.stream().takeWhile(it -> it.kind() != Chip.Kind.ASK || it.press() < shownPress).count();
-    return IntStream.range(0, chips.size()).filter(it -> it <= before || chips.get(it).kind() == Chip.Kind.IMPROVISED).mapToObj(chips::get).toList();
+  private List<Chip> upToNextQuestion() {
+    long before =
+        chips.stream()
+            .takeWhile(it -> it.kind() != Chip.Kind.ASK || it.press() < shownPress)
+            .count();
+    return IntStream.range(0, chips.size())
+        .filter(it -> it <= before || chips.get(it).kind() == Chip.Kind.IMPROVISED)
+        .mapToObj(chips::get)
+        .toList();
   }
 }

@@ -1,7 +1,6 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.ProcessNames;
-import hearsay.base.text.Texts;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.text.GossipText;
@@ -28,7 +27,6 @@ public record StepList(
     int taken,
     boolean isManual,
     boolean canJump) {
-  
 
   public StepList {
     steps = List.copyOf(steps);

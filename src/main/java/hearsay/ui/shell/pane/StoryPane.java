@@ -2,6 +2,7 @@ package hearsay.ui.shell.pane;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LineBreaks;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.shell.action.Shortcut;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.beans.property.SimpleStringProperty;
 import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
@@ -17,6 +19,7 @@ import javafx.scene.TraversalDirection;
 import javafx.scene.control.IndexRange;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
+import javafx.scene.control.TextFormatter;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
@@ -52,7 +55,13 @@ public final class StoryPane extends VBox {
         .add(Objects.requireNonNull(StoryPane.class.getResource(SHEET)).toExternalForm());
     setMinSize(0, 0);
     area.setId("storyText");
-    area.setWrapText(true);
+    // In a filter, because the area lays out a change before it notifies its listeners.
+    area.setTextFormatter(
+        new TextFormatter<>(
+            change -> {
+              area.setWrapText(!LineBreaks.areNeeded(area.getText() + change.getText()));
+              return change;
+            }));
     area.setPrefHeight(0);
     setVgrow(area, Priority.ALWAYS);
     LocalizedBindings.bind(area.accessibleTextProperty(), () -> TEXTS.get("editor.title"));
@@ -94,7 +103,7 @@ public final class StoryPane extends VBox {
     if (!(focused instanceof TextArea && focused.getParent() instanceof StoryPane pane)) {
       return false;
     }
-    return code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP
+    return (code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP)
         ? pane.editor.isEdited()
         : code.isNavigationKey() || code.isDigitKey() || code == KeyCode.ENTER;
   }
@@ -134,13 +143,13 @@ public final class StoryPane extends VBox {
   }
 
   private Node status() {
-    var status = new Label();
+    var text = new SimpleStringProperty("");
+    var status = LineBreaks.label(text, "story-status", area.widthProperty());
     status.setId("storyStatus");
-    status.getStyleClass().add("story-status");
-    status.setWrapText(true);
+
     status.setMinHeight(USE_PREF_SIZE);
     LocalizedBindings.bind(
-        status.textProperty(),
+        text,
         () -> {
           var mistake = editor.mistakeProperty().get();
           return mistake == null

@@ -1,7 +1,7 @@
 package hearsay.ui.shell.steps;
 
 import hearsay.base.text.ProcessNames;
-import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LineBreaks;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.MenuItems;
 import hearsay.ui.control.Visibility;
@@ -92,8 +92,10 @@ final class SceneMenu extends MenuButton {
   /// The title is a graphic, because an item's own text cannot wrap.
   private MenuItem item(SceneList list, int index) {
     var name =
-        FormControls.label(
-            ProcessNames.LEFT_TO_RIGHT + (index + 1) + ". " + list.name(index), "scene-name");
+        LineBreaks.label(
+            ProcessNames.LEFT_TO_RIGHT + (index + 1) + ". " + list.name(index),
+            "scene-name",
+            getScene().widthProperty().multiply(LIST_SHARE));
     name.setMaxWidth(LIST_SHARE * getScene().getWidth());
     var item = MenuItems.choice("", index == list.index(), () -> steps.goToScene(index));
     item.setGraphic(new Group(name));
