@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -51,6 +54,28 @@ class LecturesOnScreenTest {
     present(story + "Ana+1");
     // The step strip only repeats the title, and may shorten it.
     assertThat(clipped).filteredOn(it -> !it.contains("id=sceneTitle")).isEmpty();
+  }
+
+  @Test
+  void theEditorAndTheNotesShowLongRightToLeftText() {
+    var text = "שלום עולם ".repeat(19) + "?";
+    var story = "scene: " + text.substring(0, 79) + "\nask: " + text + "\nnote: " + text;
+    hall.run(
+        () -> {
+          hall.open(story);
+          hall.model().editor().open();
+          hall.model().notes().shownProperty().set(true);
+          hall.press(PAGE_DOWN);
+
+          assertThat(((TextArea) hall.root().lookup("#storyText")).getText()).isEqualTo(story);
+          var notes = Window.getWindows().getLast().getScene().getRoot();
+          notes.applyCss();
+          notes.layout();
+          assertThat(notes.lookupAll(".lesson-say"))
+              .extracting(it -> ((Label) it).getText().replace("\n", ""))
+              .contains(text);
+          assertThat(Clipped.in(notes)).isEmpty();
+        });
   }
 
   private void present(String story) throws StoryException {
