@@ -2,6 +2,7 @@ package hearsay.bench;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.TypedStory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,8 @@ record StorySteps() implements Benchmark {
     var continueNanos = new long[STEPS];
     var startOverNanos = new long[STEPS];
     try (var lab = new PulsedLab(ClusterSettings.of(NODES))) {
-      var player = lab.model().storyPlayer();
-      var error = player.open(story());
+
+      var error = TypedStory.open(lab.model(), story());
       if (error.isPresent()) {
         throw new IOException(error.get());
       }

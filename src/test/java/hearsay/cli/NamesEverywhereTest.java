@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
@@ -167,7 +168,7 @@ class NamesEverywhereTest {
 
   private void present(String story) {
     var model = lab.viewModel();
-    assertThat(lab.onFx(() -> model.storyPlayer().open(story))).isEmpty();
+    assertThat(lab.onFx(() -> TypedStory.open(model, story))).isEmpty();
     lab.until(() -> !model.isBusy() && !model.timeline().run().unplayed().isEmpty());
     while (lab.onFx(() -> !model.timeline().run().unplayed().isEmpty())) {
       int left = lab.onFx(() -> model.timeline().run().unplayed().size());

@@ -136,7 +136,7 @@ class KeptAnswersTest {
         named("all lessons", it -> it.lessons().choose()),
         named("another lesson", it -> it.lessons().start(LessonDriver.builtIn("one-click"))),
         named("reset", it -> it.run().resetAll()),
-        named("story", it -> it.storyPlayer().open("n1+1")),
+        named("story", it -> TypedStory.open(it, "n1+1")),
         named("new cluster", it -> it.choice().startDefault()),
         named("rule", it -> it.choice().startOver(Rule.OR_SET)),
         named("comparison", it -> it.choice().askFor(it.twin().variants().getFirst())));

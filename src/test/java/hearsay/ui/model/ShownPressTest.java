@@ -126,7 +126,7 @@ class ShownPressTest {
   }
 
   private void open(String story) {
-    assertThat(model.storyPlayer().open(story)).isEmpty();
+    assertThat(TypedStory.open(model, story)).isEmpty();
     settle();
   }
 

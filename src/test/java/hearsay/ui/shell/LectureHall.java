@@ -11,6 +11,7 @@ import hearsay.journal.verdict.Settling;
 import hearsay.ui.OnFx;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import java.time.Duration;
@@ -86,7 +87,7 @@ final class LectureHall implements BeforeEachCallback, AfterEachCallback {
   }
 
   void open(String story) {
-    assertThat(model().storyPlayer().open(story)).isEmpty();
+    assertThat(TypedStory.open(model(), story)).isEmpty();
     settle();
   }
 

@@ -10,6 +10,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.model.SmallLesson;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -64,7 +65,7 @@ class RemoteOnScreenTest {
 
   @Test
   void arrowsPlayAndTakeBackAStoryInFullScreen() {
-    lab.run(() -> lab.viewModel().storyPlayer().open(STORY));
+    lab.run(() -> TypedStory.open(lab.viewModel(), STORY));
     lab.until(() -> lab.viewModel().storyPlayer().ownsRun() && !lab.viewModel().isBusy());
     enterFullScreen();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabOptions;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.steps.StepList;
@@ -88,7 +89,7 @@ class StoryOnScreenTest {
   @Test
   void editorKeepsItsKeysMarksAWrongLineAndGivesTheRemoteBack() {
     var story = "nodes 3\nn1+1\nn2+1\n";
-    lab.run(() -> lab.viewModel().storyPlayer().open(story));
+    lab.run(() -> TypedStory.open(lab.viewModel(), story));
     lab.robot().type(KeyCode.PAGE_DOWN).push(KeyCode.SHORTCUT, KeyCode.E);
     untilTyping();
     var area = (TextArea) lab.node("#storyText");
@@ -128,7 +129,7 @@ class StoryOnScreenTest {
   @Test
   void nextShowsTheMessageOfAMergeBeforeTheValueChangesAlsoInAReplay() {
     var seen = new CopyOnWriteArrayList<String>();
-    lab.run(() -> lab.viewModel().storyPlayer().open("n1+1 n1>n2"));
+    lab.run(() -> TypedStory.open(lab.viewModel(), "n1+1 n1>n2"));
     lab.untilSnapshot(now -> now.nodes().size() == 2);
     lab.robot().type(KeyCode.PAGE_DOWN);
     lab.until(() -> lab.now().node("n1").orElseThrow().state().version().signum() > 0);

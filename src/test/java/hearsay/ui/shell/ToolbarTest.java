@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
@@ -205,7 +206,7 @@ class ToolbarTest {
     enter("manual", model.delivery()::toggle, check);
     enter("waiting", () -> model.operations().operate("n1", 1), check);
     enter("history", model.steps()::back, check);
-    enter("story", () -> assertThat(model.storyPlayer().open("n1+1>m1 m1>n2")).isEmpty(), check);
+    enter("story", () -> assertThat(TypedStory.open(model, "n1+1>m1 m1>n2")).isEmpty(), check);
     enter("lesson", model.lessons()::startNextLesson, check);
   }
 

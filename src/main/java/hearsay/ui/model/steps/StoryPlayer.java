@@ -55,22 +55,6 @@ public final class StoryPlayer {
     startGuard = guard;
   }
 
-  /// Opens a story at its start, on a new cluster.
-  ///
-  /// @return the error that names the first step that is wrong or does not suit the rule, if any
-  public Optional<String> open(String text) {
-    try {
-      var story = Lecture.parse(text);
-      if (!run.isBusy()) { // otherwise the rule may still change
-        check(story, /* isRevision= */ false);
-      }
-      play(story);
-      return Optional.empty();
-    } catch (StoryException wrong) {
-      return Optional.of(String.valueOf(wrong.getMessage()));
-    }
-  }
-
   /// Checks that each scene suits the rule on which [#start] would play it.
   public void check(Lecture lecture, boolean isRevision) throws StoryException {
     for (var story : lecture.stories()) {

@@ -9,6 +9,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.TypedStory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class Author implements AutoCloseable {
   }
 
   void play(String story) {
-    act(() -> assertThat(model.storyPlayer().open(story)).isEmpty());
+    act(() -> assertThat(TypedStory.open(model, story)).isEmpty());
   }
 
   void increment(String node) {

@@ -12,6 +12,7 @@ import hearsay.run.StepTargets;
 import hearsay.story.StoryException;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.command.MessageCommands;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -139,7 +140,7 @@ class DeliveryOrderChoiceTest {
     assertThat(lab.now().environment().isLogged()).isFalse();
     assertThat(model.choice().shape().maxNodes()).isEqualTo(12);
     assertThat(model.nodes().canRead()).isFalse();
-    assertThat(model.storyPlayer().open("n1+1>m1 n1>n2"))
+    assertThat(TypedStory.open(model, "n1+1>m1 n1>n2"))
         .contains(Texts.of(StoryException.class).get("step.state", 2, "n1>n2", "m1>n2"));
 
     play("n1+1>m1 m1>n3 m1>n3", 3);
@@ -228,7 +229,7 @@ class DeliveryOrderChoiceTest {
   }
 
   private void play(String story, int steps) {
-    assertThat(model.storyPlayer().open(story)).isEmpty();
+    assertThat(TypedStory.open(model, story)).isEmpty();
     settle();
     for (int step = 0; step < steps; step++) {
       model.steps().next();

@@ -12,6 +12,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.steps.StepLog;
 import hearsay.run.RunController;
 import hearsay.run.StepTargets;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.util.Collections;
@@ -83,7 +84,7 @@ class BackAndNextTest {
 
   @Test
   void theListUsesAStorysProcessNames() {
-    user.act(it -> assertThat(it.storyPlayer().open("names P Q; P+1>m1 m1>Q n3+1")).isEmpty());
+    user.act(it -> assertThat(TypedStory.open(it, "names P Q; P+1>m1 m1>Q n3+1")).isEmpty());
 
     assertThat(user.model.steps().listProperty().get().labels())
         .containsExactly("P+1 > m1", "m1 > Q", "n3+1");

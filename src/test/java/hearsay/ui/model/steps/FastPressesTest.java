@@ -11,6 +11,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.time.Duration;
@@ -93,7 +94,7 @@ class FastPressesTest {
     return switch (random.nextInt(32)) {
       case 0 -> new Press("start over", it -> it.run().startOver());
       case 1 -> new Press("rule " + rule, it -> it.choice().askFor(rule));
-      case 2 -> new Press(story, it -> it.storyPlayer().open(story));
+      case 2 -> new Press(story, it -> TypedStory.open(it, story));
       case 3 -> new Press("compare", it -> it.choice().askFor(TwinVariant.of(Topology.RING)));
       case 4 -> new Press("stop comparing", it -> it.twin().end());
       case 5 -> new Press("join", it -> it.choice().shape().addOne());

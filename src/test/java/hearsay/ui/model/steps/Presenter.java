@@ -12,6 +12,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.TypedStory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Presenter implements AutoCloseable {
   }
 
   void open(String story) {
-    act(it -> assertThat(it.storyPlayer().open(story)).isEmpty());
+    act(it -> assertThat(TypedStory.open(it, story)).isEmpty());
   }
 
   String copy() {

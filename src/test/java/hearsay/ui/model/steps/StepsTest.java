@@ -16,6 +16,7 @@ import hearsay.run.StepTargets;
 import hearsay.story.StoryException;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
@@ -95,7 +96,7 @@ class StepsTest {
 
   @Test
   void storyWaitsAndMovesOneWholeStepPerPress() {
-    model.storyPlayer().open("n1+1 n1>n2 n2:restart n1>n3");
+    TypedStory.open(model, "n1+1 n1>n2 n2:restart n1>n3");
     assertThat(labels()).isEmpty();
 
     press(3);
@@ -121,7 +122,7 @@ class StepsTest {
   void storyForAnotherDataTypeNamesTheStepAndKeepsTheCluster() {
     var before = model.cluster();
 
-    assertThat(model.storyPlayer().open("n1+1 n2+milk"))
+    assertThat(TypedStory.open(model, "n1+1 n2+milk"))
         .contains(Texts.of(StoryException.class).get("step.counter", 2, "n2+milk"));
 
     lab.pulse();
@@ -134,7 +135,7 @@ class StepsTest {
     lab.pulse();
     model.choice().askFor(TwinVariant.of(Rule.OR_SET));
     lab.pulse();
-    model.storyPlayer().open("n1+milk n1>n2 n1-milk n2+eggs n2>n1");
+    TypedStory.open(model, "n1+milk n1>n2 n1-milk n2+eggs n2>n1");
     press(5);
     assertThat(model.twin().differingProperty().get()).containsExactly("n1");
 
