@@ -10,7 +10,6 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
-import hearsay.verify.simulation.SimulationBatch.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
