@@ -60,6 +60,18 @@ final class Launcher {
         && variant.suits(setup);
   }
 
+  /// A comparison also ends at a `scene:` line, and where it would turn off a story's quorums.
+  boolean keepsComparison(Scene scene) {
+    var source = scene.source();
+    var running = script.live().scene().source();
+    if (variant == null || source == null || source.equals(running)) {
+      return keepsComparison(scene.setup());
+    }
+    return keepsComparison(scene.setup())
+        && variant.mainSettings(scene.setup()).consistency().equals(scene.setup().consistency())
+        && source.story() == (running == null ? 0 : running.story());
+  }
+
   void endComparison() {
     if (variant != null) {
       setVariant(null);
@@ -77,7 +89,7 @@ final class Launcher {
 
   /// Describes the start of a scene with the present engine and comparison.
   Launch launch(Slot slot, Replay replay, Consumer<Run> arrange) {
-    var kept = keepsComparison(replay.scene().setup()) ? variant : null;
+    var kept = keepsComparison(replay.scene()) ? variant : null;
     return new Launch(slot, replay, clusters.factory(), kept, arrange);
   }
 

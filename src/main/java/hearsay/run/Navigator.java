@@ -104,7 +104,7 @@ record Navigator(
     var run = script.runOf(slot);
     var alone =
         run.filter(it -> it.counterpart().isEmpty() && it.scene().isStory() && !it.isImprovised());
-    if (alone.isPresent() && launcher.keepsComparison(alone.get().scene().setup())) {
+    if (alone.isPresent() && launcher.keepsComparison(alone.get().scene())) {
       slot.keepStepsOf(alone.get());
       return Optional.empty();
     }

@@ -1,5 +1,7 @@
 package hearsay.story;
 
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,24 @@ public final class LectureWriter {
       }
     }
     return stories.isEmpty() ? new Lecture(List.of()) : Lecture.parse(text);
+  }
+
+  /// Adds a scene that has a setup and no steps.
+  ///
+  /// @param first the rule on which the lecture starts
+  /// @throws StoryException if a story cannot have that setup, or another scene
+  public static Lecture addScene(Lecture lecture, Rule first, ClusterSettings setup)
+      throws StoryException {
+    var stories = new ArrayList<>(lecture.stories());
+    stories.replaceAll(it -> it.prose().title() == null ? it.withRule(it.ruleAfter(first)) : it);
+    var opening =
+        Opening.write(
+            setup.rule().isCustom() ? null : setup.rule(),
+            StoryWriter.isRandom(setup) ? setup.seed() : null,
+            setup,
+            0);
+    stories.add(Story.parse(String.join("\n", opening)));
+    return join(stories);
   }
 
   /// Adds the further steps of `longer` to a story. Returns nothing if the result would be another

@@ -128,9 +128,12 @@ public final class StoryWriter {
     throw StoryException.of("run.earlier");
   }
 
+  static boolean isRandom(ClusterSettings setup) {
+    return setup.topology() == Topology.RANDOM || setup.gossipMode().hasRounds();
+  }
+
   private boolean needsSeed(ClusterSettings setup) {
-    return setup.topology() == Topology.RANDOM
-        || setup.gossipMode().hasRounds()
+    return isRandom(setup)
         || taken.stream().anyMatch(it -> it.step() instanceof Step.SetGossip)
         || taken.stream().anyMatch(it -> it.step().equals(new Step.Rewire(Topology.RANDOM)));
   }

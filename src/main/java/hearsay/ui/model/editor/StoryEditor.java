@@ -5,6 +5,7 @@ import hearsay.base.text.Texts;
 import hearsay.run.OpenStory;
 import hearsay.run.RunController;
 import hearsay.story.Lecture;
+import hearsay.story.LectureWriter;
 import hearsay.story.StoryException;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Confirmation;
@@ -189,6 +190,11 @@ public final class StoryEditor {
   /// Plays the text up to the place shown, or marks its first mistake. Asks first if the run has
   /// steps that the text lacks.
   public void apply() {
+    apply(() -> {});
+  }
+
+  private void apply(Runnable then) {
+    Runnable now = () -> applyNow(then);
     run.submit(
         () -> {
           update();
@@ -197,10 +203,29 @@ public final class StoryEditor {
                 .ifPresentOrElse(
                     question ->
                         confirmation.ask(
-                            question, TEXTS.phrase("apply.yes"), () -> run.submit(this::applyNow)),
-                    this::applyNow);
+                            question, TEXTS.phrase("apply.yes"), () -> run.submit(now)),
+                    now);
           }
         });
+  }
+
+  /// Ends the text with an empty scene that has the current setup, and shows that scene.
+  public void addScene() {
+    run.submit(
+        () -> {
+          update();
+          parse().ifPresent(this::addScene);
+        });
+  }
+
+  private void addScene(Lecture story) {
+    try {
+      var first = run.script().outline().scenes().getFirst().setup().rule();
+      type(LectureWriter.addScene(story, first, run.setup()).text());
+      apply(() -> run.goToScene(run.script().outline().scenes().size() - 1));
+    } catch (StoryException tooLarge) {
+      mistake.set(new Mistake(0, String.valueOf(tooLarge.getMessage())));
+    }
   }
 
   /// Returns the question to ask if applying the text would drop a part of the run.
@@ -235,7 +260,7 @@ public final class StoryEditor {
     mistake.set(new Mistake(number, String.valueOf(wrong.getMessage())));
   }
 
-  private void applyNow() {
+  private void applyNow(Runnable then) {
     var applied = text.get();
     var document = owner;
     Runnable done =
@@ -247,6 +272,7 @@ public final class StoryEditor {
           documents.values().remove(document);
           documents.put(run.script().story(), document);
           original = applied;
+          then.run();
           keepsCaret = true;
         };
     parse()

@@ -213,8 +213,10 @@ public record StoryFiles(
   /// command line has given the story another rule.
   private static boolean holds(Path file, @Nullable String text) {
     try {
-      return read(file).equals(text) || StoryFile.read(file).text().equals(text);
-    } catch (IOException | StoryException _) {
+      // Reading a file gives its last line an end.
+      return text != null
+          && read(file).stripTrailing().equals(text.replaceAll("\\R", "\n").stripTrailing());
+    } catch (IOException _) {
       return false;
     }
   }

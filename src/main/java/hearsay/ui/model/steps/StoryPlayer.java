@@ -60,7 +60,7 @@ public final class StoryPlayer {
     for (var story : lecture.stories()) {
       var rule = story.ruleAfter(inherited(isRevision).rule());
       story.check(rule);
-      if (rule == run.settings().rule()) {
+      if (rule == run.settings().rule() && !lecture.hasSceneLines()) {
         for (var side : run.engines()) {
           story.check(side.settings().rule());
         }

@@ -173,6 +173,13 @@ public final class StoryPane extends VBox {
         new FlowPane(
             apply,
             FormControls.button(
+                () -> TEXTS.get("editor.scene"),
+                "storyScene",
+                () -> {
+                  home.requestFocus();
+                  editor.addScene();
+                }),
+            FormControls.button(
                 () -> TEXTS.get("editor.save"),
                 "storySave",
                 () -> {

@@ -70,6 +70,43 @@ class StoryFilesTest {
   }
 
   @Test
+  void textWithoutAFinalLineEndIsSavedAgainWithoutAQuestion() {
+    user.play("n1+1");
+    user.save(file());
+    user.edit("n1+1", "n1+2");
+
+    user.save(file());
+
+    assertThat(user.question()).isEmpty();
+    assertThat(file()).hasContent("n1+2");
+  }
+
+  @Test
+  void aNewSceneHasTheCurrentSetupAndTakesTheNextClicks() {
+    user.act(() -> user.model.choice().startOver(Rule.VERSIONED));
+    user.play("nodes 4; manual off; n1+1");
+    user.edit("n1+1", "n1+2");
+
+    user.act(user.editor::addScene);
+    user.increment("n2");
+    user.save(file());
+
+    assertThat(file())
+        .hasContent(
+            """
+            scene:
+            rule versioned
+            nodes 4; manual off; n1+2
+
+            scene:
+            rule versioned
+            nodes 4
+            manual off
+            n2+1
+            """);
+  }
+
+  @Test
   void anotherStoryDoesNotInheritTheFile() throws IOException {
     open(STORY);
     user.play("n1+7");

@@ -216,6 +216,32 @@ class ScenesTest {
   }
 
   @Test
+  void aComparisonEndsWithItsSceneOfALecture() {
+    user.open("scene: A\nnodes 3; n1+1\nscene: B\nnodes 3; consistency majority");
+    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.run().startOver());
+    user.next();
+    assertThat(user.sides()).hasSize(2);
+
+    user.next();
+
+    assertThat(user.sides())
+        .extracting(it -> it.consistency())
+        .containsExactly(Consistency.MAJORITY);
+  }
+
+  @Test
+  void aComparisonDoesNotChangeTheSetupOfAStoryThatIsOpened() {
+    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+
+    user.open("scene:\nnodes 3; consistency majority; n1+1");
+
+    assertThat(user.sides())
+        .extracting(it -> it.consistency())
+        .containsExactly(Consistency.MAJORITY);
+  }
+
+  @Test
   void theComparedSettingHoldsFromTheStart() {
     user.act(it -> it.choice().consistency().set(Consistency.MAJORITY));
     user.increment("n1");
