@@ -9,7 +9,6 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.model.gossip.ShownCurve;
-import hearsay.verify.simulation.scale.Dissemination;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -70,10 +69,9 @@ record SpreadDrawing(List<ShownCurve> curves, int nodes) {
     return most / IntStream.of(2, 3, 5).filter(parts -> most % parts == 0).findFirst().orElse(1);
   }
 
-  /// Leaves room for a usual run of push, and for the longest curve.
+  /// Leaves room for the longest curve. An axis that suited the size would predict the result.
   private int axisRounds() {
-    int usual = (int) Math.round(Dissemination.PUSH.theory(Math.max(2, nodes)));
-    int longest = curves.stream().mapToInt(ShownCurve::rounds).reduce(usual, Math::max);
+    int longest = curves.stream().mapToInt(ShownCurve::rounds).reduce(2 * AXIS_GROWTH, Math::max);
     return Math.ceilDiv(longest, AXIS_GROWTH) * AXIS_GROWTH;
   }
 
