@@ -79,7 +79,9 @@ final class DraftWriter {
           stories.set(stories.size() - 1, extended.get());
           return;
         }
-        if (!repeatsLast(planned, story)
+        if (endsInEmptyScene() && !story.entries().isEmpty()) {
+          stories.set(stories.size() - 1, story);
+        } else if (!repeatsLast(planned, story)
             && (!story.entries().isEmpty() || (isShown && copied == 0))) {
           stories.add(story);
           added++;
@@ -95,6 +97,18 @@ final class DraftWriter {
         }
       }
     }
+  }
+
+  /// Whether the last scene has nothing but a setup, which the user has then changed.
+  private boolean endsInEmptyScene() {
+    if (stories.isEmpty()) {
+      return false;
+    }
+    var prose = stories.getLast().prose();
+    return stories.getLast().entries().isEmpty()
+        && "".equals(prose.title())
+        && prose.cues().isEmpty()
+        && !prose.text().contains("#");
   }
 
   /// Whether a comparison has only played the previous scene again.
@@ -130,7 +144,9 @@ final class DraftWriter {
     if (open.hasLostScene) {
       omissions.add(TEXTS.get("scene.forgotten"));
     }
-    if (added > 0 && copied > 0 && stories.getFirst().prose().title() == null) {
+    if (copied > 0
+        && stories.stream().takeWhile(it -> it.prose().title() == null).count() > 1
+        && stories.getFirst().rule() == null) {
       var rule = open.scenes.getFirst().setup().rule();
       stories.set(0, stories.getFirst().withRule(rule.isCustom() ? null : rule));
     }

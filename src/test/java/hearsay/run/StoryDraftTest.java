@@ -104,6 +104,18 @@ class StoryDraftTest {
   }
 
   @Test
+  void anEmptySceneTakesTheSetupThatTheUserChoosesInIt() throws StoryException {
+    lecturer.open("scene:\nn1+1\nscene:\nnodes 2");
+    lecturer.playAll();
+    lecturer.begin(lecturer.base.withRule(Rule.VERSIONED));
+    add(2);
+
+    lecturer.revise(run.draft().text());
+
+    assertThat(lecturer.shown()).isEqualTo("1 STEP [2, 2, 2]");
+  }
+
+  @Test
   void eachOpenedStoryIsWrittenWholeAndAlone() throws StoryException {
     lecturer.begin(lecturer.base);
     add(1);
