@@ -17,6 +17,11 @@ public final class OpenStory {
 
   OpenStory() {}
 
+  /// Whether this story has a text, to which the draft adds the user's steps.
+  public boolean isExtendedBy(StoryDraft draft) {
+    return !scenes.isEmpty() && !draft.text().equals(lecture.text());
+  }
+
   void set(Lecture text, List<Scene> planned) {
     lecture = text;
     scenes = planned;

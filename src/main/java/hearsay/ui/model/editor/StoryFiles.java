@@ -143,13 +143,28 @@ public record StoryFiles(
       if (editor.isEdited() && editor.loss().isEmpty()) {
         editor.apply();
       }
-      run.submit(() -> writeNow(file, mayReplace, dialogs));
+      run.submit(
+          () -> {
+            var draft = run.draft();
+            adopt(draft);
+            run.submit(() -> writeNow(file, draft, mayReplace, dialogs));
+          });
     }
   }
 
-  private void writeNow(Path file, boolean mayReplace, Dialogs dialogs) {
+  /// Makes saved clicks part of the story. *Return to story* would discard them as improvised, and
+  /// the next save would take them out of the file.
+  private void adopt(StoryDraft draft) {
+    if (run.script().story().isExtendedBy(draft)
+        && !editor.isEdited()
+        && draft.omissions().isEmpty()
+        && !sessions.hasUnsavedBookmarks()) {
+      player.start(draft.lecture(), /* isRevision= */ true, () -> {});
+    }
+  }
+
+  private void writeNow(Path file, StoryDraft draft, boolean mayReplace, Dialogs dialogs) {
     var document = editor.document();
-    var draft = run.draft();
     boolean isEdited = editor.isEdited();
     var text = isEdited ? editor.textProperty().get() : draft.text();
     var message = isEdited ? editedMessage(file) : savedMessage(file, draft);

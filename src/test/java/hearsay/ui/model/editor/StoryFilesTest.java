@@ -107,6 +107,19 @@ class StoryFilesTest {
   }
 
   @Test
+  void savedClicksBecomePartOfTheStory() throws IOException {
+    open("scene: A\nnodes 2; manual off\nscene: B\nn1+5\n");
+    user.increment("n2");
+    user.save(file());
+
+    user.act(() -> user.model.steps().goToScene(1));
+    user.save(file());
+
+    assertThat(file()).content().containsSubsequence("scene: A", "n2+1", "scene: B");
+    assertThat(user.question()).isEmpty();
+  }
+
+  @Test
   void anotherStoryDoesNotInheritTheFile() throws IOException {
     open(STORY);
     user.play("n1+7");
