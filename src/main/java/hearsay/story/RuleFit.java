@@ -29,7 +29,7 @@ final class RuleFit {
       for (var update : command.updates()) {
         if (!rule.type().accepts(update.operation())) {
           boolean isDefault =
-              rule == Rule.PN && story.rule() == null && story.prose().title() != null;
+              rule.isStateBasedCounter() && story.rule() == null && story.prose().title() != null;
           var counter = isDefault ? "step.default" : "step.counter";
           throw story.error(i, rule.type().isCounter() ? counter : "step.cart");
         }

@@ -60,9 +60,8 @@ class LectureMenuTest {
       lab.until(
           () -> model.timeline().run().scene().steps().equals(lecture.scenes().getFirst().steps()));
 
-      assertThat(model.choice().setup())
-          .usingRecursiveComparison()
-          .ignoringFields("host", "discovery")
+      assertThat(
+              model.choice().setup().withHost(expected.host()).withDiscovery(expected.discovery()))
           .isEqualTo(expected);
       assertThat(model.twin().engine()).isEmpty();
       assertThat(model.lessons().viewProperty().get()).isInstanceOf(Lessons.View.Closed.class);
