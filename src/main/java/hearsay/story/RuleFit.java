@@ -29,7 +29,10 @@ final class RuleFit {
       for (var update : command.updates()) {
         if (!rule.type().accepts(update.operation())) {
           boolean isDefault =
-              rule.isStateBasedCounter() && story.rule() == null && story.prose().title() != null;
+              !rule.isCustom()
+                  && rule == story.ruleAfter(rule)
+                  && story.rule() == null
+                  && story.prose().title() != null;
           var counter = isDefault ? "step.default" : "step.counter";
           throw story.error(i, rule.type().isCounter() ? counter : "step.cart");
         }
