@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,22 +29,28 @@ class HostAgreementTest {
   private static final int SEEDS = Integer.getInteger("agreements", 2);
   private static final int STEPS = 45;
 
-  static List<Path> manualStories() throws Exception {
-    var stories = new ArrayList<Path>();
+  static List<Named<Story>> manualStories() throws Exception {
+    var stories = new ArrayList<Named<Story>>();
     try (var files = Files.walk(Path.of("assets"))) {
       for (var file : files.filter(it -> it.toString().endsWith(".story")).sorted().toList()) {
-        if (Story.parse(Files.readString(file)).opening().isManual()) {
-          stories.add(file);
+        for (var story : Lecture.parse(Files.readString(file)).stories()) {
+          if (isManualThroughout(story)) {
+            stories.add(Named.of(file + " " + story.title(), story));
+          }
         }
       }
     }
     return stories;
   }
 
+  private static boolean isManualThroughout(Story story) {
+    return story.opening().isManual()
+        && story.entries().stream().noneMatch(it -> it.command().equals(new Step.SetManual(false)));
+  }
+
   @ParameterizedTest
   @MethodSource("manualStories")
-  void bundledStoryRunsAlike(Path file) throws Exception {
-    var story = Story.parse(Files.readString(file));
+  void bundledStoryRunsAlike(Story story) throws Exception {
     var rule = story.rule();
     var settings = story.setup(ClusterSettings.of(1).withRule(rule == null ? Rule.PN : rule));
 
