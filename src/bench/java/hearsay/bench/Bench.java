@@ -36,6 +36,7 @@ final class Bench {
     benchmarks.put("rule", new RuleChecking(venue));
     benchmarks.put("diagram", new DiagramScrolling(venue));
     benchmarks.put("story", new StorySteps());
+    benchmarks.put("page", new LecturePages(venue));
     benchmarks.put("practice", new PracticeProblems(venue));
     benchmarks.put("simulate", new SimulatedGossip(venue));
     probes = new ArrayList<>(Window.probes());

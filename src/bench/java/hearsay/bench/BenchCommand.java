@@ -29,7 +29,7 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "Only these: visible, repair, durable, restart, recover, window, package, cost, crowd,"
-              + " rule, diagram, story, practice, simulate.")
+              + " rule, diagram, story, page, practice, simulate.")
   private Set<String> only = Set.of();
 
   @Option(names = "--json", description = "One JSON object instead of the table.")

@@ -21,7 +21,7 @@ final class GossipWait {
   private static final int WATCHED_ROUND_HOPS = 60;
 
   /// The message delays for which redundant messages follow the last change.
-  private static final int TRAILING_HOPS = 2;
+  static final int TRAILING_HOPS = 2;
 
   /// The total time that a story may wait beyond what is usual.
   private static final Duration EXTRA_WAIT = Duration.ofSeconds(15);
@@ -76,16 +76,14 @@ final class GossipWait {
       await(cluster, Settling::isSettled, Duration.ofNanos(WATCHED_ROUND_HOPS * hopNanos));
       cluster.rounds().finishGossip();
       var end = cluster.journal().latest();
-      boolean isGossipOver = Settling.isGossipOver(end);
-      if (isGossipOver && !end.rounds().calls().isEmpty()) {
+      if (Settling.isGossipOver(end) && !end.rounds().calls().isEmpty()) {
         // Otherwise a recording would show the outcome for no time at all.
         await(cluster, _ -> false, Duration.ofNanos(TRAILING_HOPS * hopNanos));
       }
-      return isGossipOver || !end.rounds().isAtLimit();
+      return !isOutOfRounds(end);
     }
-    Predicate<ClusterSnapshot> isOver =
-        now -> Settling.isSettled(now) || !now.ruleFaults().isEmpty();
-    if (await(cluster, isOver, USUAL_WAIT.plusNanos(USUAL_HOPS * hopNanos))) {
+
+    if (await(cluster, GossipWait::isOver, USUAL_WAIT.plusNanos(USUAL_HOPS * hopNanos))) {
       // Otherwise the next step could lose redundant messages, whose crosses clutter a diagram.
       await(
           cluster,
@@ -95,7 +93,7 @@ final class GossipWait {
     }
     var scheduler = cluster.settings().host().scheduler();
     long endNanos = scheduler.nanoTime() + leftNanos;
-    while (!await(cluster, isOver, SKIP_INTERVAL)) {
+    while (!await(cluster, GossipWait::isOver, SKIP_INTERVAL)) {
       leftNanos = endNanos - scheduler.nanoTime();
       if (leftNanos < 0 || Thread.currentThread().isInterrupted()) {
         return false;
@@ -103,6 +101,14 @@ final class GossipWait {
       skip(cluster);
     }
     return true;
+  }
+
+  static boolean isOver(ClusterSnapshot now) {
+    return Settling.isSettled(now) || !now.ruleFaults().isEmpty();
+  }
+
+  static boolean isOutOfRounds(ClusterSnapshot end) {
+    return end.rounds().isAtLimit() && !Settling.isGossipOver(end);
   }
 
   /// Skips cluster time while gossip waits for a slow or lossy link, or a request for its timeout.

@@ -1,6 +1,7 @@
 package hearsay.run;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Presses *Next* through a whole story without a window, as fast as its gossip settles.
@@ -26,7 +28,7 @@ public final class StoryRecorder implements AutoCloseable {
 
   private final Story story;
   private final RunController run;
-  private final GossipWait gossip;
+  private final Predicate<Cluster> settle;
   private final List<Bookmark> bookmarks = new ArrayList<>();
   private @Nullable Throwable failure;
   private int played;
@@ -35,9 +37,15 @@ public final class StoryRecorder implements AutoCloseable {
   ///
   /// @param base supplies the rule and the message delay
   public StoryRecorder(Story story, ClusterSettings base) throws IOException, StoryException {
+    this(story, base, new GossipWait(base.hopNanos())::settle);
+  }
+
+  /// @param settle waits for the gossip of a step, and returns false if it takes too long
+  StoryRecorder(Story story, ClusterSettings base, Predicate<Cluster> settle)
+      throws IOException, StoryException {
     story.check(base.rule());
     this.story = story;
-    gossip = new GossipWait(base.hopNanos());
+    this.settle = settle;
     run = RunController.headless(base);
     run.setListener(
         new RunListener() {
@@ -74,14 +82,19 @@ public final class StoryRecorder implements AutoCloseable {
   /// @throws StoryException if a step is refused, a custom rule fails, or gossip does not settle in
   ///   time
   public void play() throws IOException, StoryException {
-    while (played < story.entries().size()) {
+    playUpTo(story.entries().size());
+  }
+
+  /// Plays on until so many entries have been played.
+  void playUpTo(int entries) throws IOException, StoryException {
+    while (played < entries) {
       var group = story.group(played);
       try {
         play(group);
       } finally {
         var name = story.names().in(story.notation(played));
         if (!(group.getFirst().command() instanceof Command.StartOver)) {
-          bookmarks.add(Bookmark.of(run.latest().position(), name));
+          bookmarks.add(Bookmark.of(position(), name));
         }
       }
       played += group.size();
@@ -104,7 +117,7 @@ public final class StoryRecorder implements AutoCloseable {
       throw story.refused(index, String.valueOf(refused.getMessage()));
     }
     int last = played + group.size() - 1;
-    if (!gossip.settle(run.engines().getFirst().asCluster())) {
+    if (!settle.test(cluster())) {
       throw run.latest().rounds().isOn() ? story.outOfRounds(last) : story.unsettled(last);
     }
     var fault = run.latest().ruleFaults().values().stream().findFirst();
@@ -112,6 +125,14 @@ public final class StoryRecorder implements AutoCloseable {
       var reason = StoredText.translate(fault.get());
       throw story.refused(last, new ProcessNames.Verbatim(reason));
     }
+  }
+
+  Cluster cluster() {
+    return run.engines().getFirst().asCluster();
+  }
+
+  long position() {
+    return run.latest().position();
   }
 
   public boolean hasRuleFailed() {

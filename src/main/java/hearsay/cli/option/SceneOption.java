@@ -5,6 +5,7 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
+import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,9 +34,18 @@ public final class SceneOption {
     if (number == null && lecture.stories().size() == 1) {
       return lecture.stories().getFirst();
     }
+    return lecture.endingWith(chosen(lecture));
+  }
+
+  /// Returns the chosen scene, or all if there is no choice.
+  public List<Lecture.Part> scenes(Lecture lecture) {
+    return number == null ? lecture.scenes() : List.of(chosen(lecture));
+  }
+
+  private Lecture.Part chosen(Lecture lecture) {
     var scenes = lecture.scenes();
     if (number != null && number >= 1 && number <= scenes.size()) {
-      return lecture.endingWith(scenes.get(number - 1));
+      return scenes.get(number - 1);
     }
 
     for (int index = 0; index < scenes.size(); index++) {

@@ -10,6 +10,7 @@ import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.StopSignal;
 import hearsay.cli.support.Usage;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.export.TextFormat;
@@ -18,10 +19,14 @@ import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
 import hearsay.journal.spacetime.EventLabels;
+import hearsay.run.RecordedScene;
 import hearsay.run.StoryRecorder;
+import hearsay.story.Cue;
+import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.ui.export.page.PageExport;
+import hearsay.ui.export.page.PageOptions;
 import hearsay.ui.export.picture.PictureExport;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.spacetime.OffscreenDiagramView;
@@ -65,8 +70,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   @Option(names = "--out", paramLabel = "F")
   private @Nullable Path out;
 
-  @Option(names = "--view", paramLabel = "VIEW", defaultValue = "graph")
-  private PictureExport.View view;
+  @Option(names = "--view", paramLabel = "VIEW")
+  private Cue.@Nullable Stage view;
 
   @Option(names = "--labels", paramLabel = "LABELS")
   private @Nullable EventLabels labels;
@@ -121,7 +126,34 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     if (!isToOutput) {
       AtomicFile.checkDestination(target);
     }
-    var session = read();
+    if (format == ExportFormat.HTML && isStory() && at == null && from == null && to == null) {
+      present(target);
+    } else {
+      convert(read(), isToOutput ? null : target);
+    }
+    if (!isToOutput
+        && !AtomicFile.isStream(target)) { // a stream may be an alias of standard output
+      spec.commandLine().getOut().println(target.toAbsolutePath());
+    }
+    return ExitCode.OK;
+  }
+
+  private void present(Path target) throws IOException {
+    var lecture = StoryArgument.read(spec, file);
+    try {
+      var scenes = RecordedScene.of(lecture, scene.scenes(lecture), this::settings);
+      PageExport.write(scenes, baseName(), new PageOptions(view, labels, isBlank), target, _ -> {});
+    } catch (StoryException wrong) {
+      throw StoryArgument.error(spec, file, wrong);
+    }
+  }
+
+  private ClusterSettings settings(Story story) {
+    return StoryRecorder.WATCHABLE.withRule(rule == null ? StoryArgument.rule(spec, story) : rule);
+  }
+
+  /// @param target null for standard output
+  private void convert(Session session, @Nullable Path target) throws IOException {
     if (!session.warnings().isEmpty()) {
       note(session.warnings());
     }
@@ -134,28 +166,18 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
         .flatMap(point -> point.compactedMessage(journal).stream())
         .findFirst()
         .ifPresent(this::note);
-    if (isToOutput) {
-      write(session, null);
-      return ExitCode.OK;
-    }
-    if (format.isPicture()) {
-      draw(session, target);
-    } else if (format.isText()) {
+    if (target == null || format.isText()) {
       write(session, target);
+    } else if (format.isPicture()) {
+      draw(session, target);
     } else {
+      if (isStory()) {
+        note(CommandTexts.get("export.by_time"));
+      }
+      var range = new PageExport.Range(first(journal), positionOr(to, journal, journal.end()), at);
       PageExport.write(
-          session,
-          baseName(),
-          first(journal),
-          positionOr(to, journal, journal.end()),
-          at,
-          target,
-          part -> {});
+          session, baseName(), range, new PageOptions(view, labels, isBlank), target, _ -> {});
     }
-    if (!AtomicFile.isStream(target)) { // a stream may be an alias of standard output
-      spec.commandLine().getOut().println(target.toAbsolutePath());
-    }
-    return ExitCode.OK;
   }
 
   private void check(boolean isToOutput) {
@@ -178,11 +200,13 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
       throw Usage.error(spec, "export.scale", MAX_SCALE);
     }
     if (labels != null || isBlank) {
-      var hasView = spec.commandLine().getParseResult().hasMatchedOption("--view");
-      if (!format.isPicture() || (hasView && view != PictureExport.View.DIAGRAM)) {
+      if (format.isText() || view == Cue.Stage.GRAPH) {
         throw Usage.error(spec, "export.labels");
       }
-      view = PictureExport.View.DIAGRAM;
+      view = view == null ? Cue.Stage.DIAGRAM : view;
+    }
+    if (view == Cue.Stage.BOTH && format != ExportFormat.HTML) {
+      throw Usage.error(spec, "export.both");
     }
     if (format.isPicture()) {
       try {
@@ -219,8 +243,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     try {
       if (isStory()) {
         var story = scene.choose(StoryArgument.read(spec, file));
-        var chosen = rule == null ? StoryArgument.rule(spec, story) : rule;
-        var played = StoryRecorder.record(story, StoryRecorder.WATCHABLE.withRule(chosen));
+        var played = StoryRecorder.record(story, settings(story));
         // A bookmark marks the end of a step, so in a picture its name would cover the next one.
         return format.isPicture()
             ? new Session(played.journal(), List.of(), played.layout(), played.savedMillis())
@@ -289,7 +312,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
             OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(
                 Labelling.of(labels == null ? EventLabels.NONE : labels, isBlank)),
             isPlain ? null : baseName());
-    var note = PictureExport.write(session, format.picture(), view, options, target, part -> {});
+    var drawn = view == Cue.Stage.DIAGRAM ? PictureExport.View.DIAGRAM : PictureExport.View.GRAPH;
+    var note = PictureExport.write(session, format.picture(), drawn, options, target, part -> {});
     if (!note.isEmpty()) {
       note(note);
     }

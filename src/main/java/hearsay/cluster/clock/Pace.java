@@ -12,6 +12,9 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 public record Pace(long hopNanos) {
   public static final long MAX_HOP_NANOS = 5_000_000_000L;
 
+  /// The message delay that a class can follow, which is the window's default.
+  public static final long LECTURE_HOP_NANOS = 1_200_000_000L;
+
   /// The anti-entropy interval in cluster time.
   static final long ROUND_NANOS = 200_000_000L;
 

@@ -5,7 +5,7 @@ import hearsay.ui.draw.Surface.Anchor;
 
 /// Drawing primitives for charts. Lines and rectangles are aligned to whole pixels, so they are
 /// sharp without antialiasing. Dimensions and the font size `em` are in pixels.
-record ChartSurface(Surface surface, double width, double height, double em) {
+public record ChartSurface(Surface surface, double width, double height, double em) {
   /// Half the height of a capital letter.
   private static final double HALF_CAPITAL_EM = 0.364;
 

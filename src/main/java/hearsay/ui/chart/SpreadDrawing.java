@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 ///
 /// @param curves oldest first
 /// @param nodes the size of the cluster, which the vertical axis covers even without a curve
-record SpreadDrawing(List<ShownCurve> curves, int nodes) {
+public record SpreadDrawing(List<ShownCurve> curves, int nodes) {
   private static final Texts TEXTS = Texts.of(SpreadDrawing.class);
 
   /// The horizontal axis grows by so many rounds at a time, so that the curves seldom move.
@@ -26,7 +26,7 @@ record SpreadDrawing(List<ShownCurve> curves, int nodes) {
   /// The opacity of a curve whose colour a later curve also has.
   private static final double SUPERSEDED_OPACITY = 0.5;
 
-  void draw(ChartSurface chart, Palette colors) {
+  public void draw(ChartSurface chart, Palette colors) {
     double em = chart.em();
     int most =
         curves.stream()
@@ -101,7 +101,7 @@ record SpreadDrawing(List<ShownCurve> curves, int nodes) {
   }
 
   /// Draws a short piece of a curve, for the legend.
-  void drawSample(int index, ChartSurface chart, Palette colors) {
+  public void drawSample(int index, ChartSurface chart, Palette colors) {
     var modes = curves.get(index).modes();
     double x = chart.width() / 2;
     double y = chart.height() / 2;

@@ -2,6 +2,7 @@ package hearsay.ui.draw;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -17,13 +18,28 @@ public final class SvgSurface implements Surface {
 
   private final StringBuilder out = new StringBuilder();
 
+  /// Whether the shapes are for a web page, which needs neither titles nor outlines of its text.
+  private final boolean isInline;
+
+  private SvgSurface() {
+    isInline = true;
+  }
+
   public SvgSurface(double width, double height, String title) {
+    isInline = false;
     out.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     out.append("<svg xmlns=\"http://www.w3.org/2000/svg\" version=\"1.1\"");
     number("width", width).number("height", height);
     out.append(" viewBox=\"0 0 ").append(number(width)).append(' ').append(number(height));
     out.append("\" font-family=\"Inter, Helvetica, Arial, sans-serif\">\n");
     title(title);
+  }
+
+  /// Returns the elements of a drawing for a web page. It does not need JavaFX.
+  public static List<String> elements(Consumer<Surface> drawing) {
+    var surface = new SvgSurface();
+    drawing.accept(surface);
+    return surface.out.toString().lines().toList();
   }
 
   public String document() {
@@ -152,10 +168,10 @@ public final class SvgSurface implements Surface {
 
   /// @param weight the font weight from 100 to 900, where 400 is regular
   void text(String text, double x, double y, Anchor anchor, double size, int weight, int argb) {
-    var line = text.replace('−', '-');
+    var line = isInline ? text : text.replace('−', '-');
     // Inkscape hands text to LaTeX as source code. It also evaluates requiredFeatures, which
     // browsers ignore, so it takes the outline of a text that LaTeX would refuse or misprint.
-    var isSafe = SAFE_IN_LATEX.matcher(line).matches();
+    var isSafe = isInline || SAFE_IN_LATEX.matcher(line).matches();
     out.append(isSafe ? "<text" : "<switch><text requiredFeatures=\"urn:hearsay:literal-text\"");
     number("x", x).number("y", y).number("font-size", size);
     if (weight != REGULAR) {
@@ -174,7 +190,11 @@ public final class SvgSurface implements Surface {
 
   @Override
   public void named(Supplier<String> name, Runnable shapes) {
-    group(name.get(), 1, shapes);
+    if (isInline) {
+      shapes.run();
+    } else {
+      group(name.get(), 1, shapes);
+    }
   }
 
   /// Wraps shapes in a group, which has a title unless `name` is empty.

@@ -131,9 +131,7 @@ final class CardLayer {
     var badges = model.badges().getValue();
     if (model.question().isAtLeast(Suspense.ASKING)) {
       badges = new HashMap<>(badges);
-      badges.replaceAll(
-          (_, it) ->
-              new Badge(it.request().asSeenByClient(), it.isFaded(), false, it.timerStartNanos()));
+      badges.replaceAll((_, it) -> it.asSeenByClient());
     }
     return badges;
   }

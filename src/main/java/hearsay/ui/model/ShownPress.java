@@ -107,7 +107,8 @@ public final class ShownPress {
     return shown.cues().isEmpty() ? Suspense.NONE : Suspense.LECTURE;
   }
 
-  private static Optional<Words> wordsOf(Press press) {
+  /// Returns what a press shows in the place of the status, if anything.
+  public static Optional<Words> wordsOf(Press press) {
     if (!press.text().isEmpty()) {
       return Optional.of(new Words(press.text(), press.kind()));
     }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -32,6 +33,7 @@ public final class Phone implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
   private final WebSocket page;
+  private final List<JsonNode> events = new ArrayList<>();
   private int calls;
 
   /// Where this machine has Chromium.
@@ -146,9 +148,24 @@ public final class Phone implements AutoCloseable {
     awaits("window.isOld", "undefined");
   }
 
-  private JsonNode call(String method, JsonNode parameters) throws InterruptedException {
+  /// The events that have arrived up to the latest answer.
+  public List<JsonNode> events() {
+    return List.copyOf(events);
+  }
+
+  /// Calls a method of the DevTools protocol.
+  public JsonNode call(String method, JsonNode parameters) throws InterruptedException {
     var call = Json.object().put("id", ++calls).put("method", method).set("params", parameters);
     page.sendText(call.toString(), true).join();
+    var message = receive();
+    while (!message.has("id")) {
+      events.add(message);
+      message = receive();
+    }
+    return message;
+  }
+
+  private JsonNode receive() throws InterruptedException {
     var answer = answers.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
     if (answer == null) {
       throw new IllegalStateException("the browser does not answer");

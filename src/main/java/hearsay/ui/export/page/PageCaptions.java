@@ -4,35 +4,38 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.model.narration.Status;
 import hearsay.ui.model.narration.StatusFollower;
+import hearsay.ui.model.narration.claim.Audience;
+import hearsay.ui.model.narration.claim.LabelledEvent;
+import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/// Records the status bar for an exported page: rows of playback time, tone, headline and totals,
-/// and pairs of playback time and line.
+/// The message bar of a page: the tone, headline and totals, and the line under them.
 final class PageCaptions {
   /// The time that a node may take to send all messages of a broadcast. The narration of a complete
   /// broadcast replaces that of a partial one.
   private static final long BROADCAST_MILLIS = 30;
 
-  private final StatusFollower story;
-  private final ArrayNode verdicts;
-  private final ArrayNode captions;
+  /// A cluster time by which every passing remark has gone.
+  static final long MUCH_LATER_NANOS = Long.MAX_VALUE / 2;
+
+  private final StatusFollower follower;
+  private final Track verdicts = new Track();
+  private final Track captions = new Track();
   private final List<JournalEntry> fresh = new ArrayList<>();
   private @Nullable ClusterSnapshot before;
-  private String lastText = "";
-  private List<String> lastVerdict = List.of();
   private long wallMillis;
   private long changedMillis;
 
-  PageCaptions(Journal journal, ArrayNode verdicts, ArrayNode captions) {
-    story = new StatusFollower(() -> journal);
-    this.verdicts = verdicts;
-    this.captions = captions;
+  PageCaptions(Journal journal) {
+    follower = new StatusFollower(() -> journal);
   }
 
   void add(JournalEntry entry) {
@@ -40,35 +43,39 @@ final class PageCaptions {
     wallMillis = entry.wallMillis();
   }
 
-  void sample(ClusterSnapshot now, long millis) {
-    var previous = before == null ? now : before;
-    var status =
-        story.onFrame(
-            new ShownMoment(
-                previous,
-                now,
-                List.copyOf(fresh),
-                before == null,
-                true,
-                now.atNanos(),
-                wallMillis * 1_000_000));
+  /// Returns the status after the entries so far.
+  ///
+  /// @param isRead whether the class has had the time to read about the last deliveries
+  Status follow(ClusterSnapshot now, Optional<LabelledEvent> event, boolean isRead, long millis) {
+    var moment =
+        new ShownMoment(
+            before == null ? now : before,
+            now,
+            List.copyOf(fresh),
+            before == null,
+            true,
+            isRead ? MUCH_LATER_NANOS : now.atNanos(),
+            wallMillis * 1_000_000);
     before = now;
     if (fresh.stream().anyMatch(entry -> StepSize.STATE.stopsAt(entry.event()))) {
       changedMillis = millis;
     }
     fresh.clear();
+    return follower.onFrame(moment, Audience.VIEWER, ShownMessages.ALL, event);
+  }
+
+  /// @param pressMillis when the press began. What earlier presses show must stay.
+  void show(Status status, long millis, long pressMillis) {
     var bar = status.text();
-    var verdict =
-        List.of(bar.tone().name().toLowerCase(Locale.ROOT), bar.text(), status.totalsText());
-    if (!verdict.equals(lastVerdict)) {
-      lastVerdict = verdict;
-      var row = verdicts.addArray().add(millis);
-      verdict.forEach(row::add);
-    }
-    var text = bar.detail();
-    if (!text.equals(lastText)) {
-      lastText = text;
-      captions.add(millis - changedMillis < BROADCAST_MILLIS ? changedMillis : millis).add(text);
-    }
+    verdicts.set(
+        millis,
+        List.of(bar.tone().name().toLowerCase(Locale.ROOT), bar.text(), status.totalsText()));
+    captions.set(
+        millis - changedMillis < BROADCAST_MILLIS ? Math.max(changedMillis, pressMillis) : millis,
+        bar.detail());
+  }
+
+  void writeTo(ObjectNode scene) {
+    scene.putPOJO("verdicts", verdicts.json()).putPOJO("captions", captions.json());
   }
 }

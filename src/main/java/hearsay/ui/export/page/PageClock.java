@@ -7,7 +7,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The playback clock of an exported page. Playback follows real time, except that a
-/// [hearsay.journal.series.QuickRun] is played in slow motion with its idle periods shortened.
+/// [hearsay.journal.series.QuickRun] is played in slow motion with its idle periods shortened, and
+/// that it can [#hold] the run.
 final class PageClock {
   /// The length of one animation tick in cluster time. Ticks are short because one second of
   /// cluster time can take a minute of real time.
@@ -27,14 +28,19 @@ final class PageClock {
   /// How long slow motion continues after a node's state changes.
   private static final long SLOW_MILLIS = 1_500;
 
+  private static final long TOLERANCE_TICKS = 5;
+
   private final long originMillis;
   private final List<Long> changes;
   private final ArrayNode real = JsonNodeFactory.instance.arrayNode();
+  private final ArrayNode clock = JsonNodeFactory.instance.arrayNode();
   private long millis;
   private long slowedMillis;
   private long nanos = Long.MAX_VALUE;
   private long realMillis;
   private long pausedMillis;
+  private long heldMillis;
+  private long position = -1;
 
   /// @param originMillis the start of the recording, in milliseconds since the epoch
   /// @param beginMillis the start of the export, relative to `originMillis`
@@ -45,12 +51,10 @@ final class PageClock {
     millis = beginMillis;
     realMillis = beginMillis;
     slowedMillis = beginMillis - SLOW_MILLIS;
-    if (isSlowed()) {
-      real.add(millis).add(realMillis);
-    }
+    real.add(millis).add(realMillis);
   }
 
-  private boolean isSlowed() {
+  boolean isSlowed() {
     return !changes.isEmpty();
   }
 
@@ -61,13 +65,13 @@ final class PageClock {
 
   /// The playback time of a wall-clock time between the current journal entry and the next.
   long atOrAfter(long wallMillis) {
-    return isSlowed() ? millis : Math.max(millis, wallMillis - originMillis);
+    return isSlowed() ? millis : Math.max(millis, wallMillis - originMillis + heldMillis);
   }
 
   /// The playback time of the next journal entry.
   long millisOf(JournalEntry next, ClusterSnapshot before) {
-    if (!isSlowed()) {
-      return Math.max(millis, next.wallMillis() - originMillis);
+    if (!isSlowed() || next.position() == position) {
+      return atOrAfter(next.wallMillis());
     }
     var realGap = Math.max(0, next.wallMillis() - originMillis - realMillis);
     // Cluster time is more precise, but stops during a pause.
@@ -108,7 +112,16 @@ final class PageClock {
     }
     millis = atMillis;
     nanos = entry.atNanos();
+    position = entry.position();
     slowedMillis = isChange(entry) ? atMillis : slowedMillis;
+  }
+
+  /// Lets playback time pass while the run stands still, to show what took no time in it.
+  void hold(long duration) {
+    real.add(millis).add(realMillis).add(millis + duration).add(realMillis);
+    millis += duration;
+    heldMillis += duration;
+    pausedMillis += duration;
   }
 
   /// Converts cluster time to animation ticks. In slow motion, a time in the past is replaced by
@@ -118,8 +131,31 @@ final class PageClock {
     return (isSlowed() ? (millis - pausedMillis + ahead) * MILLI : clusterNanos) / TICK_NANOS;
   }
 
-  /// Pairs of playback time and real time; empty if playback runs in real time.
+  /// Adds a sample of the cluster time. The previous sample is dropped if it can be interpolated.
+  void sample(long clusterNanos) {
+    long ticks = ticks(clusterNanos);
+    int last = clock.size() - 2;
+    if (last >= 2) {
+      long sinceMillis = millis - clock.get(last - 2).asLong();
+      double pace = (double) (ticks - clock.get(last - 1).asLong()) / Math.max(1, sinceMillis);
+      double even =
+          clock.get(last - 1).asLong()
+              + pace * (clock.get(last).asLong() - clock.get(last - 2).asLong());
+      if (Math.abs(even - clock.get(last + 1).asLong()) <= TOLERANCE_TICKS) {
+        clock.remove(last);
+        clock.remove(last);
+      }
+    }
+    clock.add(millis).add(ticks);
+  }
+
+  /// Pairs of playback time and ticks.
+  ArrayNode samples() {
+    return clock;
+  }
+
+  /// Pairs of playback time and real time, up to the current journal entry.
   ArrayNode real() {
-    return real;
+    return real.deepCopy().add(millis).add(realMillis);
   }
 }

@@ -3,23 +3,16 @@ package hearsay.ui.export.page;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Description.Row;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.description.Unconfirmed;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.verdict.Lag;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.model.CardContent;
-import hearsay.ui.graph.model.CardContents;
-import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.StateExcerpt;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,36 +25,27 @@ final class PageEntries {
   /// The room for a printed state on a card, in characters.
   private static final StateExcerpt.Room EXCERPT = new StateExcerpt.Room(25, 2, _ -> 1);
 
-  private final Map<Cell, Integer> cells = new LinkedHashMap<>();
-  private final Map<ObjectNode, Integer> contents = new LinkedHashMap<>();
+  private final Pool<Cell> cells = new Pool<>();
+  private final Pool<ObjectNode> contents = new Pool<>();
   private Replicas replicas = Replicas.of(ClusterSnapshot.EMPTY);
-  private CardContents cards = cards(ClusterSnapshot.EMPTY);
 
   /// Sets the snapshot that determines the labels and style of subsequent contents.
   void advanceTo(ClusterSnapshot snapshot) {
     replicas = Replicas.of(snapshot);
-    cards = cards(snapshot);
   }
 
-  private CardContents cards(ClusterSnapshot snapshot) {
-    var lag = replicas.style() == EntryStyle.DOT ? Lag.NONE : Lag.of(snapshot);
-    return new CardContents(snapshot, replicas, CardMarks.NONE.withLag(lag), Unconfirmed.NONE);
-  }
-
-  int row(NodeSnapshot node) {
+  int row(CardContent content) {
     if (replicas.style() == EntryStyle.DOT) {
       return NO_ROW;
     }
-    var content = cards.of(node, List.of());
+
     var card = JsonNodeFactory.instance.objectNode();
-    card.put("correction", content.correction()).put("buffered", content.buffered());
-    card.put("behind", cards.behindText(node));
-    card.put("details", String.join("; ", content.sentences()));
+    card.put("buffered", content.buffered());
     var rows = card.putArray("rows");
     content.rows().forEach(row -> add(rows, drawn(row, content)));
     var cart = content.cart();
     if (cart != null) {
-      card.put("initials", cart.initials()).put("clock", cart.clock());
+      card.put("clock", cart.clock());
       var slots = card.putArray("slots");
       for (var slot : cart.slots()) {
         slots.addArray().add(CartNames.item(slot.item())).add(slot.isInCart()).add(of(slot.dots()));
@@ -71,7 +55,7 @@ final class PageEntries {
       var summary = card.putArray("summary");
       content.notes(1).forEach(row -> add(summary, row));
     }
-    return index(card);
+    return contents.indexOf(card);
   }
 
   /// A version becomes a cell, so that its changes are outlined. A printed state has its letter as
@@ -99,7 +83,7 @@ final class PageEntries {
     }
     var json = JsonNodeFactory.instance.objectNode();
     json.putArray("rows").addArray().add(badge.form().name()).add("").add(of(badge.cells()));
-    return index(json);
+    return contents.indexOf(json);
   }
 
   private void add(ArrayNode rows, Row row) {
@@ -108,13 +92,8 @@ final class PageEntries {
 
   private ArrayNode of(List<Cell> row) {
     var indexes = JsonNodeFactory.instance.arrayNode();
-    // The page outlines a cell whose index has changed, so a mark must not change the index.
-    row.forEach(cell -> indexes.add(cells.computeIfAbsent(cell.with(Set.of()), _ -> cells.size())));
+    row.forEach(cell -> indexes.add(cells.indexOf(cell)));
     return indexes;
-  }
-
-  private int index(ObjectNode content) {
-    return contents.computeIfAbsent(content, _ -> contents.size());
   }
 
   /// Returns the name of the CSS variable for a cell's colour.
@@ -126,12 +105,13 @@ final class PageEntries {
     };
   }
 
-  void writeTo(ObjectNode page) {
-    var cellList = page.putArray("cells");
-    for (var cell : cells.keySet()) {
+  void writeTo(ObjectNode scene) {
+    var cellList = scene.putArray("cells");
+    for (var cell : cells.values()) {
       var json = cellList.addArray().add(cell.label()).add(cell.figure());
       json.add(colour(cell.colour())).add(cell.updates());
+      json.add(cell.is(Mark.UNCONFIRMED) ? "unconfirmed" : cell.is(Mark.MISSING) ? "missing" : "");
     }
-    page.putArray("contents").addAll(contents.keySet());
+    scene.putArray("contents").addAll(contents.values());
   }
 }

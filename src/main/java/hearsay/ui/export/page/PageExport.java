@@ -3,31 +3,40 @@ package hearsay.ui.export.page;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
+import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.Session;
-import hearsay.ui.draw.Palette;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.RecordedScene;
+import hearsay.ui.chart.SpreadDrawing;
+import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.DoubleConsumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The export of a recording as a self-contained HTML player with graph, space–time diagram, values
-/// and convergence status. The page works offline and uses the current language.
+/// Writes a story or a recording as one web page, which works offline and uses the current
+/// language. Interrupt the thread to cancel. If an export fails, an existing file is left
+/// unchanged.
 public final class PageExport {
   public static final String EXTENSION = ".html";
 
   private static final Texts TEXTS = Texts.of(PageExport.class);
-
   private static final List<String> TEXT_KEYS =
       List.of(
+          "back",
+          "next",
+          "scenes",
+          "count",
           "play",
           "pause",
           "speed",
@@ -36,122 +45,153 @@ public final class PageExport {
           "graph",
           "diagram",
           "values",
-          "taught",
           "nothing",
           "lost",
-          "crashed",
-          "failed",
-          "foreign",
           "keys",
           "made",
-          "node",
-          "linked",
-          "severed",
-          "left",
           "cut",
           "half",
           "worn",
           "slowed",
-          "digest",
           "reply",
           "buffer",
           "more",
           "buffered",
-          "released");
+          "released",
+          "behind",
+          "useful",
+          "call",
+          "asked",
+          "waiting",
+          "print",
+          "view",
+          "view.graph",
+          "view.both",
+          "view.diagram");
+  private static final List<String> SCRIPTS =
+      List.of(
+          "data",
+          "rows",
+          "carts",
+          "buffers",
+          "cards",
+          "messages",
+          "graph",
+          "charts",
+          "slide",
+          "page");
 
-  private PageExport() {}
+  private final ObjectNode page = JsonNodeFactory.instance.objectNode();
+  private final PagePictures pictures = new PagePictures();
 
-  /// Exports a range of journal positions, clamped to the recording. Interrupt the thread to
-  /// cancel.
+  /// A part of a recording: the journal positions `from` to `to`, which are clamped to it.
   ///
-  /// @param progress receives values from 0 to 1
-  /// @throws IOException with a message for the user; an existing file is left unchanged
-  public static void write(
-      Session session, String title, long from, long to, Path file, DoubleConsumer progress)
-      throws IOException {
-    write(session, title, from, to, null, file, progress);
+  /// @param at the time at which the page opens, or null for the start
+  public record Range(long from, long to, @Nullable PointInTime at) {
+    public static final Range ALL = new Range(0, Long.MAX_VALUE, null);
   }
 
-  /// Exports a page that opens at the time `at`, or at the start if `at` is null.
+  private PageExport(String title, boolean isStory) {
+    page.put("title", title)
+        .put("isStory", isStory)
+        .put("language", Language.current().toLanguageTag());
+    page.put("travel", PageWaits.TRAVEL_MILLIS).put("diagramEm", PageDiagram.EM);
+    var texts = page.putObject("texts");
+    TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
+    texts.put("spreading", GossipRole.SPREADING.text()).put("stopped", GossipRole.STOPPED.text());
+    texts.put("curves", Texts.of(SpreadDrawing.class).get("spread.title"));
+  }
+
+  /// Exports a recording, which also plays by the clock.
+  ///
+  /// @param progress receives values from 0 to 1
+  /// @throws IOException with a message for the user
   public static void write(
       Session session,
       String title,
-      long from,
-      long to,
-      @Nullable PointInTime at,
+      Range range,
+      PageOptions options,
       Path file,
       DoubleConsumer progress)
       throws IOException {
-    var page = page(session, title, new PageData(session, from, to).read(at, progress));
-    AtomicFile.write(file, out -> out.write(page.getBytes(StandardCharsets.UTF_8)));
+    var journal = JournalCopy.of(session.journal()); // a live journal keeps growing
+    long first = Math.clamp(range.from(), journal.begin(), journal.end());
+    var presses =
+        PagePress.of(journal, first, Math.clamp(range.to(), first, journal.end()), options);
+    var export =
+        new PageExport(ClusterChoice.titled(title, journal.latest()), /* isStory= */ false);
+    var copy = new Session(journal, session.bookmarks(), session.layout(), session.rows(), 0);
+    var data = new PageData(copy, first, presses, /* isStory= */ false, List.of(), export.pictures);
+    export.add(data.read(range.at(), progress), journal.latest());
+    export.save(file);
   }
 
-  private static String page(Session session, String title, ObjectNode data) throws IOException {
-    var end = session.journal().latest();
-    var rule = end.rule();
-    data.put("title", ClusterChoice.titled(title, end))
-        .put("hasValues", rule.type().isCounter())
-        .put("language", Language.current().toLanguageTag());
-    var texts = data.putObject("texts");
-    TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
+  /// Exports the scenes of a story, with their words and without their notes.
+  public static void write(
+      List<RecordedScene> scenes,
+      String title,
+      PageOptions options,
+      Path file,
+      DoubleConsumer progress)
+      throws IOException {
+    var export = new PageExport(title, /* isStory= */ true);
 
+    var ends = new ArrayList<ClusterSnapshot>();
+    for (var scene : scenes) {
+      var journal = scene.journal();
+      long first = scene.positions().getFirst();
+      if (journal.begin() > first) {
+        throw new IOException(TEXTS.get("too_long", ends.size() + 1));
+      }
+      var data =
+          new PageData(
+              new Session(journal, List.of(), Map.of(), 0),
+              first,
+              PagePress.of(scene, options),
+              /* isStory= */ true,
+              ends,
+              export.pictures);
+      var json = data.read(null, part -> progress.accept((ends.size() + part) / scenes.size()));
+      json.put("title", scene.presses().getFirst().text())
+          .put("rule", ClusterChoice.name(journal.latest()));
+      export.add(json, journal.latest());
+      ends.add(journal.latest());
+    }
+    export.save(file);
+  }
+
+  private void add(ObjectNode scene, ClusterSnapshot end) {
+    var type = end.rule().type();
     var legend =
-        switch (rule.type()) {
+        switch (type) {
           case PN, VERSIONED -> TEXTS;
           case CART -> Texts.of(PageExport.class, "cart");
           case CUSTOM_COUNTER -> Texts.of(PageExport.class, "rule");
         };
-    texts.put("digest", legend.get("digest")).put("taught", legend.get("taught"));
-    // Names and states are untrusted and must not be able to close the script element.
-    var json = data.toString().replace("<", "\\u003c");
-    return resource("page.html")
-        .replace(
-            "/* page.css */",
-            theme(":root", Palette.of(false))
-                + theme(":root.dark", Palette.of(true))
-                + resource("page.css"))
-        .replace(
-            "/* page.js */",
-            resource("data.js")
-                + resource("rows.js")
-                + resource("carts.js")
-                + resource("buffers.js")
-                + resource("graph.js")
-                + resource("charts.js")
-                + resource("page.js"))
-        .replace("{/* data */}", json);
+    scene
+        .putObject("texts")
+        .put("digest", legend.get("digest"))
+        .put("taught", legend.get("taught"));
+    page.withArrayProperty("scenes").add(scene.put("hasValues", type.isCounter()));
   }
 
-  /// Returns a CSS rule that defines the window's colours as variables.
-  private static String theme(String selector, Palette palette) {
-    var colours =
-        new TreeMap<>(
-            Map.of(
-                "back",
-                palette.background(),
-                "card",
-                palette.surface(),
-                "line",
-                palette.line(),
-                "ink",
-                palette.ink(),
-                "muted",
-                palette.muted(),
-                "cut",
-                palette.cutText(),
-                "good",
-                palette.good(),
-                "link",
-                palette.link(),
-                "on-node",
-                palette.onNode()));
-    for (var i = 0; i < Palette.NODE_COLORS; i++) {
-      colours.put("node-" + i, palette.node(i));
+  private void save(Path file) throws IOException {
+    pictures.writeTo(page);
+    var script = new StringBuilder();
+    for (var name : SCRIPTS) {
+      script.append(resource(name + ".js"));
     }
-    colours.put("behind", palette.behind());
-    return colours.entrySet().stream()
-        .map(it -> "--%s: #%06X;".formatted(it.getKey(), it.getValue() & 0xFFFFFF))
-        .collect(Collectors.joining(" ", selector + " { ", " }\n"));
+    // Words, names and states are untrusted and must not be able to close the script element.
+    var json = page.toString().replace("<", "\\u003c");
+    var html =
+        resource("page.html")
+            .replace(
+                "/* page.css */",
+                PagePictures.styles() + resource("page.css") + resource("graph.css"))
+            .replace("/* page.js */", script)
+            .replace("<!-- no script -->", SvgSurface.escaped(TEXTS.get("no_script")))
+            .replace("{/* data */}", json);
+    AtomicFile.write(file, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static String resource(String name) throws IOException {

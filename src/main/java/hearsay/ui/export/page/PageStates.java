@@ -1,101 +1,136 @@
 package hearsay.ui.export.page;
 
-import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Tally;
-import hearsay.journal.description.Description;
-import hearsay.journal.description.NumberText;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.Group;
+import hearsay.journal.verdict.Lag;
+import hearsay.ui.graph.group.GroupText;
+import hearsay.ui.graph.group.SideQuorum;
+import hearsay.ui.graph.model.CardMarks;
+import hearsay.ui.graph.model.CardModel;
+import hearsay.ui.graph.model.CardModels;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.GossipRole;
+import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.model.narration.Badge;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
-/// What each node's card shows over time. Every change appends the playback time, name, value,
-/// version, index in [PageEntries], lifecycle, number for the chart and lost updates.
+/// What each node's card shows over time, taken from the window's [CardModel]s.
 final class PageStates {
+  /// The most nodes whose cards a screen reader reads in full.
+  static final int MAX_SPOKEN = 12;
+
+  private static final int GONE = -1;
+
   private final PageEntries entries;
-  private final Consumer<String> register;
-  private final Map<String, ArrayNode> states = new HashMap<>();
-  private final Map<String, NodeSnapshot> seen = new HashMap<>();
-  private final Map<String, Integer> rows = new HashMap<>();
+  private final Pool<String> nodes;
+  private final Pool<List<?>> cards = new Pool<>();
+  private final Map<String, Track> states = new HashMap<>();
+  private final Map<String, Track> titles = new HashMap<>();
+  private final Track sides = new Track();
 
-  private final Set<String> left = new HashSet<>();
-
-  /// @param register receives the name of each node that has a state
-  PageStates(PageEntries entries, Consumer<String> register) {
+  PageStates(PageEntries entries, Pool<String> nodes) {
     this.entries = entries;
-    this.register = register;
+    this.nodes = nodes;
   }
 
+  /// The nodes that have had a card.
   Set<String> nodes() {
     return states.keySet();
   }
 
-  ArrayNode of(String node) {
-    register.accept(node);
-    return states.computeIfAbsent(node, _ -> JsonNodeFactory.instance.arrayNode());
+  long changedMillis() {
+    return states.values().stream().mapToLong(Track::changedMillis).max().orElse(0);
   }
 
-  void sample(ClusterSnapshot snapshot, long millis) {
-    for (var node : snapshot.nodes().values()) {
-      var before = seen.put(node.name(), node);
-      var isGone = snapshot.isGone(node);
-      var hasComeOrGone = isGone ? left.add(node.name()) : left.remove(node.name());
-      Integer row = entries.row(node);
-      var isNewRow = !row.equals(rows.put(node.name(), row));
-
-      if (before == null || hasComeOrGone || isNewRow || !isSame(before, node)) {
-        var isCounter = snapshot.rule().type().isCounter();
-        var isPlotted = isCounter && node.hasKnownValue() && !node.isDown() && !isGone;
-        of(node.name())
-            .add(millis)
-            .add(snapshot.names().name(snapshot.displayName(node.name())))
-            .add(Description.value(node, NumberText::of))
-            .add(node.isTraced() ? "" : NodeNames.number(node.shownVersion()))
-            .add(row)
-            .add(isGone ? "left" : node.lifecycle().name().toLowerCase(Locale.ROOT))
-            .add(isPlotted ? node.shownValue() : null)
-            .add(node.lost().equals(Tally.ZERO) ? "" : lost(node, isCounter));
-      }
+  void sample(ClusterSnapshot now, Map<String, Badge> requests, boolean isConcealed, long millis) {
+    var badges = new HashMap<>(requests);
+    badges.replaceAll((_, it) -> isConcealed ? it.asSeenByClient() : it);
+    var marks = isConcealed ? CardMarks.NONE : CardMarks.NONE.withLag(Lag.of(now));
+    var models =
+        CardModels.of(
+            now,
+            now.sides(),
+            CardPlan.EMPTY.collapsed(),
+            new CardModels.UiState(Map.of(), Map.of(), "", false, true, marks, badges),
+            Highlights.NONE,
+            PageCaptions.MUCH_LATER_NANOS);
+    for (var name : NodeNames.sorted(models.keySet())) {
+      var model = Objects.requireNonNull(models.get(name));
+      var _ = nodes.indexOf(name);
+      var card = json(isConcealed ? model.withoutConclusions() : model, now);
+      track(states, name).set(millis, cards.indexOf(card));
+      track(titles, name).set(millis, model.title());
     }
-    for (var gone : new TreeSet<>(seen.keySet())) {
-      if (!snapshot.nodes().containsKey(gone)) {
-        seen.remove(gone);
-        of(gone)
-            .add(millis)
-            .add(snapshot.names().name(snapshot.displayName(gone)))
-            .add("")
-            .add("")
-            .add(PageEntries.NO_ROW)
-            .add("gone")
-            .addNull()
-            .add("");
-      }
+    states.keySet().stream()
+        .filter(name -> !models.containsKey(name))
+        .forEach(name -> track(states, name).set(millis, GONE));
+    sides.set(millis, isConcealed ? List.of() : quorums(now));
+  }
+
+  private static Track track(Map<String, Track> tracks, String node) {
+    return tracks.computeIfAbsent(node, _ -> new Track());
+  }
+
+  /// Returns the fields that `stateOf` in `cards.js` names.
+  private List<?> json(CardModel card, ClusterSnapshot now) {
+    var node = now.node(card.name()).orElseThrow();
+    boolean isDown = card.isDown() || card.isGone();
+    boolean isPlotted = now.rule().type().isCounter() && node.hasKnownValue() && !isDown;
+    boolean hasRequest =
+        card.lineKind().isRequest() || card.lineKind() == CardModel.LineKind.EARLIER;
+    var classes =
+        Stream.of(
+            isDown ? "down" : "",
+            card.isBehind() ? "behind" : "",
+            card.harmText().isEmpty() ? "" : "harmed",
+            card.role() == GossipRole.NONE ? "" : card.role().name(),
+            hasRequest ? "request-" + card.lineKind() : "");
+    return List.of(
+        card.shortValue(),
+        card.version(),
+        entries.row(card.content()),
+        classes
+            .filter(it -> !it.isEmpty())
+            .collect(Collectors.joining(" "))
+            .toLowerCase(Locale.ROOT),
+        card.badgeText(CardSize.FULL),
+        hasRequest ? card.line() : card.statusText(),
+        card.group() < 0 ? "" : Group.letter(card.group()),
+        isPlotted ? node.shownValue() : "",
+        now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "");
+  }
+
+  /// Says which sides of a partition can complete requests, if requests need a quorum.
+  private static List<String> quorums(ClusterSnapshot now) {
+    var quorums = SideQuorum.ofSides(now);
+    return now.groups().stream()
+        .flatMap(
+            side ->
+                Stream.ofNullable(quorums.get(side.index()))
+                    .map(it -> GroupText.title(side) + " · " + it.titles(now, side).getFirst()))
+        .toList();
+  }
+
+  void writeTo(ObjectNode scene, ClusterSnapshot end) {
+    scene.putPOJO("cards", cards.values()).putPOJO("sides", sides.json());
+    var list = scene.putArray("nodes");
+    for (var node : nodes.values()) {
+      list.addObject()
+          .put("name", end.names().name(node))
+          .put("colour", "node-" + Replicas.colour(end.displayName(node)))
+          .putPOJO("titles", titles.getOrDefault(node, new Track()).json())
+          .putPOJO("states", states.getOrDefault(node, new Track()).json());
     }
-  }
-
-  private static String lost(NodeSnapshot node, boolean isCounter) {
-    return isCounter
-        ? NodeNames.signed(node.lost())
-        : Texts.of(PageStates.class, "cart").get("updates", node.lost().increments());
-  }
-
-  @SuppressWarnings("ReferenceEquality") // fast path for an unchanged snapshot
-  private static boolean isSame(NodeSnapshot one, NodeSnapshot other) {
-    return one == other
-        || (one.lifecycle() == other.lifecycle()
-            && one.hasKnownValue() == other.hasKnownValue()
-            && (!one.isTraced() || one.shownValue().equals(other.shownValue()))
-            && one.lost().equals(other.lost())
-            && (one.reported() == null) == (other.reported() == null)
-            && one.actor().equals(other.actor())
-            && one.shownHash().equals(other.shownHash()));
   }
 }

@@ -37,7 +37,7 @@ public record LinkLine(
     return forward == LinkState.SEVERED && backward == LinkState.SEVERED;
   }
 
-  boolean isOneWay() {
+  public boolean isOneWay() {
     return (forward == LinkState.SEVERED) != (backward == LinkState.SEVERED);
   }
 

@@ -4,6 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
+import hearsay.cluster.clock.Pace;
 import java.text.DecimalFormatSymbols;
 
 /// The logarithmic scale of the message delay slider, with positions from 0 to 1. The lowest
@@ -13,7 +14,7 @@ public final class PaceScale {
 
   public static final long REAL_TIME_NANOS = 0;
   public static final long LIVELY_NANOS = 150_000_000L;
-  public static final long LECTURE_NANOS = 1_200_000_000L;
+  public static final long LECTURE_NANOS = Pace.LECTURE_HOP_NANOS;
   public static final long SLOWEST_NANOS = 5_000_000_000L;
 
   /// The shortest delay at which a message visibly moves.

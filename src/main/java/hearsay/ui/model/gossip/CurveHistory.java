@@ -11,14 +11,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /// Remembers the curves of the scenes that were shown, so that they outlast *Start over*.
 ///
 /// Scenes share their curves within a *series*: one lesson, one recording, or consecutive scenes of
 /// stories or of the user. Not thread-safe.
 final class CurveHistory {
-  static final int MAX_CURVES = 4;
+
   private static final int MAX_SCENES = 16;
   private static final Comparator<Visit> STORY_ORDER =
       Comparator.comparing(
@@ -125,10 +124,7 @@ final class CurveHistory {
     var earlier =
         visits.subList(0, current).stream()
             .filter(it -> it.series == now.series && it.nodes == now.nodes)
-            .flatMap(it -> ShownCurve.allOf(it.rounds).stream())
-            .filter(it -> it.rounds() > 0);
-    var all = Stream.concat(earlier, ShownCurve.allOf(now.rounds).stream()).toList();
-    // A scene that is played again has the same seed, and so repeats its curve.
-    return all.reversed().stream().distinct().limit(MAX_CURVES).toList().reversed();
+            .map(Visit::rounds);
+    return ShownCurve.latest(earlier, now.rounds);
   }
 }

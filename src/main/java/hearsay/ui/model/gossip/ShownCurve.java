@@ -8,6 +8,7 @@ import hearsay.journal.snapshot.SpreadCurve.Point;
 import hearsay.journal.text.GossipText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A [SpreadCurve] as a chart shows it.
 ///
@@ -17,6 +18,8 @@ import java.util.List;
 public record ShownCurve(List<Point> points, List<GossipMode> modes, String side) {
   private static final Texts TEXTS = Texts.of(ShownCurve.class);
 
+  static final int MAX_CURVES = 4;
+
   public ShownCurve {
     points = List.copyOf(points);
     modes = List.copyOf(modes);
@@ -25,6 +28,14 @@ public record ShownCurve(List<Point> points, List<GossipMode> modes, String side
   /// Returns the curves of a moment, oldest first.
   public static List<ShownCurve> allOf(GossipRounds rounds) {
     return rounds.curves().stream().map(curve -> of(curve, rounds.mode())).toList();
+  }
+
+  /// Returns the latest curves of earlier scenes and of the moment shown, oldest first.
+  public static List<ShownCurve> latest(Stream<GossipRounds> earlier, GossipRounds now) {
+    var played = earlier.flatMap(it -> allOf(it).stream()).filter(it -> it.rounds() > 0);
+    var all = Stream.concat(played, allOf(now).stream()).toList();
+    // A scene that is played again has the same seed, and so repeats its curve.
+    return all.reversed().stream().distinct().limit(MAX_CURVES).toList().reversed();
   }
 
   /// @param next the mode of the next round, which names a curve that has had none

@@ -28,6 +28,11 @@ public record Badge(
         recent.timerStartNanos(request.node()).filter(_ -> request.isWaiting() && !now.isManual()));
   }
 
+  /// Returns this badge without a verdict on the value that was read.
+  public Badge asSeenByClient() {
+    return new Badge(request.asSeenByClient(), isFaded, false, timerStartNanos);
+  }
+
   /// Returns the fraction of its timeout that the request has left, or 0 if it cannot time out.
   public double timeLeft(ClusterSnapshot now, long clusterNanos) {
     var level = request.isRead() ? now.consistency().read() : now.consistency().write();

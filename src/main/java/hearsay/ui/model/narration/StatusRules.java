@@ -241,7 +241,11 @@ final class StatusRules {
       case STEP ->
           manual
               .<Claim>map(ManualNarrator::made)
-              .filter(it -> kind == Kind.IN_PROGRESS || it instanceof ManualClaim.Redundant);
+              .filter(
+                  it ->
+                      kind == Kind.IN_PROGRESS
+                          || it instanceof ManualClaim.Redundant
+                          || (isUntouched() && !audience.isFree()));
       case SPREADING ->
           when(
               kind == Kind.IN_PROGRESS,

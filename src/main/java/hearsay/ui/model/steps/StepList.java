@@ -3,6 +3,7 @@ package hearsay.ui.model.steps;
 import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
+import hearsay.journal.steps.TakenStep;
 import hearsay.journal.text.GossipText;
 import hearsay.journal.text.StepText;
 import java.util.List;
@@ -48,6 +49,22 @@ public record StepList(
 
       case Command _ -> command.toString();
     };
+  }
+
+  /// Returns the label that a step has in any list once it has been taken.
+  public static String label(TakenStep step, ProcessNames names) {
+    if (step.round() > 0) {
+      return GossipText.round(step.round());
+    }
+    return step.note().isEmpty()
+        ? names.in(() -> label(named(step.step(), step.name())))
+        : step.note();
+  }
+
+  static Command named(Command command, String name) {
+    return command instanceof Step step && !name.isEmpty()
+        ? new Command.StoryStep(step, step, name)
+        : command;
   }
 
   /// Returns a few words for a step, in the current language.

@@ -1,8 +1,6 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.event.Command;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.TakenStep;
 import hearsay.run.Outline;
@@ -255,8 +253,8 @@ public final class Steps {
     listed = inputs;
     var steps =
         Stream.concat(
-                done.stream().map(it -> named(it.step(), it.name())),
-                upcoming.stream().map(it -> named(it.command(), it.name())))
+                done.stream().map(it -> StepList.named(it.step(), it.name())),
+                upcoming.stream().map(it -> StepList.named(it.command(), it.name())))
             .toList();
     var chips = ChipRow.of(shown, press, isAside, steps.size(), done.size(), taken);
     var rounds = RoundNumbers.of(done, planEnd(shown, upcoming), upcoming);
@@ -273,12 +271,6 @@ public final class Steps {
     return upcoming.isEmpty() || !shown.isImprovised() || first < 0
         ? shown.journal().latest()
         : shown.journal().snapshotAt(shown.steps().get(first).begin());
-  }
-
-  private static Command named(Command command, String name) {
-    return command instanceof Step step && !name.isEmpty()
-        ? new Command.StoryStep(step, step, name)
-        : command;
   }
 
   private static Map<Integer, String> notes(List<TakenStep> steps) {

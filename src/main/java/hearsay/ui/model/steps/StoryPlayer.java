@@ -6,6 +6,7 @@ import hearsay.run.Callback;
 import hearsay.run.OpenStory;
 import hearsay.run.Run;
 import hearsay.run.RunController;
+import hearsay.run.Scene;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
@@ -125,6 +126,25 @@ public final class StoryPlayer {
     } else {
       run.open(story, base, callback);
     }
+  }
+
+  /// Returns the settings on which the story shown can be played again beside the window, on nodes
+  /// that no other machine can reach. It is empty if the story's rule file is no longer running.
+  public Optional<Function<Story, ClusterSettings>> privateBase() {
+    var first = inherited(/* isRevision= */ true);
+    var code = run.settings().custom();
+    if (run.script().outline().scenes().stream()
+        .map(Scene::setup)
+        .anyMatch(
+            it -> it.rule().isCustom() && (code == null || !code.name().equals(it.ruleName())))) {
+      return Optional.empty();
+    }
+    var plain =
+        ClusterSettings.of(1)
+            .withGossip(first.gossip())
+            .withSeed(seeds.getOrDefault(run.script().story(), first.seed()));
+    var base = code == null ? plain : plain.withRule(code);
+    return Optional.of(story -> base.withRule(story.ruleAfter(first.rule())));
   }
 
   /// Whether the running cluster has played a story, and nothing else.

@@ -7,11 +7,13 @@ import hearsay.base.text.Texts;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
+import hearsay.story.Cue;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.draw.PngWriter;
-import hearsay.ui.export.page.PageExport;
+import hearsay.ui.export.page.PageOptions;
+import hearsay.ui.export.page.WindowPage;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.model.MomentLinks;
@@ -27,6 +29,7 @@ import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.spacetime.layout.Labelling;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -197,18 +200,18 @@ public final class FileMenu {
 
   private void exportPage(@Nullable Window owner) {
     var session = sessionForExport(owner, false);
-    chooseExportFile(
-        owner,
-        "session" + PageExport.EXTENSION,
-        target -> {
-          var title = target.getFileName().toString().replace(PageExport.EXTENSION, "");
-          sessions.export(
-              target,
-              progress -> {
-                PageExport.write(session, title, 0, Long.MAX_VALUE, target, progress);
-                return "";
-              });
-        });
+    var stage = appearance.stageProperty().get();
+    var diagram = stage.hasDiagram() ? PictureMenu.visibleRange(owner) : null;
+    var labels = diagram == null ? Labelling.NONE : diagram.options().labels();
+    var options =
+        stage.hasDiagram()
+            ? new PageOptions(
+                stage.hasGraph() ? Cue.Stage.BOTH : Cue.Stage.DIAGRAM,
+                labels.kind(),
+                labels.isBlank())
+            : PageOptions.DEFAULT;
+    var page = new WindowPage(stories, sessions);
+    chooseExportFile(owner, page.fileName(), file -> page.export(session, options, file));
   }
 
   public void open(@Nullable Window owner) {

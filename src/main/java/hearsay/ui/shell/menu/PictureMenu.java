@@ -66,7 +66,7 @@ record PictureMenu(
         .enabledIf(files::canExportRun);
   }
 
-  private static @Nullable VisibleRange visibleRange(@Nullable Window owner) {
+  static @Nullable VisibleRange visibleRange(@Nullable Window owner) {
     return owner != null
             && owner.getScene().lookup("#spaceTimeView") instanceof SpaceTimeView diagram
         ? diagram.visibleRange()

@@ -50,7 +50,7 @@ public record Plot(
     return right - left;
   }
 
-  double x(Viewport viewport, double at) {
+  public double x(Viewport viewport, double at) {
     return left + (spacing.at(at) - spacing.at(viewport.from())) / spacing.ems(viewport) * span();
   }
 }

@@ -17,7 +17,7 @@ function drawSlots(parent, slots, old, [x, y, width, height], em) {
     const picture = svg('g', isIn && tile, { stroke: '#2A2E35', transform: `translate(${left + gap} ${baseline - 0.35 * size - side / 2}) scale(${side / 24})` });
     for (const [d, fill] of Object.entries(PICTURES[place])) svg('path', picture, { d, fill });
     writeWithin(tile, [name], 'item-name', [left + (room + side + (isIn ? gap : 0)) / 2, baseline], size, room - side - (isIn ? 2 : 1) * gap);
-    const spans = dots.map(dot => data.cells[dot]).map(([, words, colour]) => Object.assign(svg('tspan', null, { fill: `var(--${colour})` }), { textContent: words + ' ' }));
+    const spans = dots.map(dot => scene.cells[dot]).map(([, words, colour]) => Object.assign(svg('tspan', null, { fill: `var(--${colour})` }), { textContent: words + ' ' }));
     if (dots.length) writeWithin(tile, spans, 'dots', [left + room / 2, y + 0.87 * height], 0.75 * size, room - gap);
   });
 }

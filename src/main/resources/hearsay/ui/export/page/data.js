@@ -1,7 +1,12 @@
 'use strict';
-// The recorded data and its clocks. Times are milliseconds; the cluster clock uses ticks and stops during a pause.
+// The exported data, and what all drawing shares. Times are milliseconds; the cluster clock uses ticks and stops during a pause.
 const data = JSON.parse(document.getElementById('data').textContent);
 const say = data.texts;
+data.scenes.forEach((it, index) => it.index = index);
+const presses = data.scenes.flatMap(it => it.presses.map(press => Object.assign(press, { scene: it })));
+presses.forEach((press, index) => press.index = index);
+let scene = data.scenes[0];
+
 const byId = id => document.getElementById(id);
 const svg = (name, parent, attributes) => {
   const element = document.createElementNS('http://www.w3.org/2000/svg', name);
@@ -9,41 +14,64 @@ const svg = (name, parent, attributes) => {
   if (parent) parent.append(element);
   return element;
 };
+const html = (name, ...children) => {
+  const element = document.createElement(name);
+  element.append(...children);
+  return element;
+};
 const filled = (text, ...parts) => text.replace(/\{(\d)\}/g, (_, place) => parts[place]);
+const sentences = parts => parts.filter(Boolean).map(part => /[.?!]$/.test(part) ? part : part + '.').join(' ');
 
-// The offset of the last row at or before `time`, or -1. Rows have `width` items and are sorted by the first.
-function find(list, width, time) {
-  let low = 0, high = list.length / width;
+// Whether an element has to be drawn again, because these inputs differ from its last ones.
+function isNew(element, ...inputs) {
+  const before = element.inputs;
+  element.inputs = JSON.stringify(inputs);
+  return element.inputs !== before;
+}
+
+// A picture is a list of SVG elements, whose texts are already escaped.
+const markup = picture => data.pictures[picture].map(index => data.elements[index]).join('');
+const drawPicture = (parent, [picture, width, height], attributes) =>
+  Object.assign(svg('svg', parent, { viewBox: `0 0 ${width} ${height}`, ...attributes }), { innerHTML: markup(picture) });
+
+// A track is a list of ascending times, each followed by a value. Returns the offset of the last time up to `time`.
+function find(track, time) {
+  let low = 0, high = track.length / 2;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (list[middle * width] <= time) low = middle + 1; else high = middle;
+    if (track[2 * middle] <= time) low = middle + 1; else high = middle;
   }
-  return (low - 1) * width;
+  return 2 * (low - 1);
 }
+const valueAt = (track, time) => track[find(track, time) + 1];
 
 // Converts `time` from one clock to another, using a list of sample pairs.
 function along(pairs, time) {
-  const at = Math.max(0, find(pairs, 2, time)), [from, begin = time, to, end] = pairs.slice(at, at + 4);
+  const at = Math.max(0, find(pairs, time)), [from, begin = time, to, end] = pairs.slice(at, at + 4);
   return to === undefined || to === from ? begin : begin + (end - begin) * Math.max(0, Math.min(1, (time - from) / (to - from)));
 }
-const clusterTime = time => along(data.clock, time), swapped = pairs => pairs.map((_, at) => pairs[at ^ 1]);
-const two = number => String(Math.floor(number)).padStart(2, '0');
-const decimalSeparator = (0.5).toLocaleString(data.language)[1];
-// The real time as the app shows it, even in slow motion.
-const told = (time, real = along(data.real, time) + 1e-3) => `${Math.floor(real / 60000)}:${two(real / 1000 % 60)}${decimalSeparator}${two(real / 10 % 100)}`;
-const brief = number => Math.abs(number) < 1e5 ? String(number) : number.toExponential(1).replace('+', '');
+
+// The real time of a recording, even in slow motion, such as 0:12.500.
+function clockText(time) {
+  const millis = Math.floor(along(scene.real, time) + 1e-3);
+  return `${Math.floor(millis / 60000)}:${(millis % 60000 / 1000).toFixed(3).padStart(6, '0')}`;
+}
+
+// The width of a bold text. A canvas can measure it even while the page is in a hidden frame.
+const ruler = Object.assign(html('canvas').getContext('2d'), { font: 'bold 100px Inter, Helvetica, Arial, sans-serif' });
+const textEms = text => ruler.measureText(text).width / 100;
 
 // Shortens a name by leaving out its middle. If another name would look the same, shows where the two differ instead.
-function fitted(name, fits) {
+function fitted(name, ems) {
   let text = name;
-  for (let keep = name.length >> 1; !fits(text) && keep > 0; keep--) {
+  for (let keep = name.length >> 1; textEms(text) > ems && keep > 0; keep--) {
     const head = name.slice(0, keep), tail = name.slice(-keep);
-    const alike = data.nodes.map(node => node.name).filter(other => other !== name && other.startsWith(head) && other.endsWith(tail));
+    const alike = scene.nodes.map(node => node.name).filter(other => other !== name && other.startsWith(head) && other.endsWith(tail));
     let start = 0;
     while (alike.length && start < name.length && alike.every(other => other[start] === name[start])) start++;
     const part = name.slice(start, start + 2 * keep);
     text = !alike.length ? `${head}…${tail}`
-      : alike.some(other => other.startsWith(part, start)) ? `${head}#${data.nodes.findIndex(node => node.name === name) + 1}` : `…${part}`;
+      : alike.some(other => other.startsWith(part, start)) ? `${head}#${scene.nodes.findIndex(node => node.name === name) + 1}` : `…${part}`;
   }
   return text;
 }

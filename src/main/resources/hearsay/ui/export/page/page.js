@@ -1,88 +1,122 @@
-// Playback: the current time, which the graph and charts follow, and its controls.
-let time = 0, isPlaying = false, before = 0;
+// The player: the current press and time, and the controls and the address that change them.
+let press = presses[0], time = press.time;
+// What is playing, if anything: the time at which it ends, its speed, and what to show then.
+let motion = null;
+let frameRequest = 0;
+// The view that the reader has chosen. It holds for as long as the story would have shown the same one.
+let chosen = {};
+const stageOf = it => it.scene.canSwitch && it.stage === chosen.instead ? chosen.stage : it.stage;
 
-function show(moment) {
-  time = Math.min(data.end, Math.max(data.begin, moment));
-  const now = clusterTime(time), states = nodes.map(node => showNode(node, time));
-  links.forEach(link => showLink(link, time, states));
-  showSides(time);
-  showFrames(now, time);
-  showWords(time, states);
-  drawDiagram(now);
-  if (data.hasValues) drawValues(time);
-  byId('moment').value = time;
-  byId('clock').textContent = told(time);
-  byId('moment').setAttribute('aria-valuetext', told(time));
+// The longest that a press takes to play, in milliseconds.
+const LONGEST_PRESS = 15000;
+
+function show() {
+  byId('view').hidden = !press.scene.canSwitch;
+  if (isNew(byId('view'), stageOf(press))) byId('view').value = stageOf(press);
+  drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
+  byId('back').setAttribute('aria-disabled', press.index === 0);
+  byId('next').setAttribute('aria-disabled', press === presses.at(-1) && time >= press.time);
+  if (isNew(byId('scenes'), scene.index)) byId('scenes').selectedIndex = scene.index;
+  if (!data.isStory) {
+    if (isNew(byId('play'), !motion)) byId('play').textContent = motion ? say.pause : say.play;
+    byId('moment').value = time;
+    byId('clock').textContent = clockText(time).slice(0, -1).replace('.', (0.5).toLocaleString(data.language)[1]);
+  }
+  if (motion) return;
+  byId('moment').setAttribute('aria-valuetext', byId('clock').textContent);
+  const spoken = sentences([filled(say.count, press.index, presses.length - 1), press.step,
+    ...[...message.querySelectorAll('p')].map(line => line.textContent.trim())]);
+  if (isNew(byId('spoken'), spoken)) byId('spoken').textContent = spoken;
 }
 
-function tick(now) {
-  if (!isPlaying) return;
-  const later = time + (now - before) * byId('speed').value, silence = find(data.silences, 2, later);
-  const next = silence < 0 ? later : Math.max(later, data.silences[silence + 1]);
-  before = now;
-  if (next >= data.end) play(false);
-  show(next);
-  requestAnimationFrame(tick);
+// Shows a time of the current scene, and plays on from there if `next` is a motion.
+function jump(moment, next = null) {
+  cancelAnimationFrame(frameRequest);
+  time = Math.min(scene.end, Math.max(scene.begin, moment));
+  press = scene.presses.findLast(it => it.from <= time);
+  motion = next;
+  const before = performance.now();
+  show();
+  if (!motion) return;
+  frameRequest = requestAnimationFrame(() => {
+    const later = time + (performance.now() - before) * motion.speed * byId('speed').value;
+    if (later >= motion.until) motion.then(); else jump(Math.max(later, valueAt(scene.silences, later) ?? later), motion);
+  });
 }
 
-function play(isOn) {
-  if (isOn && time >= data.end) time = data.begin;
-  isPlaying = isOn;
-  byId('play').textContent = isOn ? '❚❚ ' + say.pause : '▶ ' + say.play;
-  if (isOn) { before = performance.now(); requestAnimationFrame(tick); } else show(time);
+function setAddress(fragment) {
+  try {
+    history.replaceState(null, '', location.href.split('#')[0] + '#' + fragment);
+  } catch {
+    // A sandboxed frame may not change its address, and Safari limits how often any page does.
+  }
 }
 
-const steps = [...new Set(nodes.flatMap(node => node.states.filter((_, at) => at % STATES === 0)))].sort((one, other) => one - other);
-const jump = moment => { play(false); show(moment); };
-const keys = {
-  ' ': () => play(!isPlaying),
-  ArrowRight: () => jump(steps.find(step => step > time) ?? data.end),
-  ArrowLeft: () => jump(steps.findLast(step => step < time) ?? 0),
-  Home: () => jump(0),
-  End: () => jump(data.end),
-  d: () => { document.documentElement.classList.toggle('dark'); show(time); },
-};
+function goTo(index, isPlayed = false) {
+  const target = presses[Math.min(presses.length - 1, Math.max(0, index))], rest = () => jump(target.time);
+  scene = target.scene;
+  setAddress('step=' + target.index);
+  if (!isPlayed || target.index !== index || data.isStory && !target.step || matchMedia('(prefers-reduced-motion: reduce)').matches) rest();
+  else jump(target.from, { until: target.quiet, speed: Math.max(1, (target.quiet - target.from) / LONGEST_PRESS), then: rest });
+}
+
+function stopAt(moment) {
+  jump(moment);
+  setAddress(clockText(time));
+}
+
+const next = () => goTo(press.index + 1, true), back = () => goTo(press.index - 1);
+const play = () => motion ? stopAt(time) : jump(time >= scene.end ? scene.begin : time, { until: scene.end, speed: 1, then: () => stopAt(scene.end) });
+const blank = () => document.body.classList.add('blank');
+const toggleTheme = () => document.documentElement.classList.toggle('dark');
+const toggleFullScreen = () => document.fullscreenElement ? document.exitFullscreen() : document.fullscreenEnabled && document.documentElement.requestFullscreen();
+const KEYS = { PageDown: next, ArrowRight: next, ArrowDown: next, PageUp: back, ArrowLeft: back, ArrowUp: back, ' ': data.isStory ? next : play,
+  Home: () => goTo(0), End: () => goTo(Infinity), b: blank, '.': blank, d: toggleTheme, f: toggleFullScreen };
+
+// Whether the control that has the focus needs a key. None needs Page Down or Page Up.
+const isOwnKey = ({ key, target }) => target.matches('button') ? key === ' '
+  : target.matches('select') ? !/^Page|^Arrow(Left|Right)/.test(key)
+    : target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
+
+function onKey(event) {
+  const action = KEYS[event.key.length === 1 ? event.key.toLowerCase() : event.key], isBlank = document.body.classList.contains('blank');
+  if (event.ctrlKey || event.altKey || event.metaKey || !isBlank && (!action || isOwnKey(event))) return;
+  event.preventDefault();
+  if (event.repeat) return; // a key that is held too long must not give an answer away
+  if (isBlank) document.body.classList.remove('blank'); else action();
+}
+
+// The address names a press, as in #step=7, or a time of a recording, as in #12.5 or #0:12.5.
+function followAddress() {
+  const step = /^#step=(\d+)$/.exec(location.hash);
+  if (step) return goTo(Number(step[1]));
+  scene = data.scenes[0];
+  const millis = Math.round(1000 * location.hash.slice(1).split(':').reduce((sum, part) => 60 * sum + Number(part), 0));
+  jump(millis && !data.isStory ? along(scene.real.map((_, at) => scene.real[at ^ 1]), millis) : scene.start ?? presses[0].time);
+}
 
 document.documentElement.lang = data.language;
-document.title = byId('title').textContent = data.title;
-byId('keys').textContent = say.keys;
-byId('made').textContent = say.made;
-byId('moment').min = data.begin;
-byId('moment').max = data.end;
-[['play', 'play'], ['moment', 'time'], ['speed', 'speed'], ['theme', 'theme'], ['diagram', 'diagram'], ['values', 'values']]
-  .forEach(([id, key]) => byId(id).setAttribute(id === 'play' ? 'title' : 'aria-label', say[key]));
-// The two directions are cut separately, so a link is briefly cut one way.
-const hasWay = test => links.some(link => link.states.some((way, at) => at % 3 === 1 && test(way) && !(link.states[at + 2] < link.states[at - 1] + 500)));
-const MESSAGE = data.contents.some(content => content.rows.length) && data.card !== 'dot' ? 'M-9-6H3L9 0L3 6H-9Z' : 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0';
-[['frame', 'taught', MESSAGE], ['frame old', 'nothing', MESSAGE], ['frame old', 'digest', 'M0-6L6 0L0 6L-6 0Z'], ['frame lost', 'lost', 'M-7-7L7 7M7-7L-7 7'],
-  data.frames.some((kind, at) => at % FRAME === 5 && kind === REPLY) && ['frame reply', 'reply', MESSAGE],
-  ...nodes.some(node => node.buffered.length) ? [['wait', 'buffered', 'M-6 0a6 6 0 1 0 12 0a6 6 0 1 0-12 0'], ['frame', 'released', 'M0-8L8 0L0 8L-8 0Z']] : [],
-  hasWay(way => way & 12 && !isHalf(way)) && ['frame lost', 'cut', 'M-10 0h7m6 0h7'], hasWay(isHalf) && ['frame lost', 'half', 'M-10 0H7m0-8v16'],
-  hasWay(way => way & 16) && ['frame old', 'worn', 'M-10 0h13m4 0h3']].filter(Boolean).forEach(([style, key, d]) => {
-  const entry = byId('legend').appendChild(document.createElement('span'));
-  svg('path', svg('svg', entry, { viewBox: '-10 -10 20 20' }), { class: style, d });
-  entry.append(say[key]);
-});
-if (data.real.length) byId('speed').selectedOptions[0].textContent = say.slowed;
-graph.classList.add(data.card);
-document.body.classList.toggle('carts', !data.hasValues);
-byId('play').onclick = keys[' '];
-byId('theme').onclick = keys.d;
-byId('moment').oninput = event => jump(Number(event.target.value));
-byId('values').onclick = event =>
-  jump(data.begin + (event.offsetX - LEFT) / (event.target.clientWidth - LEFT - RIGHT) * length);
-document.addEventListener('keydown', event => {
-  const key = keys[event.key.length === 1 ? event.key.toLowerCase() : event.key];
-  if (!key || event.ctrlKey || event.altKey || event.metaKey || event.target.matches('select')
-      || event.key === ' ' && event.target.matches('button')) return;
-  event.preventDefault();
-  key();
-});
-window.addEventListener('resize', () => show(time));
-// A URL fragment such as #12.5 or #0:12.5 sets the start time.
-const linked = () => Math.round(location.hash.slice(1).split(':').reduce((sum, part) => 60 * sum + Number(part), 0) * 1000);
-const asked = () => linked() ? along(realClock, linked()) : data.start;
-window.addEventListener('hashchange', () => jump(asked()));
-if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement.classList.add('dark');
-play(false);
-show(asked());
+document.title = data.title;
+for (const id of ['back', 'next', 'print']) byId(id).textContent = say[id];
+for (const [id, key] of [['moment', 'time'], ['speed', 'speed'], ['theme', 'theme'], ['scenes', 'scenes'], ['view', 'view']]) byId(id).setAttribute('aria-label', byId(id).title = say[key]);
+Object.assign(byId('keys'), { textContent: `${say.keys}\n${say.made}`, hidden: !data.isStory });
+Object.assign(byId('moment'), { min: scene.begin, max: scene.end, oninput: event => jump(Number(event.target.value)), onchange: () => stopAt(time) });
+Object.assign(byId('scenes'), { hidden: data.scenes.length < 2, onchange: event => goTo(data.scenes[event.target.selectedIndex].presses[0].index) })
+  .append(...data.scenes.map(it => html('option', `${it.index + 1}. ${it.title || it.rule || data.title}`)));
+byId('view').append(...['graph', 'both', 'diagram'].map(stage => new Option(say['view.' + stage], stage)));
+byId('view').onchange = event => { chosen = { instead: press.stage, stage: event.target.value }; show(); };
+document.querySelectorAll('.timed').forEach(control => control.hidden = data.isStory);
+if (scene.isSlowed) byId('speed').selectedOptions[0].textContent = say.slowed;
+if (!byId('values').toggleAttribute('hidden', data.isStory || !scene.hasValues)) drawValues(byId('values'));
+for (const [id, action] of Object.entries({ back, next, play, theme: toggleTheme, print: () => print() })) byId(id).onclick = action;
+
+const darkMode = matchMedia('(prefers-color-scheme: dark)');
+darkMode.onchange = () => matchMedia('screen').matches && isNew(darkMode, darkMode.matches) && document.documentElement.classList.toggle('dark', darkMode.matches);
+darkMode.onchange();
+addEventListener('keydown', onKey);
+addEventListener('click', () => document.body.classList.remove('blank'));
+addEventListener('hashchange', followAddress);
+addEventListener('beforeprint', () => { byId('slides').replaceChildren(...paperSlides(stageOf)); show(); });
+addEventListener('afterprint', () => { byId('slides').replaceChildren(); show(); });
+addEventListener('resize', show);
+followAddress();

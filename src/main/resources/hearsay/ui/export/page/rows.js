@@ -1,11 +1,10 @@
-// Draws the contents of cards and messages. A row is [kind, label, cell indexes]; a cell is [label, figure, colour, weight].
-const contentOf = index => data.contents[index] ?? { rows: [] };
-const rowOf = ([kind, label, cells]) => ({ kind, label, cells: cells.map(index => data.cells[index]) });
+// Draws the contents of cards and messages. A row is [kind, label, cell indexes]; a cell is [label, figure, colour, weight, mark].
+const contentOf = index => scene.contents[index] ?? { rows: [] };
+const rowOf = ([kind, label, cells]) => ({ kind, label, cells: cells.map(index => scene.cells[index]) });
 const rowsOf = (index, ...kinds) => contentOf(index).rows.map(rowOf).filter(row => !kinds.length || kinds.includes(row.kind));
 const cellsOf = index => rowsOf(index, 'ENTRIES', 'BAR', 'GRID').flatMap(row => row.cells);
 const isBar = index => rowsOf(index, 'BAR').length > 0;
 const linesOf = index => rowsOf(index, 'LINES')[0]?.cells;
-const originColour = index => rowsOf(index)[0]?.cells.length === 1 ? rowsOf(index)[0].cells[0][2] : 'ink';
 // The estimated width of a character, in ems. Measuring text on every frame would be slow.
 const CHARACTER = 0.62;
 
@@ -15,16 +14,16 @@ function drawEntries(parent, row, [x, y, width, height], before = row) {
   const isStacked = isBar(row) && cells.length > 1, gap = isStacked ? 0.5 : 3;
   if (isStacked) [y, height] = [y + 0.2 * height, 0.6 * height];
   for (const cell of cells) {
-    const [label, text, colour, weight] = cell, step = (width + gap) * (isStacked ? weight / total : 1 / cells.length);
-    const room = Math.max(0.5, step - gap), state = !weight ? 'empty' : old.includes(cell) ? '' : 'changed';
-    const group = svg('g', parent, { class: 'entry ' + state, style: `--origin: var(--${colour})` });
+    const [label, text, colour, weight, mark] = cell, step = (width + gap) * (isStacked ? weight / total : 1 / cells.length);
+    const room = Math.max(0.5, step - gap), state = !weight ? 'empty' : old.some(it => it[0] === label && it[1] === text) ? '' : 'changed';
+    const group = svg('g', parent, { class: `entry ${state} ${mark}`, style: `--origin: var(--${colour})` });
     svg('rect', group, { x, y, width: room, height, rx: isStacked ? 0 : 4 });
     const write = (words, baseline, size) => svg('text', group,
       { x: x + room / 2, y: y + baseline * height, 'font-size': Math.min(size * height, room / CHARACTER / words.length) }).append(words);
     if (isStacked) svg('title', group).append(`${label}: ${text}`);
     else {
-      write(label.length > 8 ? `${label.slice(0, 3)}…${label.slice(-3)}` : label, 0.37, 0.34);
-      write(text, label ? 0.87 : 0.68, 0.52);
+      write(label.length > 8 ? `${label.slice(0, 3)}…${label.slice(-3)}` : label, 0.39, 0.38);
+      write(text, label ? 0.89 : 0.68, 0.52);
     }
     x += step;
   }
@@ -44,11 +43,11 @@ function drawMessage(parent, row, angle, width, height) {
   else drawEntries(parent, row, [-width / 2, -height / 2, width, height]);
 }
 
-// Writes a text, which shrinks if it is wider than `room`. The parent must be displayed.
+// Writes a text, which shrinks if it is wider than `room`.
 function writeWithin(parent, words, style, [x, y], size, room) {
-  const text = svg('text', parent, { class: style, x, y, 'font-size': size });
+  const text = svg('text', parent, { class: style, x, y });
   text.append(...words);
-  text.setAttribute('font-size', size * Math.min(1, room / text.getComputedTextLength()));
+  text.setAttribute('font-size', Math.min(size, room / textEms(text.textContent)));
   return text;
 }
 
@@ -58,7 +57,8 @@ function drawRows(parent, { row: index, before }, notes, box, em) {
   if (printed) return drawPrinted(parent, printed, box, em);
   if (cellsOf(index).length) return drawEntries(parent, index, box, before);
   notes.forEach(({ kind, label, cells }, place) => {
-    const y = top + place * step, room = Math.min(0.62 * width, cells.length * 2.7 * em);
+    const wanted = cells.length * Math.max(0, ...cells.map(([name, number]) => textEms(`${name}:${number}`) + 0.4));
+    const y = top + place * step, room = Math.min(wanted * em, width * wanted / (wanted + textEms(label)));
     writeWithin(parent, [label], kind === 'WARNING' ? 'note warning' : 'note', [x, y + step / 2 + 0.3 * em], 0.95 * em, width - room - 0.2 * em);
     if (room) drawVector(parent, cells, [x + width - room, y + 0.05 * step, room, 0.9 * step], em);
   });
@@ -73,7 +73,7 @@ function drawPrinted(parent, { label: letter, cells }, [x, y, width, height], em
   shown.forEach((words, place) => {
     const text = write('printed', x + (width + indent) / 2, place - (shown.length - 1) / 2, size);
     text.textContent = words;
-    for (const kept = [...words]; text.getComputedTextLength() > width - indent && kept.pop();) text.textContent = kept.join('') + '…';
+    for (const kept = [...words]; size * textEms(text.textContent) > width - indent && kept.pop();) text.textContent = kept.join('') + '…';
   });
 }
 

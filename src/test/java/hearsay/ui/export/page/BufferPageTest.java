@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Stories;
 import hearsay.teach.vote.Phone;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,32 +18,35 @@ class BufferPageTest {
   private static final String N3 = "nodes.find(it => it.name === 'n3')";
 
   @ParameterizedTest
-  @CsvSource({"m1>n3, true", "n3:restart, false"})
+  @CsvSource({"m1>n3, '(1, 1, 0)'", "n3:restart, '(0, 0, 0'"})
   @Tag("long")
   void operationWaitsOnItsCardUntilItIsDeliveredOrTheNodeRestarts(
-      String end, String isDelivered, @TempDir Path directory) throws Exception {
+      String end, String vector, @TempDir Path directory) throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "Chromium is not installed");
     var session = Stories.record(Rule.OPERATIONS_CAUSAL, "n1+10>m1 m1>n2 n2-1>m2 m2>n3 " + end);
     var file = directory.resolve("page.html");
-    PageExport.write(session, "buffer", 0, Long.MAX_VALUE, file, _ -> {});
+    PageExport.write(session, "buffer", PageExport.Range.ALL, PageOptions.DEFAULT, file, _ -> {});
 
     try (var page = new Phone(browser.get(), directory, file.toUri())) {
-      page.awaits(N3 + ".buffered.map(it => it.label).join()", "m2 −1");
-      assertThat(page.says(N3 + ".buffered[0].isDelivered")).isEqualTo(isDelivered);
-      page.says("jump(" + N3 + ".buffered[0].since)");
-      assertThat(page.says(N3 + ".entries.textContent")).contains("(0, 0, 0)", "m2 −1 V=(1, 1, 0)");
-      page.says("jump(data.end)");
-      assertThat(page.says(N3 + ".entries.textContent")).doesNotContain("m2");
+      page.awaits("typeof goTo", "function");
+      page.says("goTo(4)");
+      assertThat(page.says(N3 + ".card.querySelector('.buffer').textContent"))
+          .contains("(0, 0, 0)", "m2 −1 V=(1, 1, 0)");
+      page.says("jump(scene.end)");
+      assertThat(page.says(N3 + ".card.querySelector('.buffer').textContent"))
+          .contains(vector)
+          .doesNotContain("m2");
     }
   }
 
   @Test
-  void messageShowsItsAmountAndItsVector() throws Exception {
+  void messageShowsItsAmountAndItsVector(@TempDir Path directory) throws Exception {
     var session = Stories.record(Rule.OPERATIONS_CAUSAL, "n1+10>m1 m1>n2 m1>n3");
 
-    var page = new PageData(session, 0, Long.MAX_VALUE).read(null, _ -> {});
+    var file = directory.resolve("page.html");
+    PageExport.write(session, "buffer", PageExport.Range.ALL, PageOptions.DEFAULT, file, _ -> {});
 
-    assertThat(page.get("cells").toString()).contains("[\"V=(1, 0, 0)\",\"+10\"");
+    assertThat(Files.readString(file)).contains("[\"V=(1, 0, 0)\",\"+10\"");
   }
 }

@@ -48,12 +48,17 @@ class CartPageTest {
     var journal = paced(story.play("n1+milk n1>n2 n1-milk n2+eggs n1>n2 n2>n1").entries());
     var page = directory.resolve("cart.html");
     PageExport.write(
-        new Session(journal, List.of(), Map.of(), 0), "cart", 0, Long.MAX_VALUE, page, _ -> {});
+        new Session(journal, List.of(), Map.of(), 0),
+        "cart",
+        PageExport.Range.ALL,
+        PageOptions.DEFAULT,
+        page,
+        _ -> {});
     var items = doesMilkReturn ? List.of(Item.MILK, Item.EGGS) : List.of(Item.EGGS);
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
       reader.awaits("getComputedStyle(byId('values')).display", "none");
-      reader.says("jump(data.end)");
+      reader.says("jump(scene.end)");
 
       assertThat(reader.says(ITEMS)).isEqualTo(CartNames.items(items));
       assertThat(reader.says("nodes[0].entries.textContent")).contains(basis);
@@ -61,15 +66,14 @@ class CartPageTest {
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
           .isEqualTo(StatusFollower.at(journal, journal.end()).headline().text());
       assertThat(
-              reader.says(
-                  "document.querySelector('main').textContent + byId('legend').textContent"))
+              reader.says("document.querySelector('main').innerText + byId('legend').textContent"))
           .doesNotContainPattern("(?i)\\bsum\\b|value|crement|counter|undefined|NaN");
 
-      reader.says("jump(data.end - %d)".formatted(STEP_MILLIS / 2));
+      reader.says("jump(scene.end - %d)".formatted(STEP_MILLIS / 2));
 
       assertThat(reader.says(ITEMS)).isEmpty();
       assertThat(reader.says("flying.textContent")).contains(CartNames.item(Item.EGGS), basis);
-      assertThat(reader.says("data.operations.map(mark => mark[3]).join(' ')"))
+      assertThat(reader.says("diagram.textContent"))
           .contains(CartText.clockName(10_000), "−" + CartNames.item(Item.MILK));
     }
   }

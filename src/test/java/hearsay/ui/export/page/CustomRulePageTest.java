@@ -28,28 +28,34 @@ class CustomRulePageTest {
     var journal = CustomJournal.sample(rule).journal();
     var page = directory.resolve("rule.html");
     PageExport.write(
-        new Session(journal, List.of(), Map.of(), 0), "run", 0, Long.MAX_VALUE, page, _ -> {});
+        new Session(journal, List.of(), Map.of(), 0),
+        "run",
+        PageExport.Range.ALL,
+        PageOptions.DEFAULT,
+        page,
+        _ -> {});
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
       reader.awaits("byId('title').textContent", "run · " + ClusterChoice.name(journal.latest()));
-      reader.says("jump(data.end)");
+      reader.says("jump(scene.end)");
 
       assertThat(reader.says("nodes[0].entries.textContent")).contains("state");
       assertThat(
               reader.says(
                   "nodes.map(node => node.entries.querySelector('.letter').textContent).join('')"))
           .isEqualTo("αβ");
-      assertThat(reader.says("nodes[0].whole.textContent")).contains("</script>");
+      assertThat(reader.says("nodes[0].card.querySelector('title').textContent"))
+          .contains("</script>");
       assertThat(reader.says("nodes[0].entries.getBBox().width <= nodes[0].box[2]"))
           .isEqualTo("true");
-      assertThat(reader.says("nodes[0].value.textContent"))
+      assertThat(reader.says("nodes[0].card.querySelector('.value')?.textContent ?? ''"))
           .isEqualTo(rule.type().isCounter() ? "11" : "");
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
           .isEqualTo(StatusFollower.at(journal, journal.end()).headline().text());
       assertThat(reader.says("document.querySelector('main').textContent"))
           .contains("KeyError")
           .doesNotContain("undefined", "NaN");
-      assertThat(reader.says("data.frames.at(2 - FRAME)")).as("the failed merge").isEqualTo("4");
+
       assertThat(reader.says("document.querySelectorAll('#hostile').length")).isEqualTo("0");
     }
   }

@@ -30,14 +30,20 @@ class PageEntriesTest {
     var sent = new PointInTime(PointInTime.Unit.EVENTS, story.entries().size());
     var session = new Session(story.deliver(message).spread(1_000), List.of(), Map.of(), 0);
     var file = directory.resolve("page.html");
-    PageExport.write(session, "merge", 0, Long.MAX_VALUE, sent, file, _ -> {});
+    PageExport.write(
+        session,
+        "merge",
+        new PageExport.Range(0, Long.MAX_VALUE, sent),
+        PageOptions.DEFAULT,
+        file,
+        _ -> {});
 
     try (var page = new Phone(browser.get(), directory, file.toUri())) {
       page.awaits("document.title", "merge");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 0 n2 2");
       assertThat(page.says(TEXTS.formatted("flying", ".entry"))).isEqualTo("n1 3−1");
 
-      page.says("jump(data.end)");
+      page.says("jump(scene.end)");
       assertThat(page.says("byId('caption').textContent")).contains("max(0, 3) = 3");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 3−1 n2 2");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".changed"))).isEqualTo("n1 3−1");

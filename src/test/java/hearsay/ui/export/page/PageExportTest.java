@@ -55,7 +55,7 @@ class PageExportTest {
       assertThat(reader.says("byId('verdict').textContent")).doesNotContain(VERDICT.text("nobody"));
       for (int i = 0; i < session.bookmarks().size(); i++) {
         var then = journal.snapshotAt(session.bookmarks().get(i).position());
-        reader.says("jump(data.bookmarks[%d][0] + 1)".formatted(i));
+        reader.says("jump(scene.bookmarks[%d][0] + 1)".formatted(i));
 
         assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
             .as("bookmark %d", i)
@@ -73,23 +73,24 @@ class PageExportTest {
                         .map(then.flights()::get)
                         .filter(flight -> flight != null && then.wouldChangeReceiver(flight))
                         .count());
-        assertThat(reader.says("nodes.filter(node => node.loss?.textContent).length"))
+        assertThat(reader.says("graph.querySelectorAll('.harmed').length"))
             .as("losses at bookmark %d", i)
             .isEqualTo(
                 ""
                     + then.nodes().values().stream()
                         .filter(node -> !node.lost().equals(Tally.ZERO))
                         .count());
-        assertThat(reader.says("links.filter(link => link.stop.getAttribute('d')).length"))
+        assertThat(reader.says("byId('legend').textContent.includes(say.half)"))
             .as("links that are cut one way at bookmark %d", i)
-            .isEqualTo("" + cutOneWay(then));
+            .isEqualTo("" + (cutOneWay(then) > 0));
         assertThat(
                 reader.says(
                     "new Set([...graph.querySelectorAll('.side')].map(it => it.textContent)).size"))
             .as("sides at bookmark %d", i)
             .isEqualTo("" + (then.sides().size() > 1 ? then.sides().size() : 0));
         for (var node : then.nodes().values()) {
-          var value = "nodes.find(node => node.name === '%s').value.textContent";
+          var value =
+              "nodes.find(node => node.name === '%s').card.querySelector('.value').textContent";
           assertThat(reader.says(value.formatted(node.name())))
               .as("%s at bookmark %d", node.name(), i)
               .isEqualTo(node.hasKnownValue() ? NodeNames.number(node.shownValue()) : "?");
@@ -117,10 +118,13 @@ class PageExportTest {
     try (var reader = new Phone(browser.get(), profile, URI.create(page.toUri() + "#0:05"))) {
       reader.awaits("byId('clock').textContent", "0:05.00");
 
-      assertThat(reader.says("stateOf(%s, time).life".formatted(bank))).isNotEqualTo("crashed");
-      assertThat(reader.says("stateOf(%s, 9000).life".formatted(bank))).isEqualTo("crashed");
-      assertThat(reader.says("lowest + ' ' + highest")).isEqualTo("-3 1250000000");
-      assertThat(reader.says("%1$s.value.getBBox().width < %1$s.box[2]".formatted(bank)))
+      assertThat(reader.says("stateOf(%s, time).below".formatted(bank))).isNotEqualTo("crashed");
+      assertThat(reader.says("stateOf(%s, scene.end).below".formatted(bank))).isEqualTo("crashed");
+      assertThat(reader.says("byId('values').textContent")).endsWith("-3 … 1250000000");
+      assertThat(
+              reader.says(
+                  "%1$s.card.querySelector('.value').getBBox().width < %1$s.box[2]"
+                      .formatted(bank)))
           .isEqualTo("true");
     }
   }
@@ -139,12 +143,13 @@ class PageExportTest {
       reader.awaits("document.title", "quick · " + LAB.text("rule.versioned"));
       for (var entry : journal.read(journal.end() - 6, 6)) {
         var seconds = (entry.wallMillis() - journal.originMillis()) / 1e3;
-        reader.says("(location.hash = %s, jump(asked()))".formatted(seconds));
+        reader.says("(location.hash = %s, followAddress())".formatted(seconds));
 
-        assertThat(reader.says("nodes[0].value.textContent"))
+        assertThat(reader.says("nodes[0].card.querySelector('.value').textContent"))
             .isEqualTo("" + journal.snapshotAt(entry.position() + 1).operations().value());
       }
-      assertThat(reader.says("steps.at(-1) - steps.at(-2) > 500")).isEqualTo("" + (hopNanos == 0));
+      assertThat(reader.says("nodes[0].states.at(-2) - nodes[0].states.at(-4) > 500"))
+          .isEqualTo("" + (hopNanos == 0));
     }
   }
 
@@ -170,8 +175,8 @@ class PageExportTest {
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
     var page = page(new Session(journal, List.of(), Map.of(), 0), "pause");
     var seen =
-        "(location.hash = %d.5, jump(asked()), [nodes.some(it => it.value.textContent > 0),"
-            + " flying.childElementCount])";
+        "(location.hash = %d.5, followAddress(), [nodes.some(it =>"
+            + " it.card.querySelector('.value').textContent > 0), flying.childElementCount])";
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
       reader.awaits("document.title", "pause");
@@ -221,7 +226,7 @@ class PageExportTest {
 
   private Path page(Session session, String title) throws IOException {
     var file = directory.resolve("page.html");
-    PageExport.write(session, title, 0, Long.MAX_VALUE, file, part -> {});
+    PageExport.write(session, title, PageExport.Range.ALL, PageOptions.DEFAULT, file, part -> {});
     return file;
   }
 

@@ -1,0 +1,199 @@
+package hearsay.ui.export.page;
+
+import hearsay.journal.Journal;
+import hearsay.journal.file.Session;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramIndex;
+import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spacetime.FrameFilter;
+import hearsay.story.Cue;
+import hearsay.ui.model.narration.claim.LabelledEvent;
+import hearsay.ui.model.narration.clock.ClockText;
+import hearsay.ui.model.selection.Measure;
+import hearsay.ui.model.selection.Selection;
+import hearsay.ui.model.selection.SelectionState;
+import hearsay.ui.spacetime.DiagramPainter;
+import hearsay.ui.spacetime.layout.DefaultSpan;
+import hearsay.ui.spacetime.layout.DiagramLayout;
+import hearsay.ui.spacetime.layout.LabelPlan;
+import hearsay.ui.spacetime.layout.Labelling;
+import hearsay.ui.spacetime.layout.LaneOptions;
+import hearsay.ui.spacetime.layout.LayoutRequest;
+import hearsay.ui.spacetime.layout.Plot;
+import hearsay.ui.spacetime.layout.Viewport;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The space–time diagram of a page: figures from [DiagramLayout], and how far each has been
+/// reached.
+///
+/// A story has a figure for each press, which holds nothing of later presses. A recording has one
+/// for each stretch of events.
+final class PageDiagram {
+  /// The font size in a figure's own units.
+  static final int EM = 20;
+
+  /// The bounds of a figure's size, in ems. The largest is still readable on a small slide.
+  private static final double MIN_WIDTH = 28;
+
+  private static final double MAX_WIDTH = 60;
+  private static final double MIN_HEIGHT = 16;
+  private static final double MAX_HEIGHT = 40;
+
+  /// The room for an event and for a line if there are no labels, in ems. Many lines get half.
+  private static final double PLAIN_STEP = 1.2;
+
+  private static final double PLAIN_PITCH = 2.6;
+
+  /// A long recording gets denser figures instead of more.
+  private static final int MAX_FIGURES = 60;
+
+  private static final FrameFilter FILTER = FrameFilter.UPDATES;
+
+  private record Figure(int index, Plot plot, Viewport viewport) {}
+
+  private final Session session;
+  private final boolean isStory;
+  private final PagePictures pictures;
+  private final DiagramIndex whole;
+  private final Pool<List<?>> figures = new Pool<>();
+  private final Track shown = new Track();
+  private DiagramIndex index;
+  private @Nullable Figure figure;
+
+  PageDiagram(Session session, long last, boolean isStory, PagePictures pictures) {
+    this.session = session;
+    this.isStory = isStory;
+    this.pictures = pictures;
+    whole = read(session.journal(), last);
+    index = whole;
+  }
+
+  private static DiagramIndex read(Journal journal, long to) {
+    var index = DiagramReader.readAll(journal, to);
+    index.classifyInFlight(journal.snapshotAt(to));
+    return index;
+  }
+
+  void begin(PagePress press) {
+    if (isStory && press.hasDiagram()) {
+      index = read(session.journal(), press.position());
+      figure = null;
+    }
+  }
+
+  /// Follows the run, and returns the event that the message bar describes, if any.
+  Optional<LabelledEvent> sample(ClusterSnapshot now, PagePress press, long millis) {
+    if (!press.hasDiagram()) {
+      return Optional.empty();
+    }
+    var labels = press.labels();
+    double reached = order(index, now.position());
+    if (figure == null || reached > figure.viewport.to()) {
+      figure = draw(reached, press);
+    }
+    var plot = figure.plot;
+    double x = Math.clamp(plot.x(figure.viewport, reached + 0.5), plot.left(), plot.right());
+    shown.set(millis, List.of(figure.index, Math.round(x), reached < order(index, index.end())));
+    boolean isNarrated =
+        press.stage() != Cue.Stage.GRAPH
+            && (labels.kind().isClock() || labels.isBlank() || now.isManual());
+    return isNarrated
+        ? ClockText.latest(index, FILTER, labels.kind(), labels.isBlank(), now)
+        : Optional.empty();
+  }
+
+  private static double order(DiagramIndex index, long position) {
+    return index.coordinate(Axis.ORDER, FILTER, position - 1);
+  }
+
+  private LabelPlan plan(DiagramIndex of, Labelling labels, Viewport viewport) {
+    return new LabelPlan(of, FILTER, labels, session.rows(), viewport);
+  }
+
+  private Figure draw(double reached, PagePress press) {
+    var labels =
+        new Labelling(
+            press.labels().kind(), press.labels().isBlank(), Labelling.Medium.SCREEN, isStory);
+    double first = Math.max(0, order(whole, whole.begin()));
+    double events = order(whole, whole.end()) - first + 1;
+    int rows = whole.lifetimes().size();
+    double most =
+        Math.max(Math.max(DefaultSpan.STEPS, 4.0 * rows), isStory ? 0 : events / MAX_FIGURES);
+    double now = order(index, index.end());
+    DoubleFunction<Viewport> ofSpan =
+        span ->
+            new Viewport(
+                Axis.ORDER,
+                Math.max(first, Math.min(now + 1 - span, isStory ? now : reached - span / 5))
+                    - 0.25,
+                span,
+                false);
+    var widest = ofSpan.apply(Math.clamp(events, 2, most));
+    var all = plan(whole, labels, widest);
+    var viewport = ofSpan.apply(all.spanWithin(widest, MAX_WIDTH));
+    boolean isPlain = all.spacing().isEven();
+    double width =
+        Math.clamp(all.width(viewport) * (isPlain ? PLAIN_STEP : 1), MIN_WIDTH, MAX_WIDTH);
+    double height =
+        Math.clamp(
+            isPlain
+                ? Math.max(Math.min(PLAIN_PITCH * rows, MIN_HEIGHT), PLAIN_PITCH / 2 * rows) + 4
+                : all.height(width),
+            MIN_HEIGHT,
+            MAX_HEIGHT);
+    // Later events keep their room, so that the earlier ones stay in place.
+    var known = plan(index, labels, viewport);
+    double spare =
+        Math.max(0, all.width(viewport) - known.width(viewport)) / known.spacing().step();
+    return draw(
+        new Viewport(Axis.ORDER, viewport.from(), viewport.span() + spare, false),
+        labels,
+        Math.ceil(EM * width),
+        Math.ceil(EM * height));
+  }
+
+  private Figure draw(Viewport viewport, Labelling labels, double width, double height) {
+    long end = index.end();
+    var frame =
+        DiagramLayout.frame(
+            index,
+            new LayoutRequest(
+                width,
+                height,
+                EM,
+                viewport,
+                FILTER,
+                LaneOptions.forImage(session.rows()),
+                end,
+                index.nanos(end - 1),
+                index.wallMillis(end - 1),
+                session.journal().originMillis(),
+                false,
+                Selection.NONE,
+                SelectionState.Highlight.NONE,
+                Measure.NONE,
+                session.bookmarks(),
+                labels));
+    int picture =
+        pictures.add(surface -> DiagramPainter.paint(surface, frame, PagePictures.PALETTE));
+    var legend = frame.waits().isEmpty() ? List.of() : List.of("buffered", "released");
+    return new Figure(
+        figures.indexOf(
+            List.of(List.of(picture, width, height), Math.round(frame.plot().left()), legend)),
+        frame.plot(),
+        viewport);
+  }
+
+  long changedMillis() {
+    return shown.changedMillis();
+  }
+
+  void writeTo(ObjectNode scene) {
+    scene.putPOJO("figures", figures.values()).putPOJO("diagram", shown.json());
+  }
+}

@@ -1,0 +1,64 @@
+package hearsay.ui.export.page;
+
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.SvgSurface;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/// What the window's painters draw for a page. Pictures share their equal SVG elements.
+final class PagePictures {
+  /// Pictures have the light colours, which the [#styles] replace in dark mode.
+  static final Palette PALETTE = Palette.of(false);
+
+  private final Pool<String> elements = new Pool<>();
+  private final Pool<List<Integer>> pictures = new Pool<>();
+
+  /// Returns the index of a drawing's picture.
+  int add(Consumer<Surface> drawing) {
+    return pictures.indexOf(SvgSurface.elements(drawing).stream().map(elements::indexOf).toList());
+  }
+
+  void writeTo(ObjectNode page) {
+    page.putPOJO("elements", elements.values()).putPOJO("pictures", pictures.values());
+  }
+
+  /// Returns CSS that defines the window's colours as variables, and applies them to pictures.
+  /// Paper is always light.
+  static String styles() {
+    return ":root {"
+        + forColours(PALETTE, " --%s: #%06X;")
+        + " }\n"
+        + "@media screen { :root.dark {"
+        + forColours(Palette.of(true), " --%s: #%06X;")
+        + " } }\n"
+        + forColours(PALETTE, "[fill='#%2$06X'] { fill: var(--%1$s); }\n")
+        + forColours(PALETTE, "[stroke='#%2$06X'] { stroke: var(--%1$s); }\n");
+  }
+
+  private static String forColours(Palette palette, String format) {
+    var colours = new TreeMap<String, Integer>();
+    colours.put("back", palette.background());
+    colours.put("card", palette.surface());
+    colours.put("line", palette.line());
+    colours.put("ink", palette.ink());
+    colours.put("muted", palette.muted());
+    colours.put("cut", palette.cut());
+    colours.put("warning", palette.cutText());
+    colours.put("good", palette.good());
+    colours.put("link", palette.link());
+    colours.put("behind", palette.behind());
+    colours.put("spreading", palette.spreading());
+    colours.put("partition", palette.diagramPartition());
+    colours.put("grid", palette.chartGrid());
+    for (var i = 0; i < Palette.NODE_COLORS; i++) {
+      colours.put("node-" + i, palette.node(i));
+    }
+    return colours.entrySet().stream()
+        .map(it -> format.formatted(it.getKey(), it.getValue() & 0xFFFFFF))
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,122 @@
+package hearsay.ui.export.page;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spacetime.EventLabels;
+import hearsay.journal.steps.RunStart;
+import hearsay.journal.steps.StepLog;
+import hearsay.run.RecordedScene;
+import hearsay.story.Cue;
+import hearsay.story.Press;
+import hearsay.ui.model.ShownPress;
+import hearsay.ui.model.steps.StepList;
+import hearsay.ui.spacetime.layout.Labelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/// A place at which *Back* and *Next* stop on a page. It has no room for the presenter's notes.
+///
+/// @param position the journal position that it leads to
+/// @param step the steps that it plays, as the window lists them
+/// @param words what takes the place of the status, if anything
+/// @param canSwitch whether the reader may choose another stage
+record PagePress(
+    long position,
+    String step,
+    Optional<ShownPress.Words> words,
+    boolean isConcealed,
+    Cue.Stage stage,
+    Labelling labels,
+    boolean canSwitch) {
+
+  /// The most nodes that get a diagram without being asked for, except in a trace.
+  private static final int MAX_DIAGRAM_NODES = 12;
+
+  static List<PagePress> of(RecordedScene scene, PageOptions options) {
+    var steps = StepLog.of(scene.journal());
+    var end = scene.journal().latest();
+    // Without updates or words, the graph would show only zeros.
+    boolean hasOnlyEvents =
+        steps.stream()
+                .anyMatch(it -> it.step() instanceof Step.Send || it.step() instanceof Step.Local)
+            && steps.stream().allMatch(it -> it.step().updates().isEmpty())
+            && scene.presses().stream().noneMatch(Press::hasWords);
+    var usual = new Cue.Show(hasOnlyEvents ? Cue.Stage.DIAGRAM : Cue.Stage.GRAPH, EventLabels.NONE);
+    var presses = new ArrayList<PagePress>();
+    for (var press : scene.presses()) {
+      long from = presses.isEmpty() ? 0 : presses.getLast().position();
+      long to = scene.positions().get(presses.size());
+      var label =
+          steps.stream()
+              .filter(it -> it.end() > from && it.end() <= to)
+              .map(it -> StepList.label(it, end.names()))
+              .collect(Collectors.joining(" · "));
+      var show = Objects.requireNonNullElse(press.show(), usual);
+      presses.add(
+          new PagePress(
+              to,
+              label,
+              ShownPress.wordsOf(press),
+              press.isConcealed(),
+              options.stageOr(show),
+              options.labelsOr(show),
+              canSwitch(end, options)));
+    }
+    return presses;
+  }
+
+  /// Returns a press for the start of a part of a recording, and one for each of its steps.
+  static List<PagePress> of(Journal journal, long first, long last, PageOptions options) {
+    var steps =
+        StepLog.of(journal).stream()
+            .filter(it -> it.begin() >= first && it.begin() < last)
+            .toList();
+    var end = journal.snapshotAt(last);
+    boolean canSwitch = canSwitch(end, options);
+    var show =
+        new Cue.Show(
+            canSwitch && !end.rounds().isOn() ? Cue.Stage.BOTH : Cue.Stage.GRAPH, EventLabels.NONE);
+    var presses = new ArrayList<PagePress>();
+    BiConsumer<Long, String> add =
+        (position, label) ->
+            presses.add(
+                new PagePress(
+                    position,
+                    label,
+                    Optional.empty(),
+                    false,
+                    options.stageOr(show),
+                    options.labelsOr(show),
+                    canSwitch));
+    add.accept(
+        Math.clamp(
+            RunStart.position(journal), first, steps.isEmpty() ? last : steps.getFirst().begin()),
+        "");
+    for (int next = 1; next <= steps.size(); next++) {
+      add.accept(
+          next < steps.size() ? steps.get(next).begin() : last,
+          StepList.label(steps.get(next - 1), end.names()));
+    }
+    if (presses.getLast().position() < last) {
+      add.accept(last, "");
+    }
+    return presses;
+  }
+
+  /// A single view that the user has asked for stays, since the other may show an exercise's
+  /// answer.
+  private static boolean canSwitch(ClusterSnapshot end, PageOptions options) {
+    return options.stage() == null
+        ? end.nodes().size() <= MAX_DIAGRAM_NODES || end.isTraced()
+        : options.stage() == Cue.Stage.BOTH;
+  }
+
+  boolean hasDiagram() {
+    return canSwitch || stage != Cue.Stage.GRAPH;
+  }
+}

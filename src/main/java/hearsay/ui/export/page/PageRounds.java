@@ -1,0 +1,97 @@
+package hearsay.ui.export.page;
+
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.chart.ChartSurface;
+import hearsay.ui.chart.SpreadDrawing;
+import hearsay.ui.graph.model.CallArrow;
+import hearsay.ui.model.gossip.ShownCurve;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Gossip in rounds on a page: the arrows of the latest calls, and the chart of the curves.
+final class PageRounds {
+  /// The chart's size and font size, and the size of a sample in its legend, in pixels.
+  private static final int WIDTH = 320;
+
+  private static final int HEIGHT = 190;
+  private static final int EM = 16;
+  private static final int SAMPLE_WIDTH = 2 * EM;
+
+  private final List<ClusterSnapshot> earlier;
+  private final Pool<String> nodes;
+  private final PagePictures pictures;
+  private final Track calls = new Track();
+  private final Track charts = new Track();
+  private final Pool<List<?>> arrows = new Pool<>();
+  private @Nullable SpreadDrawing drawn;
+
+  /// @param earlier the ends of the previous scenes, whose curves stay in the chart
+  PageRounds(List<ClusterSnapshot> earlier, Pool<String> nodes, PagePictures pictures) {
+    this.earlier = List.copyOf(earlier);
+    this.nodes = nodes;
+    this.pictures = pictures;
+  }
+
+  void sample(ClusterSnapshot now, long millis) {
+    calls.set(millis, CallArrow.of(now).stream().map(this::indexOf).toList());
+    int size = now.nodes().size();
+    var alike =
+        earlier.stream().filter(it -> it.nodes().size() == size).map(ClusterSnapshot::rounds);
+    var drawing =
+        now.rounds().isOn()
+            ? new SpreadDrawing(ShownCurve.latest(alike, now.rounds()), size)
+            : null;
+    if (!Objects.equals(drawing, drawn)) {
+      drawn = drawing;
+      charts.set(millis, drawing == null ? List.of() : chart(drawing));
+    }
+  }
+
+  private int indexOf(CallArrow arrow) {
+    return arrows.indexOf(
+        List.of(
+            nodes.indexOf(arrow.link().from()),
+            nodes.indexOf(arrow.link().to()),
+            arrow.kind().name().toLowerCase(Locale.ROOT),
+            arrow.isReply(),
+            arrow.lane()));
+  }
+
+  private List<?> chart(SpreadDrawing drawing) {
+    int picture =
+        pictures.add(
+            surface ->
+                drawing.draw(new ChartSurface(surface, WIDTH, HEIGHT, EM), PagePictures.PALETTE));
+    return List.of(
+        List.of(picture, WIDTH, HEIGHT),
+        IntStream.range(0, drawing.curves().size())
+            .mapToObj(index -> legend(drawing, index))
+            .toList());
+  }
+
+  private List<?> legend(SpreadDrawing drawing, int index) {
+    var curve = drawing.curves().get(index);
+    int sample =
+        pictures.add(
+            surface ->
+                drawing.drawSample(
+                    index, new ChartSurface(surface, SAMPLE_WIDTH, EM, EM), PagePictures.PALETTE));
+    return List.of(
+        List.of(sample, SAMPLE_WIDTH, EM), curve.label(), curve.result(), curve.description());
+  }
+
+  long changedMillis() {
+    return Math.max(calls.changedMillis(), charts.changedMillis());
+  }
+
+  void writeTo(ObjectNode scene) {
+    scene
+        .putPOJO("arrows", arrows.values())
+        .putPOJO("calls", calls.json())
+        .putPOJO("charts", charts.json());
+  }
+}

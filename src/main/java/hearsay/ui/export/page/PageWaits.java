@@ -1,0 +1,118 @@
+package hearsay.ui.export.page;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.waiting.ChipPicture;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// The messages that wait for the user on a page. Sending and delivering them takes no time in the
+/// run, so the page's clock holds while they travel.
+final class PageWaits {
+  /// The time from the sender to the place on the link, and from there to the receiver.
+  static final long TRAVEL_MILLIS = 600;
+
+  private static final class Wait {
+    final Link link;
+    final long sinceMillis;
+    long untilMillis = Long.MAX_VALUE;
+    String fate = "";
+
+    Wait(Link link, long sinceMillis) {
+      this.link = link;
+      this.sinceMillis = sinceMillis;
+    }
+  }
+
+  private final List<Wait> waits = new ArrayList<>();
+  private final Map<FrameKey, Wait> open = new HashMap<>();
+
+  /// The messages that wait from a time on.
+  private record Moment(long millis, ClusterSnapshot snapshot, Map<FrameKey, Wait> open) {}
+
+  private final List<Moment> moments = new ArrayList<>();
+
+  /// Returns when the latest message to be sent has reached its place.
+  long placedMillis() {
+    return waits.isEmpty() ? 0 : waits.getLast().sinceMillis + TRAVEL_MILLIS;
+  }
+
+  static boolean isDelivery(JournalEvent event, ClusterSnapshot before) {
+    return event instanceof JournalEvent.FrameDelivered delivery
+        && before.flights().get(delivery.frame()) instanceof InFlightMessage message
+        && message.waits();
+  }
+
+  void add(JournalEvent event) {
+    if (event instanceof JournalEvent.FrameDelivered it
+        && open.get(it.frame()) instanceof Wait wait) {
+      wait.fate = "delivered";
+    } else if (event instanceof JournalEvent.FrameLost it
+        && open.get(it.frame()) instanceof Wait wait) {
+      wait.fate = "lost";
+    }
+  }
+
+  void sample(ClusterSnapshot now, long millis) {
+    var frames = now.waiting().stream().map(InFlightMessage::frame).collect(Collectors.toSet());
+    if (frames.equals(open.keySet())) {
+      return;
+    }
+    open.forEach(
+        (frame, wait) -> wait.untilMillis = frames.contains(frame) ? Long.MAX_VALUE : millis);
+    open.keySet().retainAll(frames);
+    for (var message : now.waiting()) {
+      if (!open.containsKey(message.frame())) {
+        waits.add(new Wait(message.link(), millis));
+        open.put(message.frame(), waits.getLast());
+      }
+    }
+    moments.add(new Moment(millis, now, Map.copyOf(open)));
+  }
+
+  long changedMillis() {
+    return moments.isEmpty() ? 0 : moments.getLast().millis;
+  }
+
+  /// Returns each wait, with the track of its place and picture in a layout.
+  List<?> json(
+      Journal journal, CardPlan plan, Box area, Pool<String> nodes, PagePictures pictures) {
+    var places = new HashMap<Wait, Track>();
+    for (var moment : moments) {
+      for (var chip : ChipPicture.of(journal, moment.snapshot, plan, area, PagePictures.PALETTE)) {
+        places
+            .computeIfAbsent(
+                Objects.requireNonNull(moment.open.get(chip.frame())), _ -> new Track())
+            .set(
+                moment.millis,
+                List.of(
+                    Math.round(chip.center().x()),
+                    Math.round(chip.center().y()),
+                    pictures.add(chip.body()),
+                    pictures.add(chip.surroundings()),
+                    chip.description()));
+      }
+    }
+    return waits.stream()
+        .map(
+            it ->
+                List.of(
+                    it.sinceMillis,
+                    it.untilMillis,
+                    it.fate,
+                    nodes.indexOf(it.link.from()),
+                    nodes.indexOf(it.link.to()),
+                    places.getOrDefault(it, new Track()).json()))
+        .toList();
+  }
+}

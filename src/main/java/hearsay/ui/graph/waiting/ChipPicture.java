@@ -1,0 +1,49 @@
+package hearsay.ui.graph.waiting;
+
+import hearsay.journal.Journal;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.model.CardPlan;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// A waiting message as the graph places and draws it, for an export.
+///
+/// @param body draws the message itself, which moves when it is sent or delivered
+/// @param surroundings draws its tether and the count of the messages behind it
+public record ChipPicture(
+    FrameKey frame,
+    Point center,
+    String description,
+    Consumer<Surface> body,
+    Consumer<Surface> surroundings) {
+
+  /// Returns the pictures for `now`, a snapshot of the journal.
+  public static List<ChipPicture> of(
+      Journal journal, ClusterSnapshot now, CardPlan cards, Box area, Palette palette) {
+    var history =
+        now.waiting().isEmpty() ? List.<WaitHistory.Change>of() : WaitHistory.of(journal, now);
+    return ChipPlan.of(now, history, new ChipPlan.Room(cards, area, false)).stream()
+        .map(chip -> of(chip, palette))
+        .toList();
+  }
+
+  private static ChipPicture of(Chip chip, Palette palette) {
+    return new ChipPicture(
+        chip.message().frame(),
+        chip.center(),
+        chip.description(),
+        surface ->
+            ChipPainter.paint(surface, palette, chip, chip.center(), /* isSelected= */ false),
+        surface -> {
+          ChipPainter.paintTether(surface, palette, chip);
+          if (!chip.behind().isEmpty()) {
+            ChipPainter.paintCount(surface, palette, chip);
+          }
+        });
+  }
+}

@@ -1,0 +1,81 @@
+// Draws the whole slide for a moment of a press, on screen or on paper.
+const slide = byId('slide'), message = byId('message');
+
+// How long a bookmark's text stays visible, in milliseconds.
+const READ = 5000;
+const MAX_SLIDES = 1000;
+
+const TAG = 'M-9-6H3L9 0L3 6H-9Z', RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0', ARROW = 'M-10 0H3V-4L10 0L3 4V0';
+// The legend: each sign's key, its sample, and what calls for it in the graph.
+const SIGNS = [['behind', 'card behind', RING, '.behind'], ['spreading', 'card spreading', RING, '.dot .spreading'],
+  ['stopped', 'card stopped', 'M-8-8H8V8H-8Z', '.dot .stopped'], ['useful', 'call useful', ARROW, '.useful'],
+  ['asked', 'call asked', ARROW, '.asked'], ['call', 'call', ARROW, '.call.plain'], ['cut', 'cross', 'M-10 0h7m6 0h7'],
+  ['half', 'cross', 'M-10 0H7m0-8v16'], ['worn', 'wait', 'M-10 0h13m4 0h3'], ['waiting', 'frame', TAG, '.waiting'],
+  ['buffered', 'wait', RING], ['released', 'frame', 'M0-8L8 0L0 8L-8 0Z'], ['taught', 'frame', TAG, '.news'],
+  ['nothing', 'frame old', TAG, '.old:not(.digest)'], ['digest', 'frame old', 'M0-6L6 0L0 6L-6 0Z', '.digest'],
+  ['reply', 'frame reply', TAG, '.reply'], ['lost', 'cross', CROSS, '.lost']];
+const seen = new Set();
+
+// While messages move, signs are only added, so that the legend does not flicker.
+function showLegend(time, stage, isMoving) {
+  if (!isMoving) seen.clear();
+  if (stage !== 'diagram') {
+    valueAt(layout.links, time)[1].forEach(key => seen.add(key));
+    SIGNS.forEach(([key, , , selector]) => selector && graph.querySelector(selector) && seen.add(key));
+  }
+  if (stage !== 'graph') scene.figures[valueAt(scene.diagram, time)[0]][2].forEach(key => seen.add(key));
+  const sides = valueAt(scene.sides, time);
+  if (!isNew(byId('legend'), [...seen], sides, scene.index)) return;
+  byId('legend').replaceChildren(...sides.map(side => html('b', side)), ...SIGNS.filter(([key]) => seen.has(key)).map(([key, style, d]) => {
+    const sample = svg('svg', null, { viewBox: '-10 -10 20 20', 'aria-hidden': true });
+    svg('path', sample, { class: style, d, 'stroke-width': 2 });
+    return html('span', sample, scene.texts[key] ?? say[key]);
+  }));
+}
+
+// The text is as large as fits, so it never moves the stage. Too long a text scrolls on screen.
+function showMessage(time, press, isOnPaper) {
+  const [tone = '', headline = '', totals = ''] = press.words ? [] : valueAt(scene.verdicts, time);
+  const caption = press.words ? '' : valueAt(scene.captions, time);
+  const [notedAt, bookmark] = scene.bookmarks.findLast(([at]) => at <= time) ?? [];
+  const note = time - notedAt < READ || time === press.time && notedAt >= press.from ? bookmark : '';
+  if (!isNew(message, press.words, press.kind, tone, headline, totals, caption, note, message.offsetWidth, message.offsetHeight)) return;
+  message.className = press.kind ?? '';
+  byId('words').textContent = press.words ?? '';
+  Object.assign(byId('verdict'), { className: tone, hidden: !headline }).replaceChildren(html('b', headline), ' ', html('span', totals));
+  byId('caption').textContent = caption;
+  byId('note').textContent = note;
+  const text = message.firstElementChild;
+  const least = isOnPaper ? 0.2 : SMALLEST_FONT / parseFloat(getComputedStyle(message).fontSize) / (press.words ? 1.55 : 1.1);
+  for (let size = 1; size >= least; size -= 0.04) {
+    text.style.fontSize = size + 'em';
+    if (text.offsetHeight <= message.clientHeight) break;
+  }
+}
+
+function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = press.stage }) {
+  scene = press.scene;
+  slide.className = isOnPaper ? 'paper' : innerWidth < 0.9 * innerHeight ? 'tall' : '';
+  byId('title').textContent = scene.title || data.title;
+  byId('rule').textContent = scene.rule ?? '';
+  byId('step').textContent = press.step;
+  byId('count').textContent = `${press.index} / ${presses.length - 1}`;
+  const chart = valueAt(scene.charts, time) ?? [];
+  graph.toggleAttribute('hidden', stage === 'diagram');
+  diagram.hidden = stage === 'graph';
+  curves.hidden = !chart.length;
+  if (chart.length) showCurves(chart);
+  showGraph(time, press);
+  if (!diagram.hidden) showDiagram(time, isOnPaper);
+  showLegend(time, stage, isMoving);
+  showMessage(time, press, isOnPaper);
+  if (isMoving) return;
+  graph.setAttribute('aria-label', describeGraph(time));
+  if (!diagram.hidden) diagram.setAttribute('aria-label', describeDiagram());
+}
+
+// Returns a copy of the slide for each press.
+const paperSlides = stageOf => presses.slice(0, MAX_SLIDES).map(press => {
+  drawSlide(press, press.time, { isOnPaper: true, stage: stageOf(press) });
+  return slide.cloneNode(true);
+});

@@ -1,0 +1,142 @@
+package hearsay.ui.export.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import hearsay.cli.RootCommand;
+import hearsay.engine.net.http.Json;
+import hearsay.teach.vote.Phone;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// Chromium, used as a reader of exported pages would use it.
+final class Browser implements AutoCloseable {
+  private final Phone chromium;
+  private final Path directory;
+  private int pages;
+
+  Browser(Path directory) throws Exception {
+    var program = Phone.browser();
+    assumeTrue(program.isPresent(), "Chromium is not installed");
+    this.directory = directory;
+    chromium = new Phone(program.get(), directory, URI.create("about:blank"));
+    chromium.call("Runtime.enable", Json.object());
+    chromium.call("Log.enable", Json.object());
+    resize(1280, 720);
+    prefer("reduce", "light");
+  }
+
+  /// Runs `hearsay export` on a file, and returns the page.
+  Path export(Path source, String... options) {
+    var page = directory.resolve("page" + ++pages + ".html");
+    var arguments =
+        Stream.concat(
+            Stream.of("export", source.toString(), "--as=html", "--out=" + page),
+            Stream.of(options));
+    var output = new StringWriter();
+    var writer = new PrintWriter(output, true);
+    assertThat(RootCommand.execute(writer, writer, arguments.toArray(String[]::new)))
+        .as(output::toString)
+        .isZero();
+    return page;
+  }
+
+  Path export(String story, String... options) throws IOException {
+    return export(Files.writeString(directory.resolve("typed.story"), story), options);
+  }
+
+  void open(Path page, String fragment) throws InterruptedException {
+    var address = page.toUri() + "?" + ++pages;
+    chromium.call("Page.navigate", Json.object().put("url", address + fragment));
+    await("location.search + document.readyState", "?" + pages + "complete");
+  }
+
+  void resize(int width, int height) throws InterruptedException {
+    chromium.call(
+        "Emulation.setDeviceMetricsOverride",
+        Json.object()
+            .put("width", width)
+            .put("height", height)
+            .put("deviceScaleFactor", 1)
+            .put("mobile", false));
+    await("[innerWidth, innerHeight]", width + "," + height);
+  }
+
+  void prefer(String motion, String colours) throws InterruptedException {
+    var media = Json.object();
+    var features = media.putArray("features");
+    features.addObject().put("name", "prefers-reduced-motion").put("value", motion);
+    features.addObject().put("name", "prefers-color-scheme").put("value", colours);
+    chromium.call("Emulation.setEmulatedMedia", media);
+  }
+
+  void press(String key) throws InterruptedException {
+    for (var type : List.of("keyDown", "keyUp")) {
+      chromium.call("Input.dispatchKeyEvent", Json.object().put("type", type).put("key", key));
+    }
+  }
+
+  /// Returns the value of an expression, which must not throw.
+  String value(String script) throws InterruptedException {
+    var answer =
+        chromium
+            .call("Runtime.evaluate", Json.object().put("expression", "String(" + script + ")"))
+            .path("result");
+    assertThat(answer.has("exceptionDetails")).as(answer::toString).isFalse();
+    return answer.path("result").path("value").asString();
+  }
+
+  List<String> list(String script) throws InterruptedException {
+    return Json.parse(value("JSON.stringify(" + script + ")").getBytes(StandardCharsets.UTF_8))
+        .valueStream()
+        .map(JsonNode::asString)
+        .toList();
+  }
+
+  /// Returns the texts of the elements that are displayed.
+  List<String> texts(String selector) throws InterruptedException {
+    return list(
+        "[...document.querySelectorAll('%s')].filter(it => !it.closest('[hidden]')).map(it => it.textContent)"
+            .formatted(selector));
+  }
+
+  String text(String selector) throws InterruptedException {
+    return String.join(" ", texts(selector));
+  }
+
+  void await(String script, String expected) {
+    chromium.awaits(script, expected);
+  }
+
+  /// Returns the printed PDF, with one character for each byte.
+  String print() throws InterruptedException {
+    var pdf =
+        chromium
+            .call("Page.printToPDF", Json.object().put("preferCSSPageSize", true))
+            .path("result")
+            .path("data");
+    return new String(Base64.getDecoder().decode(pdf.asString()), StandardCharsets.ISO_8859_1);
+  }
+
+  /// Fails if the console has shown anything.
+  @Override
+  public void close() {
+    chromium.close();
+    assertThat(chromium.events())
+        .filteredOn(
+            it ->
+                it.path("method")
+                    .asString()
+                    .matches(".*(exceptionThrown|consoleAPICalled|entryAdded)"))
+        .isEmpty();
+  }
+}
