@@ -193,7 +193,7 @@ class ArchitectureTest {
         Room.of("ui.export.picture", VIEW + " ui.graph ui.spacetime"),
         Room.of("ui.practice", VIEW + " ui.spacetime"),
         Room.of("ui.export.sheet", VIEW + " ui.spacetime ui.export.picture"),
-        Room.of("ui.export.page", VIEW + " ui.graph"),
+        Room.of("ui.export.page", VIEW + " ui.graph ui.spacetime ui.chart"),
         Room.of(
             "ui.shell",
             VIEW
