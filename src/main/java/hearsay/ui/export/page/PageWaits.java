@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The messages that wait for the user on a page. Sending and delivering them takes no time in the
 /// run, so the page's clock holds while they travel.
@@ -49,17 +50,22 @@ final class PageWaits {
 
   static boolean isDelivery(JournalEvent event, ClusterSnapshot before) {
     return event instanceof JournalEvent.FrameDelivered delivery
-        && before.flights().get(delivery.frame()) instanceof InFlightMessage message
-        && message.waits();
+        && Stream.ofNullable(before.flights().get(delivery.frame()))
+            .anyMatch(InFlightMessage::waits);
   }
 
   void add(JournalEvent event) {
-    if (event instanceof JournalEvent.FrameDelivered it
-        && open.get(it.frame()) instanceof Wait wait) {
-      wait.fate = "delivered";
-    } else if (event instanceof JournalEvent.FrameLost it
-        && open.get(it.frame()) instanceof Wait wait) {
-      wait.fate = "lost";
+    if (event instanceof JournalEvent.FrameDelivered it) {
+      setFate(it.frame(), "delivered");
+    } else if (event instanceof JournalEvent.FrameLost it) {
+      setFate(it.frame(), "lost");
+    }
+  }
+
+  private void setFate(FrameKey frame, String fate) {
+    var wait = open.get(frame);
+    if (wait != null) {
+      wait.fate = fate;
     }
   }
 
