@@ -129,6 +129,9 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     if (format == ExportFormat.HTML && isStory() && at == null && from == null && to == null) {
       present(target);
     } else {
+      if (format == ExportFormat.HTML && isStory()) {
+        note(CommandTexts.get("export.by_time"));
+      }
       convert(read(), isToOutput ? null : target);
     }
     if (!isToOutput
@@ -171,9 +174,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     } else if (format.isPicture()) {
       draw(session, target);
     } else {
-      if (isStory()) {
-        note(CommandTexts.get("export.by_time"));
-      }
+
       var range = new PageExport.Range(first(journal), positionOr(to, journal, journal.end()), at);
       PageExport.write(
           session, baseName(), range, new PageOptions(view, labels, isBlank), target, _ -> {});

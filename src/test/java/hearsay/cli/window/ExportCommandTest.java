@@ -137,7 +137,8 @@ class ExportCommandTest {
         "--as png --out - | @CLI export.output",
         "--as csv --from -1 | @LAB point.unreadable -1",
         "--as svg --width 7 | 100 to 8,000 pixels",
-        "--as svg --view list | expected one of [GRAPH, DIAGRAM]",
+        "--as svg --view list | expected one of [GRAPH, BOTH, DIAGRAM]",
+        "--as svg --view both | needs --as html",
         "--as csv --out= | @CLI out.file",
         "--out x | Missing required option: '--as=FORMAT'",
       })

@@ -4,9 +4,12 @@ import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.Axis;
+import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.spacetime.FrameFilter;
+import hearsay.journal.spacetime.LabelText;
+import hearsay.journal.spacetime.NodeMark;
 import hearsay.story.Cue;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.clock.ClockText;
@@ -22,6 +25,7 @@ import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
 import hearsay.ui.spacetime.layout.Plot;
 import hearsay.ui.spacetime.layout.Viewport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -181,12 +185,37 @@ final class PageDiagram {
                 labels));
     int picture =
         pictures.add(surface -> DiagramPainter.paint(surface, frame, PagePictures.PALETTE));
+    var events =
+        frame.events().stream()
+            .map(it -> List.of(Math.round(it.x()), describe(it.event(), labels)))
+            .toList();
     var legend = frame.waits().isEmpty() ? List.of() : List.of("buffered", "released");
     return new Figure(
         figures.indexOf(
-            List.of(List.of(picture, width, height), Math.round(frame.plot().left()), legend)),
+            List.of(
+                List.of(picture, width, height), Math.round(frame.plot().left()), legend, events)),
         frame.plot(),
         viewport);
+  }
+
+  /// Says what a screen reader cannot see, such as "d, Q receives m1, 3".
+  private String describe(DiagramEvent event, Labelling labels) {
+    var mark = event.mark();
+    boolean hasCaption =
+        mark != null
+            && (mark.kind() == NodeMark.Kind.OPERATION
+                || (mark.step() != null && !labels.isBlank()));
+    var parts =
+        new ArrayList<>(
+            List.of(
+                event.name(),
+                ClockText.plainAction(index, event),
+                mark != null && hasCaption ? mark.text() : ""));
+    if (!labels.isBlank()) {
+      parts.addAll(new LabelText(index, FILTER, labels.kind()).of(event));
+    }
+    parts.removeIf(String::isEmpty);
+    return String.join(", ", parts);
   }
 
   long changedMillis() {

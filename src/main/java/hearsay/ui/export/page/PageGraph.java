@@ -13,7 +13,9 @@ import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkPainter;
+import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardForm;
+import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GraphDescription;
@@ -107,9 +109,32 @@ final class PageGraph {
         area ->
             plans.put(
                 area,
-                ClusterLayout.plan(area.width(), area.height(), names, typical, positions, text)
-                    .snapped()));
+                area.width() < area.height()
+                        && names.size() == 3
+                        && CardForm.of(end) == CardForm.CART
+                    ? zigzag(names, area)
+                    : ClusterLayout.plan(
+                            area.width(), area.height(), names, typical, positions, text)
+                        .snapped()));
     return plans;
+  }
+
+  /// Two carts do not fit side by side on a phone, so their triangle is turned.
+  private static CardPlan zigzag(Set<String> names, Box area) {
+    var card = CardMetrics.cart(area.width() / 28, CardFit.TIGHT);
+    var room = area.grown(-card.em());
+    var boxes = new LinkedHashMap<String, Box>();
+    for (var name : NodeNames.sorted(names)) {
+      double x = boxes.size() == 1 ? area.right() - card.width() : area.x() + card.em() / 2;
+      boxes.put(
+          name,
+          new Box(
+              x,
+              room.y() + boxes.size() * (room.height() - card.height()) / 2,
+              card.width(),
+              card.height()));
+    }
+    return new CardPlan(card, boxes);
   }
 
   ObjectNode json(

@@ -108,12 +108,10 @@ record PagePress(
     return presses;
   }
 
-  /// A single view that the user has asked for stays, since the other may show an exercise's
-  /// answer.
+  /// The graph would show what belongs in empty boxes.
   private static boolean canSwitch(ClusterSnapshot end, PageOptions options) {
-    return options.stage() == null
-        ? end.nodes().size() <= MAX_DIAGRAM_NODES || end.isTraced()
-        : options.stage() == Cue.Stage.BOTH;
+    boolean isBlank = options.isBlank() || options.labels() == EventLabels.BOXES;
+    return !isBlank && (end.nodes().size() <= MAX_DIAGRAM_NODES || end.isTraced());
   }
 
   boolean hasDiagram() {

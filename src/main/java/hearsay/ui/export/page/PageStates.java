@@ -104,7 +104,9 @@ final class PageStates {
             .filter(it -> !it.isEmpty())
             .collect(Collectors.joining(" "))
             .toLowerCase(Locale.ROOT),
-        card.badgeText(CardSize.FULL),
+        card.isDown() && card.harmText().isEmpty()
+            ? card.recoveryText()
+            : card.badgeText(CardSize.FULL),
         hasRequest ? card.line() : card.statusText(),
         card.group() < 0 ? "" : Group.letter(card.group()),
         isPlotted ? node.shownValue() : "",

@@ -106,7 +106,8 @@ final class PageWaits {
                     Math.round(chip.center().y()),
                     pictures.add(chip.body()),
                     pictures.add(chip.surroundings()),
-                    chip.description()));
+                    chip.description(),
+                    chip.omitted()));
       }
     }
     return waits.stream()

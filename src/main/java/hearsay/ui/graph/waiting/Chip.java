@@ -105,6 +105,13 @@ record Chip(
         .collect(Collectors.joining(", "));
   }
 
+  /// Returns the name and the content, if there is no room to show that; otherwise an empty string.
+  String omitted() {
+    return shown.cells().isEmpty() && !content.cells().isEmpty()
+        ? id().name() + ": " + contentText()
+        : "";
+  }
+
   String description() {
     var text =
         names.in(TEXTS.get("described", id().name(), message.link().from(), message.link().to()));

@@ -13,12 +13,14 @@ import java.util.function.Consumer;
 
 /// A waiting message as the graph places and draws it, for an export.
 ///
+/// @param omitted the name and the content, if the picture has no room for that
 /// @param body draws the message itself, which moves when it is sent or delivered
 /// @param surroundings draws its tether and the count of the messages behind it
 public record ChipPicture(
     FrameKey frame,
     Point center,
     String description,
+    String omitted,
     Consumer<Surface> body,
     Consumer<Surface> surroundings) {
 
@@ -37,6 +39,7 @@ public record ChipPicture(
         chip.message().frame(),
         chip.center(),
         chip.description(),
+        chip.omitted(),
         surface ->
             ChipPainter.paint(surface, palette, chip, chip.center(), /* isSelected= */ false),
         surface -> {

@@ -22,15 +22,16 @@ function showDiagram(time, isOnPaper) {
   diagram.scrollLeft = scale * (x + 4 * data.diagramEm) - diagram.clientWidth;
 }
 
-const describeDiagram = () => `${say.diagram}: ${[...diagram.lastChild.querySelectorAll('text')].map(text => text.textContent).join(', ')}`;
+function describeDiagram(time) {
+  const [figure, reached, hasMore] = valueAt(scene.diagram, time), [, , , events] = scene.figures[figure];
+  return sentences([say.diagram, ...events.filter(([x]) => !hasMore || x <= reached).map(([, text]) => text)]);
+}
 
 function showCurves([picture, legend]) {
   if (!isNew(curves, picture, legend)) return;
   curves.replaceChildren(html('b', say.curves));
   drawPicture(curves, picture);
-  for (const [sample, label, result] of legend) {
-    curves.append(html('p', drawPicture(null, sample), ' ', html('b', label), ' ', html('span', result)));
-  }
+  curves.append(html('div', ...legend.map(([sample, label, result]) => html('p', drawPicture(null, sample), ' ', html('b', label), ' ', html('span', result)))));
   curves.setAttribute('aria-label', sentences([say.curves, ...legend.map(([, , , description]) => description)]));
 }
 

@@ -21,7 +21,7 @@ function chooseLayout() {
 // A story shows only the messages of the current press, and none that move once it has come to rest.
 function showGraph(time, press) {
   chooseLayout();
-  nodes.forEach(node => showNode(node, time, data.isStory ? press.from : time - HIGHLIGHT));
+  nodes.forEach(node => showNode(node, time, data.isStory ? press.from - 1 : time - HIGHLIGHT));
   const [links] = valueAt(layout.links, time), arrows = valueAt(scene.calls, time);
   if (isNew(lines, links)) lines.innerHTML = markup(links);
   if (isNew(calls, arrows, layout.width, scene.index)) { calls.replaceChildren(); drawCalls(calls, arrows); }

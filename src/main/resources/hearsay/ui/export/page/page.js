@@ -75,7 +75,7 @@ const KEYS = { PageDown: next, ArrowRight: next, ArrowDown: next, PageUp: back, 
 
 // Whether the control that has the focus needs a key. None needs Page Down or Page Up.
 const isOwnKey = ({ key, target }) => target.matches('button') ? key === ' '
-  : target.matches('select') ? !/^Page|^Arrow(Left|Right)/.test(key)
+  : target.matches('select') ? !/^ |^Page|^Arrow(Left|Right)/.test(key)
     : target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
 
 function onKey(event) {
@@ -109,6 +109,8 @@ document.querySelectorAll('.timed').forEach(control => control.hidden = data.isS
 if (scene.isSlowed) byId('speed').selectedOptions[0].textContent = say.slowed;
 if (!byId('values').toggleAttribute('hidden', data.isStory || !scene.hasValues)) drawValues(byId('values'));
 for (const [id, action] of Object.entries({ back, next, play, theme: toggleTheme, print: () => print() })) byId(id).onclick = action;
+// After a click, Space must not repeat that button.
+document.querySelector('nav').onclick = event => event.detail && event.target.matches('button') && event.target.blur();
 
 const darkMode = matchMedia('(prefers-color-scheme: dark)');
 darkMode.onchange = () => matchMedia('screen').matches && isNew(darkMode, darkMode.matches) && document.documentElement.classList.toggle('dark', darkMode.matches);

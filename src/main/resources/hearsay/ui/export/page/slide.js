@@ -24,9 +24,12 @@ function showLegend(time, stage, isMoving) {
     SIGNS.forEach(([key, , , selector]) => selector && graph.querySelector(selector) && seen.add(key));
   }
   if (stage !== 'graph') scene.figures[valueAt(scene.diagram, time)[0]][2].forEach(key => seen.add(key));
-  const sides = valueAt(scene.sides, time);
-  if (!isNew(byId('legend'), [...seen], sides, scene.index)) return;
-  byId('legend').replaceChildren(...sides.map(side => html('b', side)), ...SIGNS.filter(([key]) => seen.has(key)).map(([key, style, d]) => {
+  // A waiting message that has no room for its content has it here.
+  const contents = stage === 'diagram' ? [] : layout.waits.map(([, until, , , , places]) => time < until && valueAt(places, time)?.[5]).filter(Boolean);
+  const remarks = [...valueAt(scene.sides, time), ...new Set(contents)];
+  if (contents.length) seen.delete('waiting');
+  if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
+  byId('legend').replaceChildren(...remarks.map(text => html('b', text)), ...SIGNS.filter(([key]) => seen.has(key)).map(([key, style, d]) => {
     const sample = svg('svg', null, { viewBox: '-10 -10 20 20', 'aria-hidden': true });
     svg('path', sample, { class: style, d, 'stroke-width': 2 });
     return html('span', sample, scene.texts[key] ?? say[key]);
@@ -42,7 +45,7 @@ function showMessage(time, press, isOnPaper) {
   if (!isNew(message, press.words, press.kind, tone, headline, totals, caption, note, message.offsetWidth, message.offsetHeight)) return;
   message.className = press.kind ?? '';
   byId('words').textContent = press.words ?? '';
-  Object.assign(byId('verdict'), { className: tone, hidden: !headline }).replaceChildren(html('b', headline), ' ', html('span', totals));
+  Object.assign(byId('verdict'), { className: tone, hidden: !headline }).replaceChildren(html('b', headline), ' ', html('span', ...totals.split(/(?= · )/).map(part => html('i', part))));
   byId('caption').textContent = caption;
   byId('note').textContent = note;
   const text = message.firstElementChild;
@@ -56,7 +59,7 @@ function showMessage(time, press, isOnPaper) {
 function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = press.stage }) {
   scene = press.scene;
   slide.className = isOnPaper ? 'paper' : innerWidth < 0.9 * innerHeight ? 'tall' : '';
-  byId('title').textContent = scene.title || data.title;
+  byId('title').textContent = scene.title || (data.scenes.length > 1 ? `${say.scenes} ${scene.index + 1}` : data.title);
   byId('rule').textContent = scene.rule ?? '';
   byId('step').textContent = press.step;
   byId('count').textContent = `${press.index} / ${presses.length - 1}`;
@@ -71,7 +74,7 @@ function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = p
   showMessage(time, press, isOnPaper);
   if (isMoving) return;
   graph.setAttribute('aria-label', describeGraph(time));
-  if (!diagram.hidden) diagram.setAttribute('aria-label', describeDiagram());
+  if (!diagram.hidden) diagram.setAttribute('aria-label', describeDiagram(time));
 }
 
 // Returns a copy of the slide for each press.

@@ -133,10 +133,13 @@ class PagePlayerTest {
     var story = Path.of("assets/exercises/lamport.story");
     browser.open(browser.export(story, "--labels=vector"), "#step=4");
     assertThat(browser.texts("#diagram text")).contains("d", "(1, 3, 0)").doesNotContain("e", "m2");
-    assertThat(browser.texts("#graph, #view")).isEmpty();
+    assertThat(browser.value("diagram.ariaLabel")).endsWith("d, Q receives m1, (1, 3, 0).");
+    assertThat(browser.texts("#graph")).isEmpty();
 
     browser.open(browser.export(story, "--blank"), "#step=4");
-    assertThat(browser.text("#diagram, #message")).doesNotContain("(1, 3, 0)");
+    assertThat(browser.texts("#graph, #view")).isEmpty();
+    assertThat(browser.text("#diagram, #message") + browser.value("diagram.ariaLabel"))
+        .doesNotContain("(1, 3, 0)");
 
     browser.open(browser.export(story), "#step=6");
     assertThat(browser.texts("#diagram text")).contains("a", "f");
@@ -145,6 +148,18 @@ class PagePlayerTest {
     browser.open(browser.export(LECTURE, "--view=both", "--scene=2"), "#step=1");
     assertThat(browser.texts("#diagram text")).contains("+2");
     assertThat(browser.texts(".value")).containsExactly("2", "2", "2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"800, 450", "390, 844"})
+  void threeCartsKeepTheirDetailsAndThoseOfTheirMessages(int width, int height) throws Exception {
+    browser.resize(width, height);
+    browser.open(browser.export(Path.of("assets/exercises/siblings.story")), "#step=6");
+    assertThat(browser.text(".waiting text, #legend")).contains("m3", "bread");
+
+    browser.press("PageDown");
+
+    assertThat(browser.text(".node:first-child .note")).contains("milk, eggs", "milk, bread");
   }
 
   @Test

@@ -73,7 +73,7 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
   private LabelledEvent describeLatest(
       long position, boolean isBlank, Role role, boolean isRoutine) {
     var last = clocks.lastBefore(position);
-    var headline = last.map(it -> isBlank ? plainAction(it.event()) : headline(it));
+    var headline = last.map(it -> isBlank ? plainAction(index, it.event()) : headline(it));
     return new LabelledEvent(
         last.map(it -> it.event().last()).orElse(-1L),
         new Words(headline.orElseGet(() -> TEXTS.get("clock.none"))),
@@ -141,11 +141,11 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
             && mark.kind() != NodeMark.Kind.SEND
             && event.position() == mark.position()
         ? TEXTS.get("clock.local", index.title(event.node()), mark.text())
-        : plainAction(event);
+        : plainAction(index, event);
   }
 
   /// Leaves out the marker, which may tell what a buffer did or what a read returned.
-  private String plainAction(DiagramEvent event) {
+  public static String plainAction(DiagramIndex index, DiagramEvent event) {
     var node = index.title(event.node());
     var mark = event.mark();
     if (!event.received().isEmpty()) {
