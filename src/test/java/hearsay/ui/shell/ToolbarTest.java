@@ -207,7 +207,9 @@ class ToolbarTest {
     enter("waiting", () -> model.operations().operate("n1", 1), check);
     enter("history", model.steps()::back, check);
     enter("story", () -> assertThat(TypedStory.open(model, "n1+1>m1 m1>n2")).isEmpty(), check);
-    enter("lesson", model.lessons()::startNextLesson, check);
+    lab.run(model.lessons()::startNextLesson);
+    lab.until(model.lessons()::isPlaying); // loading its file does not make the model busy
+    enter("lesson", () -> {}, check);
   }
 
   private void enter(String mode, Runnable change, Consumer<String> check) {
