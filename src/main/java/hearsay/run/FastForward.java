@@ -47,8 +47,8 @@ final class FastForward {
     idle(cluster, INTRODUCTION_HOPS);
   }
 
-  /// Ends when no message moves, if that is soon. The next step could lose them, and their crosses
-  /// would clutter a diagram.
+  /// Skips `hops` message delays, then waits briefly for messages in flight. Otherwise the next
+  /// step could drop them, and their crosses would clutter a diagram.
   private static void idle(Cluster cluster, int hops) {
     long hopNanos = cluster.clock().hopClusterNanos();
     long earliest = cluster.nowNanos() + hops * hopNanos;

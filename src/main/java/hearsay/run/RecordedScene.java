@@ -17,12 +17,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// A scene as a presenter would have given it, who lets the gossip of each step settle.
+/// A recording of a scene in which the gossip of each step settles before the next step.
 ///
 /// @param positions for each of the `presses`, the journal position that it leads to
 public record RecordedScene(Journal journal, List<Press> presses, List<Long> positions) {
 
-  /// The presenter's pause before each step, after which the previous one is no longer news.
+  /// The presenter's pause before each step, after which the previous one no longer counts as
+  /// recent.
   private static final long PAUSE_MILLIS = 10_000;
 
   public RecordedScene {

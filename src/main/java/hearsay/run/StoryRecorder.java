@@ -85,7 +85,7 @@ public final class StoryRecorder implements AutoCloseable {
     playUpTo(story.entries().size());
   }
 
-  /// Plays on until so many entries have been played.
+  /// Continues until the given number of entries have been played.
   void playUpTo(int entries) throws IOException, StoryException {
     while (played < entries) {
       var group = story.group(played);

@@ -23,7 +23,7 @@ final class PageCaptions {
   /// broadcast replaces that of a partial one.
   private static final long BROADCAST_MILLIS = 30;
 
-  /// A cluster time by which every passing remark has gone.
+  /// A cluster time by which all temporary captions have expired.
   static final long MUCH_LATER_NANOS = Long.MAX_VALUE / 2;
 
   private final StatusFollower follower;
@@ -64,7 +64,7 @@ final class PageCaptions {
     return follower.onFrame(moment, Audience.VIEWER, ShownMessages.ALL, event);
   }
 
-  /// @param pressMillis when the press began. What earlier presses show must stay.
+  /// @param pressMillis when the press began. A caption is never backdated beyond it.
   void show(Status status, long millis, long pressMillis) {
     var bar = status.text();
     verdicts.set(

@@ -116,7 +116,7 @@ final class PageClock {
     slowedMillis = isChange(entry) ? atMillis : slowedMillis;
   }
 
-  /// Lets playback time pass while the run stands still, to show what took no time in it.
+  /// Lets playback time pass while the run stands still, to animate an instantaneous step.
   void hold(long duration) {
     real.add(millis).add(realMillis).add(millis + duration).add(realMillis);
     millis += duration;

@@ -48,7 +48,8 @@ final class PageDiagram {
   private static final double MIN_HEIGHT = 16;
   private static final double MAX_HEIGHT = 40;
 
-  /// The room for an event and for a line if there are no labels, in ems. Many lines get half.
+  /// The room for an event and for a line if there are no labels, in ems. Crowded lines get half
+  /// the pitch.
   private static final double PLAIN_STEP = 1.2;
 
   private static final double PLAIN_PITCH = 2.6;
@@ -198,7 +199,7 @@ final class PageDiagram {
         viewport);
   }
 
-  /// Says what a screen reader cannot see, such as "d, Q receives m1, 3".
+  /// Describes an event for screen readers, such as "d, Q receives m1, 3".
   private String describe(DiagramEvent event, Labelling labels) {
     var mark = event.mark();
     boolean hasCaption =

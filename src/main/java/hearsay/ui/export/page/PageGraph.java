@@ -40,7 +40,7 @@ final class PageGraph {
   /// The areas are smaller than a window, and are enlarged to fit.
   private static final double TEXT_ZOOM = 0.85;
 
-  /// How often links are drawn again only because sockets have changed, for each node.
+  /// The minimum interval between redraws for socket changes. It is multiplied by the node count.
   private static final long SOCKET_MILLIS = 100;
 
   private final Map<Long, ClusterSnapshot> linkChanges = new LinkedHashMap<>();
@@ -119,7 +119,7 @@ final class PageGraph {
     return plans;
   }
 
-  /// Two carts do not fit side by side on a phone, so their triangle is turned.
+  /// Two carts do not fit side by side on a phone, so three are stacked in a zigzag.
   private static CardPlan zigzag(Set<String> names, Box area) {
     var card = CardMetrics.cart(area.width() / 28, CardFit.TIGHT);
     var room = area.grown(-card.em());

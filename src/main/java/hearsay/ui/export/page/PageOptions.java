@@ -5,7 +5,7 @@ import hearsay.story.Cue;
 import hearsay.ui.spacetime.layout.Labelling;
 import org.jspecify.annotations.Nullable;
 
-/// The stage and the labels that the user has chosen for a page. What is null is left to the story.
+/// The stage and the labels that the user has chosen for a page. Null defers to the story.
 ///
 /// @param isBlank whether the labels are empty boxes
 public record PageOptions(

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/// A place at which *Back* and *Next* stop on a page. It has no room for the presenter's notes.
+/// A place at which *Back* and *Next* stop on a page. It omits the presenter's notes.
 ///
 /// @param position the journal position that it leads to
 /// @param step the steps that it plays, as the window lists them
@@ -108,7 +108,7 @@ record PagePress(
     return presses;
   }
 
-  /// The graph would show what belongs in empty boxes.
+  /// A diagram with empty boxes cannot be switched, because the graph would reveal the answers.
   private static boolean canSwitch(ClusterSnapshot end, PageOptions options) {
     boolean isBlank = options.isBlank() || options.labels() == EventLabels.BOXES;
     return !isBlank && (end.nodes().size() <= MAX_DIAGRAM_NODES || end.isTraced());
