@@ -163,8 +163,15 @@ public final class RoundDriver {
     var all = members.all();
     // No message overtakes an event that a node was offered before it.
     all.forEach(it -> it.offer(new Event.BeginRound(neighbours(it))));
-    all.forEach(
-        it -> it.offer(new Event.MakeCalls(new PeerDraw(rounds.seed(), it.number(), round))));
+    // A frozen clock holds even undelayed messages, so every node sends its calls before any reply.
+    // Their order on a link decides which of them the seeded loss drops.
+    clock.freeze();
+    try {
+      all.forEach(
+          it -> it.offer(new Event.MakeCalls(new PeerDraw(rounds.seed(), it.number(), round))));
+    } finally {
+      clock.unfreeze();
+    }
   }
 
   private List<PeerAddress> neighbours(Member member) {
