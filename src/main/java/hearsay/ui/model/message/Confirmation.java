@@ -5,22 +5,30 @@ import hearsay.ui.model.format.LocalizedProperty;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringProperty;
 
-/// An inline confirmation prompt. A new prompt replaces the pending one. Application thread only.
+/// The window's question to the user. It offers one or two answers besides *Cancel*. A new question
+/// replaces the pending one. Application thread only.
 public final class Confirmation {
   private final LocalizedProperty question = new LocalizedProperty();
   private final LocalizedProperty answer = new LocalizedProperty();
+  private final LocalizedProperty alternative = new LocalizedProperty();
   private Runnable onConfirm = () -> {};
+  private Runnable onAlternative = () -> {};
 
   public Confirmation() {}
 
-  /// The prompt's text; empty if none is pending.
+  /// The prompt's text, which may have several lines; empty if none is pending.
   public ReadOnlyStringProperty questionProperty() {
     return question.property();
   }
 
-  /// The label of the confirm button; empty if no prompt is pending.
+  /// The label of the first answer; empty if no prompt is pending.
   public ReadOnlyStringProperty answerProperty() {
     return answer.property();
+  }
+
+  /// The label of the second answer; empty if there is none.
+  public ReadOnlyStringProperty alternativeProperty() {
+    return alternative.property();
   }
 
   public void ask(Phrase prompt, Phrase yesLabel, Runnable whenYes) {
@@ -29,15 +37,37 @@ public final class Confirmation {
 
   public void ask(Supplier<String> text, Supplier<String> yesText, Runnable whenYes) {
     dismiss(); // so that a repeated prompt takes the focus again
+    show(text, yesText, whenYes);
+  }
+
+  /// Asks a question with two answers, such as *Save* and *Discard*.
+  public void ask(
+      Supplier<String> text, Phrase first, Runnable whenFirst, Phrase second, Runnable whenSecond) {
+    dismiss();
+    onAlternative = whenSecond;
+    alternative.set(second::toString);
+    show(text, first::toString, whenFirst);
+  }
+
+  private void show(Supplier<String> text, Supplier<String> yesText, Runnable whenYes) {
     onConfirm = whenYes;
     answer.set(yesText);
     question.set(text);
   }
 
+  /// Gives the first answer.
   public void confirm() {
-    var wanted = onConfirm;
+    close(onConfirm);
+  }
+
+  /// Gives the second answer.
+  public void chooseAlternative() {
+    close(onAlternative);
+  }
+
+  private void close(Runnable chosen) {
     dismiss();
-    wanted.run();
+    chosen.run();
   }
 
   /// Dismisses the prompt if it has this text.
@@ -49,7 +79,9 @@ public final class Confirmation {
 
   public void dismiss() {
     onConfirm = () -> {};
+    onAlternative = () -> {};
     question.clear();
     answer.clear();
+    alternative.clear();
   }
 }
