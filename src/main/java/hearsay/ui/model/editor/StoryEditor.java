@@ -25,8 +25,8 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// The view model of *Edit story*. The text follows the run until the user types, and then stays
-/// until it is applied or discarded, even if another story is shown. Application thread only.
+/// The view model of *Edit story*. The text follows the run. What the user types stays in it until
+/// it is applied or discarded, even if another story is shown. Application thread only.
 public final class StoryEditor {
   private static final Texts TEXTS = Texts.of(StoryEditor.class);
 
@@ -53,7 +53,7 @@ public final class StoryEditor {
   /// The story to which the text belongs.
   private StoryDocument owner = new StoryDocument();
 
-  /// The text before the user typed.
+  /// The text without the user's typing.
   private String original = "";
 
   private List<String> omissions = List.of();
@@ -187,8 +187,8 @@ public final class StoryEditor {
     return documents.computeIfAbsent(run.script().story(), _ -> new StoryDocument());
   }
 
-  /// Plays the text up to the place shown, or marks its first mistake. Asks first if the run has
-  /// steps that the text lacks.
+  /// Plays the text up to the place shown, or marks its first mistake. Asks first if the run has a
+  /// part that a story cannot hold.
   public void apply() {
     apply(() -> {});
   }
@@ -230,15 +230,8 @@ public final class StoryEditor {
 
   /// Returns the question to ask if applying the text would drop a part of the run.
   Optional<Phrase> loss() {
-    if (!owner.equals(shownDocument())) {
-      return Optional.empty();
-    }
-    var draft = run.draft();
-    if (!draft.omissions().isEmpty()) {
-      return Optional.of(TEXTS.phrase("apply.omitted"));
-    }
-    return isEdited() && !draft.text().equals(original)
-        ? Optional.of(TEXTS.phrase("apply.clicked"))
+    return owner.equals(shownDocument()) && !run.draft().omissions().isEmpty()
+        ? Optional.of(TEXTS.phrase("apply.omitted"))
         : Optional.empty();
   }
 
@@ -287,7 +280,7 @@ public final class StoryEditor {
 
   private void update() {
     boolean isShown = isOpen && isAvailable();
-    if (isShown && !isEdited()) {
+    if (isShown && document().equals(shownDocument())) {
       follow();
     }
     status.set(describe());
@@ -310,12 +303,26 @@ public final class StoryEditor {
       var draft = run.draft();
       owner = shownDocument();
       omissions = draft.omissions();
-      original = draft.text();
-      type(original);
-      if (!keepsCaret) {
-        line.set(draft.line());
+      if (isEdited()) {
+        merge(draft.text());
+      } else {
+        original = draft.text();
+        type(original);
+        if (!keepsCaret) {
+          line.set(draft.line());
+        }
       }
       keepsCaret = false;
+    }
+  }
+
+  private void merge(String draft) {
+    // A scene that outgrows a story leaves the draft, but the typed lines still need its steps.
+    boolean hasLostScene = !omissions.isEmpty() && draft.length() < original.length();
+    if (!hasLostScene && !draft.equals(original)) {
+      var merged = DraftMerge.merge(original, text.get(), draft);
+      original = draft;
+      type(merged);
     }
   }
 

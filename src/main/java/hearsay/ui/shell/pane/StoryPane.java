@@ -4,8 +4,10 @@ import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LineBreaks;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.model.editor.DraftMerge;
 import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.shell.action.Shortcut;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -212,10 +214,30 @@ public final class StoryPane extends VBox {
   private void follow(String text) {
     if (!text.equals(area.getText())) {
       isFollowing = true;
-      area.setText(text);
+      if (editor.isEdited()) {
+        patch(text);
+      } else {
+        area.setText(text);
+        showPlace();
+      }
       isFollowing = false;
-      showPlace();
     }
+  }
+
+  /// Replaces only what differs, which keeps the selection, the scroll position and the undo list.
+  private void patch(String text) {
+    var old = area.getText();
+    int anchor = DraftMerge.movedCaret(old, area.getAnchor(), text);
+    int caret = DraftMerge.movedCaret(old, area.getCaretPosition(), text);
+    int start = Arrays.mismatch(old.toCharArray(), text.toCharArray());
+    int oldEnd = old.length();
+    int end = text.length();
+    while (Math.min(oldEnd, end) > start && old.charAt(oldEnd - 1) == text.charAt(end - 1)) {
+      oldEnd--;
+      end--;
+    }
+    area.replaceText(start, oldEnd, text.substring(start, end));
+    area.selectRange(anchor, caret);
   }
 
   private void showPlace() {

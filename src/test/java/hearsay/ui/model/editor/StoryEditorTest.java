@@ -53,19 +53,50 @@ class StoryEditorTest {
   }
 
   @Test
-  void textFollowsClicksUntilItIsEditedAndApplyAsksAboutLaterOnes() {
+  void applyKeepsTypedTextAndStepsClickedMeanwhile() {
     user.act(editor::open);
     user.increment("n1");
     user.increment("n3");
     user.edit("n1+1", "n1+5");
     user.increment("n2");
+    assertThat(user.text()).endsWith("n1+5\nn3+1\nn2+1\n");
 
     user.act(editor::apply);
 
-    assertThat(user.text()).contains("n1+5").doesNotContain("n2+1");
-    assertThat(user.question()).isEqualTo(TEXTS.get("apply.clicked"));
-    user.confirm();
-    assertThat(user.lab.value("n1")).isEqualTo(6);
+    assertThat(user.question()).isEmpty();
+    assertThat(user.text()).endsWith("n1+5\nn3+1\nn2+1\n");
+    assertThat(user.lab.value("n1")).isEqualTo(7);
+  }
+
+  @Test
+  void stepThatIsTakenBackAndReplacedLeavesTheTypedText() {
+    user.increment("n1");
+    user.edit("n1+1\n", "n1+1\nsay: Hel");
+    user.increment("n2");
+    user.act(user.model.steps()::back);
+    user.increment("n3");
+
+    assertThat(user.text()).endsWith("n1+1\nsay: Hel\nn3+1\n");
+  }
+
+  @Test
+  void typedTextOfAnotherStoryReceivesNoSteps() {
+    user.increment("n1");
+    user.play(STORY);
+    user.edit("Why?", "How?");
+    user.act(user.model.steps()::back);
+    user.increment("n2");
+
+    assertThat(user.text()).isEqualTo(STORY.replace("Why?", "How?"));
+  }
+
+  @Test
+  void typedTextKeepsASceneThatOutgrowsAStory() {
+    user.increment("n1");
+    user.edit("n1+1", "n1+1\nsay: Hello");
+    user.act(() -> user.model.operations().operate("n3", 1_000_000));
+
+    assertThat(user.text()).endsWith("n1+1\nsay: Hello\n");
   }
 
   @Test

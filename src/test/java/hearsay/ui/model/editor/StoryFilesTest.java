@@ -70,6 +70,18 @@ class StoryFilesTest {
   }
 
   @Test
+  void typedTextIsSavedWithTheStepsClickedMeanwhile() throws IOException {
+    open("scene: A\nnodes 2; manual off\nscene: B\nn1+5\n");
+    user.edit("scene: B", "say: Hello\nscene: C");
+    user.increment("n2");
+    user.save(file());
+
+    assertThat(user.question()).isEmpty();
+    assertThat(file())
+        .hasContent("scene: A\nnodes 2; manual off\nsay: Hello\nn2+1\nscene: C\nn1+5\n");
+  }
+
+  @Test
   void textWithoutAFinalLineEndIsSavedAgainWithoutAQuestion() {
     user.play("n1+1");
     user.save(file());
