@@ -127,7 +127,7 @@ public final class CommandParser {
       case "cut" -> new Step.Cut(links());
       case "split" -> split();
       case "isolate" -> new Step.Isolate(node());
-      case "heal" -> new Step.Heal(line.takeIf("everything") ? Set.of() : links());
+      case "heal" -> heal();
       case "lose" -> lose();
       case "faults" -> faults();
       case "crash" -> new Step.Crash(node());
@@ -175,6 +175,12 @@ public final class CommandParser {
         line.peek().kind() != Token.Kind.END
             && line.oneOf(List.of("at", "everywhere")).equals("at");
     return new Step.Round(isAtNode ? node() : null);
+  }
+
+  private Command heal() {
+    // A process may be called All, as in `heal All-Bob`.
+    boolean isEverything = line.takeIf("everything") || (!isAtLink() && line.takeIf("all"));
+    return new Step.Heal(isEverything ? Set.of() : links());
   }
 
   private boolean isAtLink() {
