@@ -108,6 +108,25 @@ class StoryOnScreenTest {
     assertThat(lab.isShown("#storyPane")).isFalse();
   }
 
+  @Test
+  void typingAfterNewSceneGoesIntoTheTitleAndTheCaretOutlastsAClick() {
+    lab.run(() -> TypedStory.open(lab.viewModel(), "scene: One\nnodes 3; manual off\n"));
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.E);
+    untilTyping();
+    var area = (TextArea) lab.node("#storyText");
+
+    // LabOnScreen.click ends with another mouse button, which would take the focus back.
+    lab.robot().clickOn(lab.node("#storyScene"));
+    lab.robot().write("Split");
+    lab.until(() -> !lab.viewModel().isBusy());
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> area.getText().contains("n1+1"));
+    lab.robot().write(" brain");
+
+    String text = lab.onFx(area::getText);
+    assertThat(text).contains("\nscene: Split brain\n").endsWith("n1+1\n");
+  }
+
   private void untilTyping() {
     lab.until(() -> "storyText".equals(lab.stage().getScene().getFocusOwner().getId()));
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.IntConsumer;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyIntegerProperty;
@@ -210,18 +211,24 @@ public final class StoryEditor {
   }
 
   /// Ends the text with an empty scene that has the current setup, and shows that scene.
-  public void addScene() {
+  ///
+  /// @param atTitle takes the position of the title in the text, before the scene starts
+  public void addScene(IntConsumer atTitle) {
     run.submit(
         () -> {
           update();
-          parse().ifPresent(this::addScene);
+          parse().ifPresent(story -> addScene(story, atTitle));
         });
   }
 
-  private void addScene(Lecture story) {
+  private void addScene(Lecture story, IntConsumer atTitle) {
     try {
       var first = run.script().outline().scenes().getFirst().setup().rule();
-      type(LectureWriter.addScene(story, first, run.setup()).text());
+      var longer = LectureWriter.addScene(story, first, run.setup());
+      var last = longer.stories().getLast().prose().text();
+      int end = longer.text().length() - last.length() + last.indexOf(':') + 1;
+      type(new StringBuilder(longer.text()).insert(end, ' ').toString());
+      atTitle.accept(end + 1);
       apply(() -> run.goToScene(run.script().outline().scenes().size() - 1));
     } catch (StoryException tooLarge) {
       mistake.set(new Mistake(0, String.valueOf(tooLarge.getMessage())));

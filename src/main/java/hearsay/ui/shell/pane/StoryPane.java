@@ -178,8 +178,8 @@ public final class StoryPane extends VBox {
                 () -> TEXTS.get("editor.scene"),
                 "storyScene",
                 () -> {
-                  home.requestFocus();
-                  editor.addScene();
+                  area.requestFocus();
+                  editor.addScene(title -> select(title, title));
                 }),
             FormControls.button(
                 () -> TEXTS.get("editor.save"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,22 @@ class StoryEditorTest {
     user.act(() -> user.model.operations().operate("n3", 1_000_000));
 
     assertThat(user.text()).endsWith("n1+1\nsay: Hello\n");
+  }
+
+  @Test
+  void titleTypedWhileTheNewSceneStartsIsKeptWithItsSteps() {
+    user.play(STORY + "# next scene:\n");
+    user.act(editor::open);
+    var title = new AtomicInteger();
+
+    editor.addScene(title::set);
+    user.act(
+        () -> editor.type(new StringBuilder(user.text()).insert(title.get(), "Three").toString()));
+    user.increment("n2");
+
+    assertThat(user.text())
+        .contains("n3+1\n\nscene: Three\nrule pn\n")
+        .containsPattern("nodes 3\nn2\\+1");
   }
 
   @Test

@@ -99,7 +99,7 @@ class StoryFilesTest {
     user.play("nodes 4; manual off; n1+1");
     user.edit("n1+1", "n1+2");
 
-    user.act(user.editor::addScene);
+    user.act(() -> user.editor.addScene(_ -> {}));
     user.increment("n2");
     user.save(file());
 
@@ -110,7 +110,7 @@ class StoryFilesTest {
             rule versioned
             nodes 4; manual off; n1+2
 
-            scene:
+            scene:\s
             rule versioned
             nodes 4
             manual off
