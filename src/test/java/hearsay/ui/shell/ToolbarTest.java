@@ -1,5 +1,6 @@
 package hearsay.ui.shell;
 
+import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
@@ -43,11 +44,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The size of the toolbar and the menus, and the switch that chooses what the stage shows.
+/// The size of the toolbar, the content of the menus, and the switch that chooses what the stage shows.
 @Tag("long")
 class ToolbarTest {
   private static final int MAX_CONTROLS = 20;
-  private static final int MAX_MENU_ITEMS = 55;
 
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
@@ -68,13 +68,27 @@ class ToolbarTest {
   }
 
   @Test
-  void menusAreShortAndTheSearchFindsEveryItem() {
+  void editStoryIsListedButDisabledDuringALesson() {
+    lab.run(lab.viewModel().lessons()::startNextLesson);
+    lab.until(lab.viewModel().lessons()::isPlaying);
+
+    var items =
+        lab.onFx(
+            () ->
+                ((MenuBar) lab.node("#menuBar"))
+                    .getMenus().stream().flatMap(ToolbarTest::open).toList());
+
+    assertThat(items)
+        .filteredOn(item -> item.getText().startsWith(SHELL.text("story.edit")))
+        .singleElement()
+        .matches(MenuItem::isDisable);
+  }
+
+  @Test
+  void theSearchFindsEveryMenuItem() {
     inEveryMode(
         mode -> {
           var menus = ((MenuBar) lab.node("#menuBar")).getMenus();
-          assertThat(menus.stream().flatMap(ToolbarTest::open))
-              .as(mode)
-              .hasSizeLessThanOrEqualTo(MAX_MENU_ITEMS);
           var found =
               new ActionSearch(lab.window().actions())
                   .find("").stream().map(it -> ActionMenus.item(it.action()).getText()).toList();

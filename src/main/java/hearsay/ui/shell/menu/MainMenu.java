@@ -70,26 +70,23 @@ public final class MainMenu {
 
   private ActionGroup edit() {
     var undoKey = Shortcut.control(KeyCode.Z);
-    var editStory =
+    return ActionGroup.of(
+        "menu.edit",
+        Action.of(KeyCommand.BACK, lab.steps()::back)
+            .withKeys(Shortcut.of(KeyCommand.BACK), undoKey),
+        Action.of(KeyCommand.FORWARD, lab.steps()::next)
+            .withKeys(
+                Shortcut.of(KeyCommand.FORWARD),
+                Shortcut.control(KeyCode.Y),
+                undoKey.withShift(true)),
+        SEPARATOR,
+        Action.of("story.copy", () -> lab.storyPlayer().copy(Clipboards::copy)),
         Action.of("story.edit", this::editStory)
             .withKeys(Shortcut.control(KeyCode.E))
-            .enabledIf(lab.editor()::isAvailable);
-    return ActionGroup.of(
-            "menu.edit",
-            Action.of(KeyCommand.BACK, lab.steps()::back)
-                .withKeys(Shortcut.of(KeyCommand.BACK), undoKey),
-            Action.of(KeyCommand.FORWARD, lab.steps()::next)
-                .withKeys(
-                    Shortcut.of(KeyCommand.FORWARD),
-                    Shortcut.control(KeyCode.Y),
-                    undoKey.withShift(true)),
-            SEPARATOR,
-            Action.of("story.copy", () -> lab.storyPlayer().copy(Clipboards::copy)),
-            editStory,
-            SEPARATOR,
-            Action.of("edit.preferences", dialogs::showPreferences)
-                .withKeys(Shortcut.control(KeyCode.COMMA)))
-        .keeping(entry -> !entry.equals(editStory) || editStory.isEnabled());
+            .enabledIf(lab.editor()::isAvailable),
+        SEPARATOR,
+        Action.of("edit.preferences", dialogs::showPreferences)
+            .withKeys(Shortcut.control(KeyCode.COMMA)));
   }
 
   private ActionGroup lessons() {
