@@ -49,11 +49,7 @@ record SummaryView(Lessons lessons, View.Playing playing) {
 
   private Node score(Score score) {
     var text = new ScoreText(score);
-    var banner =
-        score.isFull()
-            ? PageParts.verdict(text.headline(), true)
-            : label(text.headline(), "lesson-partial");
-    var box = FormControls.column("lesson-score", banner);
+    var box = FormControls.column("lesson-score", PageParts.verdict(text.headline(), true));
     if (!score.isFull()) {
       var pages = new FlowPane(label(TEXTS.get("revise"), "entry-title"));
       for (int page : score.missedPages()) {

@@ -67,14 +67,14 @@ class AnsweringTest {
   }
 
   @Test
-  void wrongAnswerCostsTheTickAndTheSummaryLeadsBackToItsPage() {
+  void wrongAnswerCostsAPointAndTheSummaryLeadsBackToItsPage() {
     var spoken = new CopyOnWriteArrayList<String>();
     lab.run(() -> lab.viewModel().announcer().lineProperty().subscribe(line -> spoken.add(line)));
     answer(2);
     answer(11);
 
     assertThat(headline()).isEqualTo(ScoreText.headline(1, 2));
-    assertThat(lab.isShown(".lesson-tick")).isFalse();
+    assertThat(lab.isShown(".lesson-score .lesson-tick")).isTrue();
     assertThat(lab.isShown("#lessonRevise2")).isFalse();
     var score = new ScoreText(new Score(2, List.of(1), false)).spoken();
     lab.until(() -> spoken.stream().anyMatch(line -> score.stream().allMatch(line::contains)));
@@ -83,7 +83,7 @@ class AnsweringTest {
   }
 
   @Test
-  void skippedQuestionsEarnNoTick() {
+  void skippedQuestionsCompleteTheLessonWithoutPoints() {
     student.press("#lessonSkip");
     student.until(now -> now.shownPage() == 1);
     student.press("#lessonSkip");
@@ -91,7 +91,7 @@ class AnsweringTest {
 
     assertThat(headline()).isEqualTo(ScoreText.headline(0, 2));
     showList();
-    assertThat(lab.onFx(() -> listEntry().lookup(".lesson-tick"))).isNull();
+    assertThat(lab.onFx(() -> listEntry().lookup(".lesson-tick"))).isNotNull();
     assertThat(lab.onFx(() -> student.find("#lesson-one-click").getAccessibleText()))
         .contains(ScoreText.points(0, 2));
   }

@@ -177,20 +177,15 @@ public final class Lessons {
   }
 
   /// Returns the ID of the lesson after the current one on the student's path. Outside a lesson,
-  /// returns the first that has not been played to the end or, failing that, the first without a
-  /// tick.
+  /// returns the first that has not been played to the end.
   public Optional<String> nextLesson() {
     return player != null
         ? after(requireNonNull(lesson))
-        : Course.firstOpen(this::isTaken).or(() -> Course.firstOpen(completed()::contains));
+        : Course.firstOpen(completed()::contains);
   }
 
   public Optional<String> after(Lesson shown) {
-    return Course.after(shown.id(), this::isTaken);
-  }
-
-  private boolean isTaken(String id) {
-    return completed().contains(id) || bestScore(id).isPresent();
+    return Course.after(shown.id(), completed()::contains);
   }
 
   /// Starts [#nextLesson], or shows the lesson chooser if there is none.

@@ -15,11 +15,9 @@ public record ScoreText(Score score) {
     return SCORE.get("points", points, total);
   }
 
-  /// Describes a score in words, which call the lesson completed only if the score is full.
+  /// Describes a completed lesson and its score.
   public static String headline(int points, int total) {
-    return total == 0
-        ? completed()
-        : SCORE.get(points == total ? "full" : "partial", points(points, total));
+    return total == 0 ? completed() : SCORE.get("completed.score", points(points, total));
   }
 
   /// Describes a completed lesson that has no score.

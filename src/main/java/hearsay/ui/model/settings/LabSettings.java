@@ -201,6 +201,7 @@ public record LabSettings(
       check(points >= 0 && points <= total, "a score's points must be from 0 to its total");
     }
 
+    /// Whether no point is missing. The settings file stores this value.
     public boolean isFull() {
       return points == total;
     }

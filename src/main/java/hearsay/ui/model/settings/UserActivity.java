@@ -86,15 +86,12 @@ public final class UserActivity {
     return scores;
   }
 
-  /// Records an attempt at a lesson. A full score completes the lesson. A retake never takes a tick
-  /// away, and lowers a score only if the lesson's total has changed.
+  /// Records that a lesson was played to the end, which completes it. A retake lowers the score
+  /// only if the lesson's total has changed.
   public void addScore(LessonScore score) {
+    completedLessons.add(score.lesson());
     var best = scores.get(score.lesson());
-    if (score.isFull()) {
-      scores.put(score.lesson(), score);
-      completedLessons.add(score.lesson());
-    } else if (!completedLessons.contains(score.lesson())
-        && (best == null || best.total() != score.total() || best.points() < score.points())) {
+    if (best == null || best.total() != score.total() || best.points() < score.points()) {
       scores.put(score.lesson(), score);
     }
   }

@@ -27,7 +27,7 @@ class CourseTest {
   }
 
   @Test
-  void skippingThroughALessonLeadsToTheNextWithoutATick() throws IOException {
+  void skippingThroughALessonCompletesItAndLeadsToTheNext() throws IOException {
     try (var user = new LessonDriver("one-click")) {
       user.skipTo(1);
       assertThat(user.lessons.bestScore("one-click")).isEmpty();
@@ -37,7 +37,7 @@ class CourseTest {
       user.until(() -> user.lessons.isPlaying() && user.view().lesson().id().equals("two-at-once"));
       user.lessons.close();
 
-      assertThat(user.lessons.completed()).isEmpty();
+      assertThat(user.lessons.completed()).containsExactly("one-click");
       assertThat(user.lessons.bestScore("one-click").orElseThrow().points()).isZero();
       assertThat(user.lessons.nextLesson()).contains("two-at-once");
     }

@@ -17,43 +17,44 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LessonScoresTest {
   @ParameterizedTest
   @CsvSource({
-    "1, 4, 3, 4, 3, 4, false",
-    "3, 4, 1, 4, 3, 4, false",
-    "1, 4, 4, 4, 4, 4, true",
-    "4, 4, 0, 4, 4, 4, true",
-    "3, 4, 1, 2, 1, 2, false"
+    "1, 4, 3, 4, 3, 4",
+    "3, 4, 1, 4, 3, 4",
+    "1, 4, 4, 4, 4, 4",
+    "4, 4, 0, 4, 4, 4",
+    "3, 4, 1, 2, 1, 2"
   })
-  void retakeKeepsTheBestScoreAndOnlyAFullScoreEarnsTheTick(
-      int first,
-      int firstTotal,
-      int second,
-      int secondTotal,
-      int kept,
-      int total,
-      boolean hasTick) {
+  void anyScoreCompletesTheLessonAndARetakeKeepsTheBest(
+      int first, int firstTotal, int second, int secondTotal, int kept, int total) {
     var activity = new UserActivity(Activity.NONE);
 
     activity.addScore(new LessonScore("a", first, firstTotal));
     activity.addScore(new LessonScore("a", second, secondTotal));
 
     assertThat(activity.scores().values()).containsExactly(new LessonScore("a", kept, total));
-    assertThat(activity.completedLessons().contains("a")).isEqualTo(hasTick);
+    assertThat(activity.completedLessons()).containsExactly("a");
   }
 
   @Test
-  void tickFromAReleaseWithoutScoresIsKeptAndGainsOnlyAFullScore() {
+  void savedScoreWithoutATickCountsAsCompleted() {
+    var activity = new UserActivity(with("{'lesson': 'a', 'points': 1, 'total': 2}").activity());
+
+    assertThat(activity.completedLessons()).containsExactly("a");
+    assertThat(activity.scores().values()).containsExactly(new LessonScore("a", 1, 2));
+  }
+
+  @Test
+  void tickFromAReleaseWithoutScoresIsKeptAndGainsTheNextScore() {
     var saved = SettingsJson.read("{\"activity\": {\"completedLessons\": [\"a\", \"b\"]}}");
     var activity = new UserActivity(saved.activity());
 
     activity.addScore(new LessonScore("a", 1, 2));
-    activity.addScore(new LessonScore("b", 2, 2));
 
     assertThat(activity.toSettings())
         .isEqualTo(
             new Activity(
                 List.of(),
                 List.of("a", "b"),
-                List.of(new LessonScore("b", 2, 2)),
+                List.of(new LessonScore("a", 1, 2)),
                 List.of(),
                 List.of(),
                 List.of()));
