@@ -121,6 +121,22 @@ class ReleasedCommandsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "one-bridge",
+        "src/test/resources/hearsay/released/73a83074/lessons/one-bridge.yaml"
+      })
+  void recordingsOfALessonKeepTheirMarks(String lesson) {
+    var homework = Samples.ROOT.resolve("73a83074/homework");
+
+    assertThat(run("lesson", "grade", lesson, homework.toString())).as("%s", output).isZero();
+
+    assertThat(output.toString())
+        .contains("\nsolved,2 of 2,page 1; all-crossed,,")
+        .contains("\nunsolved,0 of 2,page 1; all-crossed,page 1; all-crossed,");
+  }
+
+  @ParameterizedTest
   @MethodSource("stories")
   void aStoryGivesTheReleasedJson(JsonNode story) throws IOException {
     var command = new ArrayList<>(List.of("rule", "play", "--json"));

@@ -22,7 +22,7 @@ class ReleasedCourseTest {
   private static final Path RELEASED = Path.of("src/test/resources/hearsay/released");
 
   @ParameterizedTest
-  @ValueSource(strings = {"c486eb53", "e1b6e21c", "d2558802", "0743e595"})
+  @ValueSource(strings = {"c486eb53", "e1b6e21c", "d2558802", "0743e595", "73a83074"})
   void builtInLessonsAreGradedAsInTheRelease(String release) throws IOException {
     compare(
         release, (released, current) -> assertThat(graded(current)).isEqualTo(graded(released)));
@@ -30,7 +30,7 @@ class ReleasedCourseTest {
 
   /// With a hash that does not fit, every saved answer to the lesson has to be checked by hand.
   @ParameterizedTest
-  @ValueSource(strings = {"e1b6e21c", "d2558802", "0743e595"})
+  @ValueSource(strings = {"e1b6e21c", "d2558802", "0743e595", "73a83074"})
   void builtInLessonsAcceptAnswersSavedWithTheRelease(String release) throws IOException {
     compare(
         release,
