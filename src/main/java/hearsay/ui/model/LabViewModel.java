@@ -188,7 +188,7 @@ public final class LabViewModel implements AutoCloseable {
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, run.settings().hopNanos(), timeline.speedProperty());
-    twin = new Twin(run, timeline, appearance, selection.treeShownProperty(), positions);
+    twin = new Twin(run, timeline, appearance, selection.treeShownProperty(), positions, gate.confirmation());
     var savedRule = settings.start().cluster().rule();
     choice = new ClusterChoice(run, twin, gate, captions, notices, pace, savedRule);
     gossip = new GossipViewModel(panes, twin, question, links, run.settings().host().scheduler());

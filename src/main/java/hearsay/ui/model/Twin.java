@@ -17,6 +17,7 @@ import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
@@ -48,6 +49,7 @@ public final class Twin implements Comparison {
       new TwinVariant.OtherEngine(Capabilities.BUILT_IN.name(), Cluster::start);
 
   private final RunController run;
+  private final Confirmation confirmation;
   private final Timeline timeline;
   private final Appearance appearance;
   private final BooleanProperty treeShown;
@@ -77,7 +79,9 @@ public final class Twin implements Comparison {
       Timeline timeline,
       Appearance appearance,
       BooleanProperty treeShown,
-      ObservableMap<String, double[]> positions) {
+      ObservableMap<String, double[]> positions,
+      Confirmation confirmation) {
+    this.confirmation = confirmation;
     this.run = run;
     this.timeline = timeline;
     this.appearance = appearance;
@@ -175,6 +179,7 @@ public final class Twin implements Comparison {
   }
 
   private void show(LabViewModel model, Supplier<String> mainHeading, Supplier<String> name) {
+    model.gate().shareConfirmation(confirmation);
     model.twin().differing.bind(differing);
     mainTitle = mainHeading;
     otherTitle = name;

@@ -30,6 +30,7 @@ import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.KioskGuard;
 import hearsay.ui.shell.presenter.NotesWindow;
 import hearsay.ui.shell.presenter.TeacherPen;
+import hearsay.ui.shell.status.ProgressController;
 import hearsay.ui.shell.status.QuestionController;
 import hearsay.ui.shell.status.VerdictController;
 import hearsay.ui.shell.status.WhyController;
@@ -105,6 +106,7 @@ public final class LabWindow {
     FocusGuard.install(scene, pictures, panels);
     var secondClick = new DoubleClickGuard(System::nanoTime);
     secondClick.protect(scene.lookup("#room"));
+    secondClick.protect(scene.lookup("#question"));
     secondClick.watchMenu(scene.lookup(".partition-panel"));
     MenuPlacement.keepWithin(stage, menu -> secondClick.watchMenu(menu.getScene().getRoot()));
     scene.addEventFilter(InputEvent.ANY, event -> clock.onInput());
@@ -153,10 +155,6 @@ public final class LabWindow {
   private void onCloseRequest(WindowEvent request) {
     if (!viewModel.run().mayQuit(() -> Platform.runLater(stage::close))) {
       request.consume();
-      // Uncover the confirmation prompt.
-      panels.unblank();
-      viewModel.lessons().practice().close();
-      panels.helpShownProperty().set(false);
       clock.onInput();
     }
   }
@@ -239,6 +237,8 @@ public final class LabWindow {
                         viewModel.partitions(),
                         viewModel.engine().offers(Capability.FAULTS),
                         panels),
+            QuestionController.class,
+                () -> new QuestionController(viewModel.gate().confirmation(), viewModel.appearance(), panels),
             HelpController.class,
                 () ->
                     new HelpController(
@@ -254,9 +254,9 @@ public final class LabWindow {
     return Map.of(
         VerdictController.class,
         () -> new VerdictController(viewModel),
-        QuestionController.class,
+        ProgressController.class,
         () ->
-            new QuestionController(viewModel.sessions(), viewModel.gate(), viewModel.appearance()),
+            new ProgressController(viewModel.sessions(), viewModel.gate(), viewModel.appearance()),
         WhyController.class,
         () ->
             new WhyController(

@@ -239,8 +239,7 @@ class PresenterTest {
             lab.node("#questionText .text") instanceof Text drawn
                 && drawn.getText().equals(question)
                 && lab.isInside("#questionText")
-                && lab.areApart("#questionText", "#restart")
-                && lab.areApart("#questionText", "#words"));
+                && lab.areApart("#questionText", "#restart"));
     lab.click("#keep");
     lab.until(() -> !lab.isShown("#question"));
   }

@@ -137,7 +137,6 @@ class WindowTest {
           choice.askToEndRun(() -> choice.askFor(Rule.VERSIONED));
         });
     lab.until(() -> lab.node("#keep").isFocused());
-    assertThat(lab.onFx(() -> lab.node("#why").isDisabled())).as("while it asks").isTrue();
     // From the last answer Tab leads to the first.
     lab.robot().type(KeyCode.TAB).type(KeyCode.SPACE);
     lab.untilSnapshot(now -> now.rule() == Rule.VERSIONED && now.nodes().size() == 5);

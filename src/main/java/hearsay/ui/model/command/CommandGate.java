@@ -31,7 +31,7 @@ public final class CommandGate {
   /// What a cluster's gates share.
   private static final class Shared {
     final ReadOnlyStringWrapper obstacle = new ReadOnlyStringWrapper("");
-    final Confirmation confirmation = new Confirmation();
+    Confirmation confirmation = new Confirmation();
     final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
     @Nullable History history;
     boolean isOtherSide;
@@ -73,6 +73,11 @@ public final class CommandGate {
   /// Makes this the gate of a comparison's other side.
   public void setOtherSide() {
     shared.isOtherSide = true;
+  }
+
+  /// Makes this gate ask its questions through the main view, which alone shows them.
+  public void shareConfirmation(Confirmation main) {
+    shared.confirmation = main;
   }
 
   /// Runs a command that reads the state of the run, once all earlier presses have finished.

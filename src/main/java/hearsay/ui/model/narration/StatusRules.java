@@ -257,7 +257,7 @@ final class StatusRules {
       case NO_UPDATES -> when(isUntouched(), new ClusterClaim.NoUpdates());
 
       case VERDICT -> Optional.of(headline);
-      case BOOKMARK_EDITOR, PROMPT, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
+      case BOOKMARK_EDITOR, PROGRESS, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
       case STEP_EFFECT -> manual.map(it -> it.withVersion(it.line(headline)));
       case MERGE_AFTER_HEAL ->
           isHealed && !recent.isRequestNewer() && linkChange(headline).isEmpty()

@@ -65,6 +65,13 @@ public final class CommandPalette extends StackPane {
         .anyMatch(CommandPalette.class::isInstance);
   }
 
+  public static void closeIfOpen(Scene scene) {
+    scene.getRoot().getChildrenUnmodifiable().stream()
+        .filter(CommandPalette.class::isInstance)
+        .findFirst()
+        .ifPresent(palette -> ((CommandPalette) palette).close());
+  }
+
   public static void search(Scene scene, ActionList actions, Lessons lessons) {
     if (!isOpen(scene)) {
       var search = new ActionSearch(actions);

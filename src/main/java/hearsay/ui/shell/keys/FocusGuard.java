@@ -39,14 +39,13 @@ public final class FocusGuard {
   }
 
   /// Focuses the graph when JavaFX moves the focus by itself, which happens at startup and when the
-  /// focused control is disabled or hidden. A prompt that such a control has opened keeps the
-  /// focus.
+  /// focused control is disabled or hidden. A question lies above every overlay, and always keeps the focus.
   private void moved(@Nullable Node before, @Nullable Node now) {
     if (now != null
+        && !isWithin(now, scene.lookup("#question"))
         && !keepInOverlay(now)
         && !managesOwnFocus(now)
-        && (before == null || before.isDisabled() || !Visibility.isShowing(before))
-        && !isWithin(now, scene.lookup("#question"))) {
+        && (before == null || before.isDisabled() || !Visibility.isShowing(before))) {
       graph.requestFocus();
     }
   }

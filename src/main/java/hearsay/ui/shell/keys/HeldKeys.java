@@ -32,6 +32,11 @@ final class HeldKeys {
     return translated;
   }
 
+  /// Whether a press of this event's key was recorded and has not been released.
+  boolean isDown(KeyEvent event) {
+    return down.containsKey(event.getCode());
+  }
+
   void clear() {
     down.clear();
     releasedWithCommand = null;

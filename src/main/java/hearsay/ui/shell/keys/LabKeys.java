@@ -50,6 +50,10 @@ public final class LabKeys {
   private final Timeline timeline;
   private final Stage stage;
   private final PracticeKeys practice;
+  private final QuestionKeys question;
+
+  /// Whether the last key press went to a pending question.
+  private boolean isForQuestion;
 
   /// Whether the last key press ran a command, in which case its typed character is discarded.
   private boolean isHandled;
@@ -78,6 +82,7 @@ public final class LabKeys {
     this.stage = stage;
     timeline = viewModel.timeline();
     practice = new PracticeKeys(viewModel.lessons().practice(), actions, stage);
+    question = new QuestionKeys(viewModel.gate().confirmation());
   }
 
   public void install(Scene scene) {
@@ -102,8 +107,35 @@ public final class LabKeys {
     }
   }
 
+  /// Offers a key to the pending question, and returns whether it was taken. A key that is held
+  /// down after answering stays taken, so that Esc does not go on to close what is behind the card.
+  private boolean pressedInQuestion(Scene scene, KeyEvent event, KeyCode code) {
+    var action = question.action(scene, event).filter(_ -> !isQuestionCovered(scene, code));
+    isForQuestion = action.isPresent() || (isForQuestion && held.isDown(event));
+    if (isForQuestion) {
+      isHandled = true;
+      event.consume();
+      if (!held.press(event, code)) {
+        action.ifPresent(Runnable::run);
+      }
+    }
+    return isForQuestion;
+  }
+
+  /// Whether something that was opened after the question needs the key.
+  private boolean isQuestionCovered(Scene scene, KeyCode code) {
+    return isComposing
+        || panels.blankProperty().get()
+        || isMenuOpen()
+        || isForMenuBar(scene, code)
+        || CommandPalette.isOpen(scene);
+  }
+
   private void pressed(Scene scene, KeyEvent event) {
     var code = reader.translate(event);
+    if (pressedInQuestion(scene, event, code)) {
+      return;
+    }
     if (practice.isActive()) {
       pressedInPractice(event, code);
       return;
@@ -163,8 +195,7 @@ public final class LabKeys {
     }
     return !code.isArrowKey()
         || !(panels.partitionShownProperty().get()
-            || panels.helpShownProperty().get()
-            || FocusGuard.isWithin(scene.getFocusOwner(), scene.lookup("#question")));
+            || panels.helpShownProperty().get());
   }
 
   private void runForRemote(KeyEvent event, KeyCode code, KeyCommand command) {
@@ -326,12 +357,6 @@ public final class LabKeys {
   }
 
   private Optional<Runnable> action(Scene scene, KeyEvent event, KeyCode code) {
-    if (code == KeyCode.SPACE
-        && scene.getFocusOwner() instanceof ButtonBase answer
-        && !viewModel.gate().confirmation().questionProperty().get().isEmpty()
-        && FocusGuard.isWithin(answer, scene.lookup("#question"))) {
-      return Optional.of(answer::fire);
-    }
     if (isLetterOf(code, viewModel.question().upcomingChoices())) {
       return Optional.of(() -> {}); // an early answer must not run the letter's command
     }
@@ -424,8 +449,6 @@ public final class LabKeys {
     }
     if (judgement.whyShownProperty().get()) {
       judgement.whyShownProperty().set(false);
-    } else if (!viewModel.gate().confirmation().questionProperty().get().isEmpty()) {
-      viewModel.gate().confirmation().dismiss();
     } else if (!viewModel.operations().armed().isEmpty()) {
       viewModel.operations().disarm();
     } else if (viewModel.selection().clearHighlight()
@@ -470,14 +493,13 @@ public final class LabKeys {
     return true;
   }
 
-  /// Whether the node is in a pane, divider or prompt that handles arrow keys itself.
+  /// Whether the node is in a pane or divider that handles arrow keys itself.
   private static boolean isInPane(@Nullable Node node) {
     return node != null
         && (node.getStyleClass().contains("right-pane")
             || node.getStyleClass().contains("lesson-pane")
             || node.getStyleClass().contains("timeline")
             || node.getStyleClass().contains("space-time")
-            || "question".equals(node.getId())
             || node.getStyleClass().contains("pane-divider")
             || isInPane(node.getParent()));
   }

@@ -1,119 +1,123 @@
 package hearsay.ui.shell.status;
 
 import hearsay.base.text.Texts;
-import hearsay.ui.control.BusyIndicator;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.message.Confirmation;
-import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.shell.help.CommandPalette;
+import hearsay.ui.shell.help.Overlays;
 import java.util.List;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
-import javafx.beans.binding.BooleanExpression;
 import javafx.fxml.FXML;
-import javafx.scene.TraversalDirection;
+import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
-/// The controller of confirmation prompts and progress messages. They borrow the line of the status
-/// bar, so showing them does not resize the graph.
+/// The controller of the card that shows the pending [Confirmation] in the middle of the window.
+/// The card takes the focus and gives it back, but is not modal. `QuestionKeys` handles its keys.
 public final class QuestionController {
   private static final Texts TEXTS = Texts.of(QuestionController.class);
 
-  private final Sessions sessions;
-  private final CommandGate gate;
+  /// The room that a long question needs, in ems. In a smaller window, the card's text shrinks.
+  private static final int MIN_WINDOW_WIDTH_EM = 30;
+
+  private static final int MIN_WINDOW_HEIGHT_EM = 20;
+
   private final Confirmation confirmation;
-  private final BooleanExpression isMotionReduced;
+  private final Appearance appearance;
+  private final Overlays overlays;
 
-  @FXML private HBox root;
-  @FXML private HBox progress;
-  @FXML private Label progressText;
+  /// The node from which the card took the focus; null while no question is pending.
+  private @Nullable Node previousFocus;
 
+  @FXML private VBox question;
   @FXML private Label questionText;
   @FXML private Button restart;
+  @FXML private Button discard;
   @FXML private Button keep;
-  @FXML private Button cancel;
 
-  public QuestionController(Sessions sessions, CommandGate gate, Appearance appearance) {
-    this.sessions = sessions;
-    this.gate = gate;
-    isMotionReduced = appearance.reducedMotionProperty();
-    confirmation = gate.confirmation();
+  public QuestionController(Confirmation confirmation, Appearance appearance, Overlays overlays) {
+    this.confirmation = confirmation;
+    this.appearance = appearance;
+    this.overlays = overlays;
   }
 
   @FXML
   private void initialize() {
-    LocalizedBindings.bind(cancel.textProperty(), () -> TEXTS.get("cancel"));
-    LocalizedBindings.bind(keep.textProperty(), () -> TEXTS.get("keep"));
-    var work = sessions.progressProperty();
-    progressText
-        .textProperty()
-        .bind(
-            Bindings.when(gate.progressProperty().isNotEmpty())
-                .then(gate.progressProperty())
-                .otherwise(work));
-    Visibility.bind(progress, gate.progressProperty().isNotEmpty().or(work.isNotEmpty()));
-    var isTurning = progress.visibleProperty().and(isMotionReduced.not());
-    progress.getChildren().addFirst(new BusyIndicator(isTurning));
-    Visibility.bind(cancel, work.isNotEmpty().and(gate.progressProperty().isEmpty()));
-    var answer = confirmation.answerProperty();
-    restart.textProperty().bind(answer);
-    questionText.textProperty().bind(confirmation.questionProperty());
-    var question = new QuestionPane(questionText, List.of(restart, keep));
-    HBox.setHgrow(question, Priority.ALWAYS);
-    root.getChildren().add(question);
-    Visibility.bind(question, confirmation.questionProperty().isNotEmpty());
-    question.visibleProperty().subscribe(isAsked -> Platform.runLater(this::focusSafeAnswer));
-    question.addEventFilter(KeyEvent.KEY_PRESSED, this::trapFocus);
-    Visibility.bind(root, progress.visibleProperty().or(question.visibleProperty()));
+    var text = confirmation.questionProperty();
+    questionText.textProperty().bind(text);
+    question.accessibleTextProperty().bind(text);
+    restart.textProperty().bind(confirmation.answerProperty());
+    discard.textProperty().bind(confirmation.alternativeProperty());
+    Visibility.bind(discard, confirmation.alternativeProperty().isNotEmpty());
+    LocalizedBindings.bind(keep.textProperty(), () -> TEXTS.get("cancel"));
+    text.map(String::isEmpty).subscribe(isEmpty -> setShown(!isEmpty));
+    question.sceneProperty().subscribe((_, scene) -> follow(scene));
   }
 
-  /// Focuses the prompt's last button, which dismisses the prompt without changing anything.
-  private void focusSafeAnswer() {
-    if (!confirmation.questionProperty().get().isEmpty()) {
-      restart.requestFocusTraversal(TraversalDirection.NEXT);
+  private void follow(Scene scene) {
+    var largest =
+        Bindings.min(
+            scene.widthProperty().divide(MIN_WINDOW_WIDTH_EM),
+            scene.heightProperty().divide(MIN_WINDOW_HEIGHT_EM));
+    var size = Bindings.min(appearance.textSize(), largest);
+    question.styleProperty().bind(size.map(pixels -> "-fx-font-size: " + pixels + "px;"));
+    scene
+        .focusOwnerProperty()
+        .subscribe(
+            (before, now) -> {
+              if (isAnswer(now) && !isAnswer(before)) {
+                previousFocus = before;
+              }
+            });
+  }
+
+  private void setShown(boolean isShown) {
+    if (isShown) {
+      overlays.unblank();
+      // The control that caused the question may still move the focus.
+      Platform.runLater(this::takeFocus);
+    } else {
+      returnFocus(); // first, because FocusGuard redirects a focus that leaves a hidden node
+    }
+    Visibility.set(question, isShown);
+  }
+
+  private void takeFocus() {
+    if (question.isVisible()) {
+      CommandPalette.closeIfOpen(question.getScene()); // it would keep the focus
+      keep.requestFocus();
     }
   }
 
-  /// Keeps the keyboard focus in the prompt, because pressing Enter elsewhere could update a node.
-  private void trapFocus(KeyEvent key) {
-    if (key.getCode() == KeyCode.TAB && key.getTarget() instanceof Button from) {
-      var answers = List.of(restart, keep);
-      var next = answers.indexOf(from) + (key.isShiftDown() ? -1 : 1);
-      var answer = answers.get(Math.floorMod(next, answers.size()));
-      // JavaFX shows the focus ring only after a traversal.
-      var isFirst = answer.equals(restart);
-      answers
-          .get(isFirst ? 1 : answers.indexOf(answer) - 1)
-          .requestFocusTraversal(isFirst ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
-      key.consume();
-    } else if (key.getCode().isArrowKey()) {
-      var isBack = key.getCode() == KeyCode.LEFT || key.getCode() == KeyCode.UP;
-      if (key.getTarget() instanceof Button from && !from.equals(isBack ? restart : keep)) {
-        from.requestFocusTraversal(isBack ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
-      }
-      key.consume();
+  private void returnFocus() {
+    if (previousFocus != null && isAnswer(question.getScene().getFocusOwner())) {
+      previousFocus.requestFocus();
     }
+    previousFocus = null;
+  }
+
+  private boolean isAnswer(@Nullable Node node) {
+    return node != null && List.<Node>of(restart, discard, keep).contains(node);
   }
 
   @FXML
-  private void restart() {
+  private void confirm() {
     confirmation.confirm();
   }
 
   @FXML
-  private void keep() {
-    confirmation.dismiss();
+  private void chooseAlternative() {
+    confirmation.chooseAlternative();
   }
 
   @FXML
   private void cancel() {
-    sessions.cancel();
+    confirmation.dismiss();
   }
 }

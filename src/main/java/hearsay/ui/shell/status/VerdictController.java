@@ -33,7 +33,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// The controller of the status bar. The headline always describes the moment shown. Prompts and
+/// The controller of the status bar. The headline always describes the moment shown. Progress and
 /// feedback on commands borrow the line under it. The height is fixed, so the bar never moves the
 /// graph. Font sizes follow the bar's width, so both halves of a comparison match.
 public final class VerdictController {
@@ -95,7 +95,6 @@ public final class VerdictController {
     messages.getChildren().add(note);
     var bookmarks = viewModel.timeline().bookmarkModel();
     Stream.<ObservableValue<?>>of(
-            viewModel.gate().confirmation().questionProperty(),
             viewModel.gate().progressProperty(),
             viewModel.sessions().progressProperty(),
             viewModel.operations().armedProperty(),
@@ -185,8 +184,8 @@ public final class VerdictController {
         Map.of(
             Topic.BOOKMARK_EDITOR,
             bookmarks.editingProperty().get() >= 0,
-            Topic.PROMPT,
-            isPrompting(),
+            Topic.PROGRESS,
+            hasProgress(),
             Topic.QUEUED_UPDATES,
             viewModel.gate().canAct() && !viewModel.operations().armed().isEmpty(),
             Topic.CAPTION,
@@ -215,9 +214,8 @@ public final class VerdictController {
     return viewModel.verdict().lineTopicProperty().get();
   }
 
-  private boolean isPrompting() {
-    return !viewModel.gate().confirmation().questionProperty().get().isEmpty()
-        || (!viewModel.gate().progressProperty().get().isEmpty()
+  private boolean hasProgress() {
+    return (!viewModel.gate().progressProperty().get().isEmpty()
             && !viewModel.verdict().coveredProperty().get())
         || !viewModel.sessions().progressProperty().get().isEmpty();
   }
@@ -254,7 +252,7 @@ public final class VerdictController {
     Visibility.set(dismiss, notice.isPresent());
     Visibility.set(fire, occupant == Topic.QUEUED_UPDATES);
     Visibility.set(note, occupant == Topic.BOOKMARK || occupant == Topic.BOOKMARK_EDITOR);
-    why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROMPT);
+    why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROGRESS);
   }
 
   /// A hint needs the graph and the whole toolbar, and is not meant for a class or beside a lesson.

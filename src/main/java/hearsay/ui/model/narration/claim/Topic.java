@@ -24,7 +24,7 @@ public enum Topic {
 
   // The line, while the window's controls borrow it. Exports never show these.
   BOOKMARK_EDITOR,
-  PROMPT,
+  PROGRESS,
   QUEUED_UPDATES,
   CAPTION,
   NOTICE,

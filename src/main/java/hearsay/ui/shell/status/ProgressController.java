@@ -1,0 +1,56 @@
+package hearsay.ui.shell.status;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.control.BusyIndicator;
+import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.Visibility;
+import hearsay.ui.model.command.CommandGate;
+import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.settings.Appearance;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanExpression;
+import javafx.fxml.FXML;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+
+/// The controller of the progress message. It borrows the line of the status bar, so showing it
+/// does not resize the graph.
+public final class ProgressController {
+  private static final Texts TEXTS = Texts.of(ProgressController.class);
+
+  private final Sessions sessions;
+  private final CommandGate gate;
+  private final BooleanExpression isMotionReduced;
+
+  @FXML private HBox progress;
+  @FXML private Label progressText;
+  @FXML private Button cancel;
+
+  public ProgressController(Sessions sessions, CommandGate gate, Appearance appearance) {
+    this.sessions = sessions;
+    this.gate = gate;
+    isMotionReduced = appearance.reducedMotionProperty();
+  }
+
+  @FXML
+  private void initialize() {
+    LocalizedBindings.bind(cancel.textProperty(), () -> TEXTS.get("cancel"));
+    var work = sessions.progressProperty();
+    progressText
+        .textProperty()
+        .bind(
+            Bindings.when(gate.progressProperty().isNotEmpty())
+                .then(gate.progressProperty())
+                .otherwise(work));
+    Visibility.bind(progress, gate.progressProperty().isNotEmpty().or(work.isNotEmpty()));
+    var isTurning = progress.visibleProperty().and(isMotionReduced.not());
+    progress.getChildren().addFirst(new BusyIndicator(isTurning));
+    Visibility.bind(cancel, work.isNotEmpty().and(gate.progressProperty().isEmpty()));
+  }
+
+  @FXML
+  private void cancel() {
+    sessions.cancel();
+  }
+}
