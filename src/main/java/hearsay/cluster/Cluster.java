@@ -1,5 +1,7 @@
 package hearsay.cluster;
 
+import hearsay.journal.steps.StepLog;
+import hearsay.journal.event.JournalEntry;
 import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
@@ -48,8 +50,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /// A cluster of real TCP nodes in this process, named n1, n2 and so on. Cluster commands follow the
-/// contract of [Engine] and run one at a time. A command may block on disks or sockets, so the UI
-/// submits commands through a [hearsay.base.concurrent.SerialExecutor].
+/// contract of [Engine] and run one at a time. A command may block on disks or sockets, so
+/// `RunController` runs the window's commands off the JavaFX thread.
 public final class Cluster implements Engine {
   /// Above this many nodes, only a sample of the discovery heartbeats is journalled.
   private static final int LARGE_CLUSTER_NODES = 100;
@@ -57,7 +59,7 @@ public final class Cluster implements Engine {
   /// How long after it fills up the journal is compacted, in real time.
   private static final long COMPACTION_DELAY_NANOS = 50_000_000;
 
-  /// How long ago the past of a resumed run seems, in real time: as long as a card shows an event.
+  /// How long ago the past of a resumed run seems on the wall clock, so that it is not news.
   private static final long PAST_AGE_MILLIS = 4_000;
 
   private final ClusterSettings settings;
@@ -67,7 +69,7 @@ public final class Cluster implements Engine {
   private final FrameMatcher matcher;
   private final Members members;
   private final LinkControl links;
-  private final LinkEditor steps;
+  private final LinkEditor linkEditor;
   private final Discovery discovery;
   private final MembershipChanges membership;
   private final TimeControl time;
@@ -100,7 +102,7 @@ public final class Cluster implements Engine {
     var waits = new NodeWaits(settings.rule(), clock, members);
     this.links = new LinkControl(members, journal);
     this.commands = new CommandLock(clock::recheckStopCondition);
-    this.steps = new LinkEditor(commands, links);
+    this.linkEditor = new LinkEditor(commands, links);
     this.requests = new RequestJournaler(journal);
     this.client = new QuorumClient(members, clock, requests);
     this.time =
@@ -118,7 +120,7 @@ public final class Cluster implements Engine {
     this.discovery =
         new Discovery(
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
-    this.membership = new MembershipChanges(settings, journal, members, links, steps, discovery);
+    this.membership = new MembershipChanges(settings, journal, members, links, linkEditor, discovery);
     this.retirement = new Retirement(clock, members, waits, links, discovery);
     this.rounds = new RoundDriver(waits, links, journal);
     this.toggle = new DeliverySwitch(members, waits, links, matcher, journal);
@@ -168,9 +170,10 @@ public final class Cluster implements Engine {
   /// Continues a run on new nodes, from the moment before `position`. The new journal has the same
   /// events at the same positions up to there, and then [JournalEvent.Continued].
   ///
-  /// Everything stays as it was, including replica IDs, waiting messages and open requests, except
-  /// that messages in flight are lost. The past seems four seconds old, on all clocks. External
-  /// nodes must join again, and keep the faults of their links.
+  /// Everything stays as it was, including replica IDs, open requests, a round in progress, and the
+  /// messages that wait or move. Cluster time goes on without a gap, so a moving message has the
+  /// rest of its delay. On the wall clock, the past seems four seconds old. External nodes must
+  /// join again, and keep the faults of their links.
   ///
   /// @param past the journal of a running or closed cluster, or a recording. It is not changed.
   /// @param position clamped to the entries that `past` retains
@@ -186,7 +189,15 @@ public final class Cluster implements Engine {
         new Cluster(
             ResumePoint.settings(moment, base, !past.isRecorded()),
             context -> past.continuedAt(moment, PAST_AGE_MILLIS, context));
-    return cluster.initialize(() -> cluster.takeOver(moment.position()));
+    return cluster.initialize(() -> cluster.takeOver(moment.position(), resumeNanos(past, moment)));
+  }
+
+  /// Returns the cluster time from which a run goes on. Before a step, that is when the step was
+  /// taken, which is the time that *Back* shows.
+  private static long resumeNanos(Journal past, ClusterSnapshot moment) {
+    return StepLog.of(past).stream().anyMatch(step -> step.begin() == moment.position())
+        ? past.find(moment.position()).map(JournalEntry::atNanos).orElse(moment.atNanos())
+        : moment.atNanos();
   }
 
   /// Returns why the user cannot act at a moment, in the current language, or empty if [#resume]
@@ -195,16 +206,15 @@ public final class Cluster implements Engine {
     return ResumePoint.obstacle(moment, base.custom(), /* allowsExternal= */ false);
   }
 
-  private boolean takeOver(long position) throws IOException {
+  private boolean takeOver(long position, long atNanos) throws IOException {
     if (journal.end() != position) { // the old cluster has evicted the moment meanwhile
       throw CommandRefusal.because("resume.evicted");
     }
     var point = ResumePoint.atEndOf(journal);
     var moment = point.snapshot();
     clock.pause();
+    clock.advanceTo(atNanos);
     var prepared = membership.prepare(point);
-    long ageNanos = TimeUnit.MILLISECONDS.toNanos(PAST_AGE_MILLIS);
-    clock.advanceTo(moment.atNanos() + (long) (ageNanos * clock.pace().rate()));
     clocks.continueFrom(moment);
     operations.continueAfter(point.past().lastBatch());
     requests.continueAfter(point.past().lastRequest(), settings.consistency());
@@ -220,7 +230,7 @@ public final class Cluster implements Engine {
     if (inheritsRequests) {
       manual.settleAll(); // an inherited request may end or send its next messages at once
     }
-    rounds.start();
+    rounds.start(point);
     if (!moment.isPaused()) {
       clock.resume(() -> {});
     }
@@ -311,7 +321,7 @@ public final class Cluster implements Engine {
 
   @Override
   public LinkEditor linkEditor() {
-    return steps;
+    return linkEditor;
   }
 
   /// Returns the commands that deliver, hold, drop and duplicate single messages. While delivery is

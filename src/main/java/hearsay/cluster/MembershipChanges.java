@@ -85,8 +85,8 @@ final class MembershipChanges {
     return prepared;
   }
 
-  /// Adds the nodes of a run that continues, for the caller to start. It journals no start, crash
-  /// or link.
+  /// Adds the nodes and messages of a run that continues, for the caller to start. It journals no
+  /// start, crash, link or send.
   void resume(ResumePoint point, Map<String, Members.Prepared> prepared) throws IOException {
     links.resume(point, prepared);
     steps.continueAfter(point.past().earlierLinks());
@@ -97,6 +97,7 @@ final class MembershipChanges {
         .filter(node -> !down.contains(node.name()))
         .forEach(node -> addAmong(prepared, node));
     members.sort();
+    members.restoreMessages(point);
   }
 
   /// Tells the nodes who the replicas are, now and after every later change of membership.

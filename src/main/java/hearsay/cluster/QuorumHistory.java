@@ -1,5 +1,7 @@
 package hearsay.cluster;
 
+import hearsay.journal.snapshot.InFlightMessage;
+import java.util.stream.Stream;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.quorum.ConsistencyLevel;
@@ -30,10 +32,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Reads from a journal what each node's quorum protocol has been through, so that new nodes can
-/// take over the open requests, and treat the waiting messages as the old nodes would have.
+/// take over the open requests, and treat the messages in flight as the old nodes would have.
 ///
-/// It starts at the oldest open request, or where manual mode began if that is earlier: an answer
-/// that still waits there can cause a read repair, although its request has ended.
+/// It starts at the oldest request that is open or has a read message in flight, or where manual
+/// mode began if that is earlier: a late answer can cause a read repair, although its request has
+/// ended.
 final class QuorumHistory {
   /// An open request that its node has begun, at a journal position and in a state.
   record Begun(long position, PnCounter state) {}
@@ -80,6 +83,10 @@ final class QuorumHistory {
   private static long firstPosition(Journal journal, ClusterSnapshot end) {
     long first = Objects.requireNonNullElse(end.environment().manualSince(), end.position());
     var open = new HashSet<>(end.requests().open().keySet());
+    end.flights().values().stream()
+        .flatMap(QuorumHistory::reader)
+        .flatMap(node -> Stream.ofNullable(end.requests().lastReads().get(node)))
+        .forEach(read -> open.add(read.id()));
     for (long at = end.position() - 1; !open.isEmpty() && at >= journal.begin(); at--) {
       if (journal.entry(at).event() instanceof JournalEvent.RequestStarted(var request)
           && open.remove(request.id())) {
@@ -87,6 +94,16 @@ final class QuorumHistory {
       }
     }
     return first;
+  }
+
+  /// Returns the node whose read the message belongs to, if any.
+  private static Stream<String> reader(InFlightMessage flight) {
+    if (flight.message() instanceof Message.Read) {
+      return Stream.of(flight.link().from());
+    }
+    return flight.message() instanceof Message.ReadReply
+        ? Stream.of(flight.link().to())
+        : Stream.empty();
   }
 
   List<PastInput> inputs(String node) {

@@ -1,5 +1,9 @@
 package hearsay.cluster;
 
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.GossipRounds;
+import hearsay.journal.event.Link;
+import hearsay.cluster.member.ResumePoint;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.link.LinkControl;
 import hearsay.cluster.member.Member;
@@ -216,10 +220,30 @@ public final class RoundDriver {
             + POLL_NANOS;
   }
 
-  /// Goes on with the rounds of a resumed run.
-  void start() {
+  /// Goes on with the rounds of a resumed run, before its clock runs.
+  synchronized void start(ResumePoint point) {
+    var rounds = point.snapshot().rounds();
+    if (isOn() && rounds.isOpen()) {
+      phase = Phase.CALLING;
+      var beginning = journal.snapshotAt(point.past().lastRoundPosition());
+      for (var member : members.all()) {
+        var name = member.name();
+        member.offer(
+            new Event.ResumeRound(
+                neighbours(member),
+                beginning.node(name).map(NodeSnapshot::state).orElseGet(member::state),
+                beginning.rounds().uselessRounds(name),
+                hasReply(rounds, name)));
+      }
+    }
     delayNextRound(ROUND_HOPS);
     schedule();
+  }
+
+  private boolean hasReply(GossipRounds rounds, String caller) {
+    return links.neighbours(caller).stream()
+        .map(peer -> rounds.calls().get(new Link(caller, peer)))
+        .anyMatch(call -> call != null && call.hasReplyArrived());
   }
 
   private synchronized void suspend() {

@@ -518,23 +518,6 @@ class ResumeTest {
   }
 
   @Test
-  void messagesInFlightAreLostAndRepaired() throws IOException {
-    var source = started(2, Rule.PN);
-    source.time().pause();
-    click(source, "n1", 2);
-    eventually().until(() -> !source.journal().latest().flights().isEmpty());
-
-    var next = resumed(source);
-
-    assertThat(value(next, "n2")).isZero();
-    assertThat(events(next, JournalEvent.FrameLost.class))
-        .map(JournalEvent.FrameLost::reason)
-        .contains(Detail.of("continued"));
-    next.time().resume();
-    awaitConverged(next, 2);
-  }
-
-  @Test
   void goesOnFromAnyMomentOfARecordedJournal() throws IOException {
     var source = started(3, Rule.PN);
     click(source, "n1", 1);

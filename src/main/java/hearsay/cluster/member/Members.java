@@ -1,5 +1,13 @@
 package hearsay.cluster.member;
 
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.cluster.observe.WaitingMessages.Waiting;
+import hearsay.engine.protocol.Frame;
+import hearsay.engine.net.transport.HeldFrame;
+import hearsay.engine.net.transport.FrameId;
+import hearsay.journal.event.FrameKey;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.HashMap;
 import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.observe.ExternalNodes;
@@ -197,8 +205,8 @@ public final class Members {
     return prepared;
   }
 
-  /// Prepares the nodes of a run that continues, and restores its waiting messages. Each node gets
-  /// a new port. If this method fails, call [#closeAll] to release the nodes already prepared.
+  /// Prepares the nodes of a run that continues. Each node gets a new port. If this method fails,
+  /// call [#closeAll] to release the nodes already prepared.
   public Map<String, Prepared> prepare(ResumePoint point) throws IOException {
     var past = point.past();
     cluster.host().skipConnectionNumbers(past.lowestConnection(), past.highestConnection());
@@ -212,12 +220,45 @@ public final class Members {
       prepared.put(next.name(), next);
     }
     lastNumber = past.lastNode();
-    waitingMessages.restore(
-        point.waiting(),
-        name -> Objects.requireNonNull(prepared.get(name)).address(),
-        past::lastCopy,
-        past.messageNames());
     return prepared;
+  }
+
+  /// Puts the messages of a run that continues back on their links, under their old frame IDs. Call
+  /// it while the clock is paused, after the nodes have been added and before they start.
+  public void restoreMessages(ResumePoint point) {
+    var past = point.past();
+    waitingMessages.reserveAll(past.messageNames());
+    var counters = new HashMap<FrameKey, AtomicInteger>();
+    for (var flight : point.messages()) {
+      var key = flight.frame();
+      var link = flight.link();
+      var id = new FrameId(key.connection(), key.ordinal(), key.copy());
+      var frame = new Frame(addressOf(link.from(), point), flight.message());
+      var copies =
+          counters.computeIfAbsent(key.original(), it -> new AtomicInteger(past.lastCopy(it)));
+      if (flight.name() != null) {
+        waitingMessages.restore(new Waiting(flight.name(), link, id, frame, copies));
+        continue;
+      }
+      matcher.stillMoves(key, link);
+      var transport = get(link.to()).transport();
+      if (past.isUnread(key)) {
+        transport.restoreUnread(id, frame);
+      } else {
+        transport.restoreDelayed(id, frame, flight.sentAtNanos(), flight.dueNanos(), copies);
+      }
+      if (isManual) { // the moment is inside a move, whose messages were about to wait
+        transport.held(id).filter(HeldFrame::take).ifPresent(it -> waitingMessages.hold(it, link));
+      }
+    }
+  }
+
+  /// A local node has a new address, and an external node keeps its own.
+  private PeerAddress addressOf(String node, ResumePoint point) {
+    return find(node)
+        .map(Member::address)
+        .or(() -> point.snapshot().node(node).map(NodeSnapshot::address))
+        .orElseThrow();
   }
 
   /// Prepares a new node. Names are never reused, so that an update's origin stays unambiguous.

@@ -1,5 +1,6 @@
 package hearsay.cluster.member;
 
+import hearsay.journal.event.JournalEntry;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
@@ -32,6 +33,9 @@ public final class PastRun {
   /// The names of the waiting frames, in the order in which they began to wait.
   private final Map<FrameKey, String> waiting = new LinkedHashMap<>();
 
+  /// The frames that have been sent, but have neither been delayed nor ended.
+  private final Set<FrameKey> unread = new HashSet<>();
+
   private final Map<Link, LinkFaults> faulty = new HashMap<>();
   private final Map<Link, LinkFaults> dormant = new HashMap<>();
   private final Set<Link> earlierLinks = new HashSet<>();
@@ -44,6 +48,7 @@ public final class PastRun {
   private @Nullable String pendingName;
 
   private int lastNode;
+  private long lastRoundPosition;
   private long lastBatch;
   private long lastRequest;
   private long lowestConnection;
@@ -68,24 +73,31 @@ public final class PastRun {
       link.sockets().keySet().forEach(this::takeConnection);
     }
     wasAmnesiac = base.environment().isAmnesiac();
-    journal.read(0, Integer.MAX_VALUE).forEach(entry -> read(entry.event()));
+    journal.read(0, Integer.MAX_VALUE).forEach(this::read);
   }
 
-  private void read(JournalEvent event) {
-    switch (event) {
+  private void read(JournalEntry entry) {
+    switch (entry.event()) {
       case JournalEvent.NodeStarted it -> takeNode(it.node());
       case JournalEvent.OperationClicked it -> lastBatch = Math.max(lastBatch, it.batch());
       case JournalEvent.RequestStarted(var it) -> lastRequest = Math.max(lastRequest, it.id());
       case JournalEvent.SocketOpened it -> takeConnection(it.connection());
-      case JournalEvent.FrameSent it -> takeFrame(it.frame());
+      case JournalEvent.FrameSent it -> {
+        takeFrame(it.frame());
+        if (it.frame().copy() == 0) { // a duplicate crosses no socket
+          unread.add(it.frame());
+        }
+      }
       case JournalEvent.FrameHeld it -> {
         takeFrame(it.frame());
+        unread.remove(it.frame());
         if (it.name() != null) {
           waits(it.frame(), it.name());
         }
       }
-      case JournalEvent.FrameDelivered it -> waiting.remove(it.frame());
-      case JournalEvent.FrameLost it -> waiting.remove(it.frame());
+      case JournalEvent.FrameDelivered it -> ended(it.frame());
+      case JournalEvent.FrameLost it -> ended(it.frame());
+      case JournalEvent.GossipRoundBegan _ -> lastRoundPosition = entry.position();
       case JournalEvent.Moved(Step.Send it) -> messageNames.add(it.message());
       // An update takes its message's name even if no receiver can be reached.
       case JournalEvent.Moved(Step.Update it) -> pendingName = it.message();
@@ -143,6 +155,11 @@ public final class PastRun {
     messageNames.add(name);
   }
 
+  private void ended(FrameKey frame) {
+    waiting.remove(frame);
+    unread.remove(frame);
+  }
+
   private void setFaults(Link link, LinkFaults faults) {
     faulty.compute(link, (_, _) -> faults.equals(LinkFaults.NONE) ? null : faults);
   }
@@ -177,6 +194,16 @@ public final class PastRun {
   /// Returns the frames that began to wait and have not ended, oldest first.
   Set<FrameKey> waiting() {
     return waiting.keySet();
+  }
+
+  /// Whether a moving frame has yet to be given its delay by the receiver's fault layer.
+  boolean isUnread(FrameKey frame) {
+    return unread.contains(frame);
+  }
+
+  /// Returns the position at which the latest gossip round began, or 0 if it is not known.
+  public long lastRoundPosition() {
+    return lastRoundPosition;
   }
 
   int lastCopy(FrameKey frame) {

@@ -38,6 +38,9 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
   /// Far above any real connection number, and far enough below an overflow.
   private static final long MAX_CONNECTION = 1L << 60;
 
+  private static final Comparator<InFlightMessage> SEND_ORDER =
+      Comparator.comparingLong(InFlightMessage::position).thenComparingInt(it -> it.frame().copy());
+
   public ResumePoint {
     nodes = List.copyOf(nodes);
   }
@@ -141,16 +144,22 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
         .allMatch(name -> snapshot.node(name).filter(node -> !node.isExternal()).isPresent());
   }
 
-  /// Returns the messages that go on waiting, in the order in which they began to wait.
-  List<InFlightMessage> waiting() {
-    return past.waiting().stream()
-        .flatMap(frame -> Stream.ofNullable(snapshot.flights().get(frame)))
-        .filter(this::goesOnWaiting)
-        .toList();
+  /// Returns the messages that the new nodes take over: those that wait, in the order in which they
+  /// began to, and then those that move, in the order in which they were sent.
+  List<InFlightMessage> messages() {
+    var waiting =
+        past.waiting().stream().flatMap(frame -> Stream.ofNullable(snapshot.flights().get(frame)));
+    var moving = snapshot.flights().values().stream().filter(it -> !it.waits()).sorted(SEND_ORDER);
+    return Stream.concat(waiting, moving).filter(this::isRestorable).toList();
   }
 
-  private boolean goesOnWaiting(InFlightMessage flight) {
-    return flight.waits() && isLocal(flight.link());
+  /// A message to an external node is already in that node's socket. Only a damaged recording has
+  /// one from or to an unknown node.
+  private boolean isRestorable(InFlightMessage flight) {
+    var link = flight.link();
+    return !flight.isExternal()
+        && snapshot.node(link.to()).filter(node -> !node.isExternal()).isPresent()
+        && snapshot.node(link.from()).filter(node -> !node.isExternal() || node.address() != null).isPresent();
   }
 
   static long lastRecord(NodeSnapshot node) {
@@ -162,13 +171,10 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
     var events = new ArrayList<JournalEvent>();
     events.add(new JournalEvent.Continued(addresses, settings.gossip()));
     snapshot.flights().values().stream()
-        .filter(it -> !goesOnWaiting(it) && !it.isExternal())
-        .sorted(Comparator.comparingLong(InFlightMessage::position))
+        .filter(it -> !isRestorable(it) && !it.isExternal())
+        .sorted(SEND_ORDER)
         .map(it -> new JournalEvent.FrameLost(it.frame(), it.link(), Detail.of("continued")))
         .forEach(events::add);
-    if (snapshot.rounds().isOpen()) {
-      events.add(new JournalEvent.GossipRoundEnded(snapshot.rounds().round()));
-    }
     if (settings.bug() == InjectedBug.EARLY_ACK) { // the new logs have what the old ones lacked
       snapshot.running().stream()
           .filter(node -> !node.isDurable() && node.state().version().signum() > 0)

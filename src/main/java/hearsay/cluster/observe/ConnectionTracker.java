@@ -26,7 +26,7 @@ final class ConnectionTracker {
     this.link = link;
   }
 
-  /// Creates a tracker for a closed connection, whose frames the user can still resend.
+  /// Creates a tracker for a closed connection, whose frames are resent or restored.
   static ConnectionTracker ofClosed(Link link) {
     var ledger = new ConnectionTracker(link);
     ledger.hasDiallerEnded = true;

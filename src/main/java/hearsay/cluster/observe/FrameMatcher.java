@@ -69,11 +69,16 @@ public final class FrameMatcher {
   /// type stores a message's content. The frame's original connection may already be closed.
   void sentAgain(FrameId id, Link link, Message message) {
     journal.append(new JournalEvent.FrameSent(key(id), link, message, 0));
+    stillMoves(key(id), link);
+  }
+
+  /// Tracks a frame that the journal already shows as moving, although its connection may be gone.
+  public void stillMoves(FrameKey frame, Link link) {
     connections.compute(
-        id.connection(),
+        frame.connection(),
         (number, known) -> {
           var tracker = known == null ? ConnectionTracker.ofClosed(link) : known;
-          tracker.sent(key(id));
+          tracker.sent(frame);
           return tracker;
         });
   }

@@ -68,26 +68,14 @@ public final class WaitingMessages implements Interceptor {
     this.isRunning = isRunning;
   }
 
-  /// Takes over the waiting messages and the used names of a run that this cluster continues.
-  ///
-  /// @param lastCopy gives the highest duplicate number that a frame has had
-  public synchronized void restore(
-      List<InFlightMessage> flights,
-      Function<String, PeerAddress> addressOf,
-      Function<FrameKey, Integer> lastCopy,
-      Set<String> usedNames) {
-    var copies = new HashMap<FrameKey, AtomicInteger>();
-    for (var flight : flights) {
-      var key = flight.frame();
-      matcher.stillWaits(key);
-      waiting.add(
-          new Waiting(
-              Objects.requireNonNull(flight.name()),
-              flight.link(),
-              new FrameId(key.connection(), key.ordinal(), key.copy()),
-              new Frame(addressOf.apply(flight.link().from()), flight.message()),
-              copies.computeIfAbsent(key.original(), it -> new AtomicInteger(lastCopy.apply(it)))));
-    }
+  /// Takes over a message that the journal already shows as waiting.
+  public synchronized void restore(Waiting message) {
+    matcher.stillWaits(message.key());
+    waiting.add(message);
+  }
+
+  /// Takes over the names that were used in a run that this cluster continues.
+  public synchronized void reserveAll(Set<String> usedNames) {
     usedNames.forEach(this::reserve);
   }
 

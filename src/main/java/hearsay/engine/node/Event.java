@@ -2,6 +2,7 @@ package hearsay.engine.node;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.gossip.GossipMode;
@@ -139,6 +140,19 @@ public sealed interface Event {
   }
 
   record MakeCalls(PeerDraw draw) implements RoundPhase {}
+
+  /// The node takes over a round in which an earlier node has already made its calls.
+  ///
+  /// @param state the earlier node's state when the round began
+  /// @param uselessRounds its stop counter at that time
+  /// @param hasReply whether it has received a reply since
+  record ResumeRound(
+      List<PeerAddress> neighbours, ReplicaState state, int uselessRounds, boolean hasReply)
+      implements RoundPhase {
+    public ResumeRound {
+      neighbours = List.copyOf(neighbours);
+    }
+  }
 
   /// All messages of the round have arrived or are lost.
   record EndRound() implements RoundPhase {}

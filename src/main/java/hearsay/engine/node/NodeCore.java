@@ -113,7 +113,7 @@ public final class NodeCore {
       case Event.Read(var id, var level, var timeoutNanos) ->
           quorums.start(new QuorumRequest(id, false, level, timeoutNanos), nowNanos);
       case Event.Cancel(var id) -> quorums.cancel(id);
-      case Event.RequestsInherited(var history) -> inheritRequests(history, nowNanos);
+      case Event.RequestsInherited(var history) -> quorums.inherit(history, nowNanos);
       case Event.ReplicasChanged change -> quorums.onReplicasChanged(change);
       case Event.FrameReceived frame -> receive(frame, nowNanos);
       case Event.PeersLearned(var learned) -> learn(learned, Provenance.CONFIGURED, nowNanos);
@@ -176,13 +176,6 @@ public final class NodeCore {
     var target = peer != null ? peer : unconfirmed.find(address);
     if (target != null) {
       peers.reached(target);
-    }
-  }
-
-  private void inheritRequests(List<PastInput> history, long nowNanos) {
-    quorums.inherit(history, nowNanos);
-    if (!isManual) { // the messages that were in flight must be sent again
-      quorums.replicas().addresses().forEach(quorums::onLinkOpened);
     }
   }
 

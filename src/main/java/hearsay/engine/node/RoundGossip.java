@@ -35,6 +35,10 @@ final class RoundGossip {
               .ifPresent(
                   call ->
                       call.peers().forEach(peer -> outbox.sendEvenIfQuiet(peer, call.message())));
+      case Event.ResumeRound resume -> {
+        neighbours = resume.neighbours();
+        gossiper.resumeRound(resume.state(), resume.uselessRounds(), resume.hasReply());
+      }
       case Event.EndRound _ -> {
         int before = gossiper.uselessRounds();
         gossiper.endRound(replication.state());

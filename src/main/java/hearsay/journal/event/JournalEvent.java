@@ -116,7 +116,7 @@ public sealed interface JournalEvent {
       implements NodeEvent {}
 
   /// New nodes take over the run. They keep everything but their addresses, sockets and broadcast
-  /// trees. A [FrameLost] follows for each message that was in flight and not waiting.
+  /// trees. A message in flight stays in flight, unless a [FrameLost] follows for it.
   ///
   /// @param addresses the new address of each local node
   record Continued(Map<String, PeerAddress> addresses, GossipSettings gossip)

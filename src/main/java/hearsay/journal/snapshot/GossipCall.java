@@ -22,6 +22,10 @@ public record GossipCall(Progress call, Progress reply) {
     return call == Progress.USEFUL || reply == Progress.USEFUL;
   }
 
+  public boolean hasReplyArrived() {
+    return reply == Progress.ARRIVED || reply == Progress.USEFUL;
+  }
+
   /// Counts the call and its reply, even if they were lost.
   public int messages() {
     return reply == Progress.NONE ? 1 : 2;

@@ -51,16 +51,6 @@ record RunDisplay(LabViewModel lab, RunController run) implements RunListener, H
   }
 
   @Override
-  public void continuedFrom(ClusterSnapshot moment) {
-    UpdatesAtRisk.inFlight(moment)
-        .map(
-            lost ->
-                Notice.info(
-                    TEXTS.phrase("continue.lost", lost), TEXTS.phrase("continue.lost.remedy")))
-        .ifPresent(lab.notices()::add);
-  }
-
-  @Override
   public void comparisonEnded() {
     lab.twin().onClusterEnded();
   }

@@ -38,13 +38,6 @@ class WarningsTest {
 
       choice.gossip().changeTree(same -> same);
       assertThat(lab.caption().text()).startsWith(LAB.text("choice.gossip.wait", "+1"));
-      lab.model().timeline().seek(lab.now().position());
-      lab.pulse();
-      lab.model().operations().operate("n2", 1);
-      lab.pulse();
-      assertThat(lab.model().notices().shown())
-          .map(Notice::text)
-          .containsExactly(Texts.of(LabViewModel.class).get("continue.lost", "+1"));
     }
   }
 

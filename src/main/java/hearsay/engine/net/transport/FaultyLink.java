@@ -54,14 +54,37 @@ final class FaultyLink {
   }
 
   private synchronized void decide(FrameId id, Frame frame) {
+    if (admit(id)) {
+      apply(FaultDecision.of(faults, seed, arrivals), id, frame);
+    }
+  }
+
+  /// Counts a frame, and loses it if the node is down or the link is cut.
+  private boolean admit(FrameId id) {
     arrivals++;
     if (frames.isClosed()) {
       frames.lost(id, peer, LossReason.NODE_DOWN);
+      return false;
     } else if (faults.isSevered()) {
       frames.lost(id, peer, LossReason.SEVERED);
-    } else {
-      apply(FaultDecision.of(faults, seed, arrivals), id, frame);
+      return false;
     }
+    return true;
+  }
+
+  /// Implements [FaultyTransport#restoreDelayed].
+  synchronized void restore(
+      FrameId id, Frame frame, long sentNanos, long dueNanos, AtomicInteger copies) {
+    if (!admit(id) || !reserve(id, frame)) {
+      return;
+    }
+    long lossNanos = lossNanos(sentNanos, dueNanos);
+    boolean isLost =
+        id.copy() == 0
+            && frames.clock().nowNanos() <= lossNanos
+            && FaultDecision.of(faults, seed, arrivals).isLost();
+    lastDueNanos = Math.max(lastDueNanos, dueNanos);
+    schedule(new HeldFrame(this, id, frame, dueNanos, copies), isLost, sentNanos);
   }
 
   private void apply(FaultDecision decision, FrameId id, Frame frame) {
@@ -110,25 +133,37 @@ final class FaultyLink {
   }
 
   private boolean hold(HeldFrame entry, boolean isLost) {
-    if (!frames.tryReserve(entry.frame())) {
-      frames.lost(entry.id(), peer, LossReason.HOLD_FULL);
+    if (!reserve(entry.id(), entry.frame())) {
       return false;
     }
-    held.put(entry.id(), entry);
-    var dueNanos = entry.dueNanos();
-    frames.observer().held(entry.id(), entry.frame(), dueNanos);
-    var nowNanos = frames.clock().nowNanos();
-    var endNanos = isLost ? nowNanos + (long) ((dueNanos - nowNanos) * LOSS_AT) : dueNanos;
-    entry.isLost = isLost;
-    entry.timer = frames.clock().at(endNanos, entry::finish);
+    frames.observer().held(entry.id(), entry.frame(), entry.dueNanos());
+    schedule(entry, isLost, frames.clock().nowNanos());
     return true;
   }
 
-  private void finishImmediately(FrameId id, Frame frame, boolean isLost) {
-    if (frames.tryReserve(frame)) {
-      finish(id, frame, isLost);
-    } else {
+  private void schedule(HeldFrame entry, boolean isLost, long sentNanos) {
+    held.put(entry.id(), entry);
+    entry.isLost = isLost;
+    var endNanos = isLost ? lossNanos(sentNanos, entry.dueNanos()) : entry.dueNanos();
+    entry.timer = frames.clock().at(endNanos, entry::finish);
+  }
+
+  private static long lossNanos(long sentNanos, long dueNanos) {
+    return sentNanos + (long) ((dueNanos - sentNanos) * LOSS_AT);
+  }
+
+  /// Reserves room for a frame, and loses the frame if there is none.
+  private boolean reserve(FrameId id, Frame frame) {
+    boolean hasRoom = frames.tryReserve(frame);
+    if (!hasRoom) {
       frames.lost(id, peer, LossReason.HOLD_FULL);
+    }
+    return hasRoom;
+  }
+
+  private void finishImmediately(FrameId id, Frame frame, boolean isLost) {
+    if (reserve(id, frame)) {
+      finish(id, frame, isLost);
     }
   }
 

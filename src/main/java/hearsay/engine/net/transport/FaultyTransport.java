@@ -1,5 +1,7 @@
 package hearsay.engine.net.transport;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import hearsay.base.text.Detail;
 import hearsay.engine.fault.FaultDecision;
 import hearsay.engine.fault.LinkFaults;
@@ -89,6 +91,27 @@ public final class FaultyTransport implements Transport {
   /// Passes a frame that was taken off its link to the node, even while the clock is paused.
   public void deliver(FrameId id, Frame frame) {
     frames.receiver().frameReceived(id, frame);
+  }
+
+  /// Takes over a frame that an earlier transport was delaying. It keeps its due time, later frames
+  /// do not overtake it, and its delay is not reported again. Whether the link's faults lose it is
+  /// drawn anew, unless it has passed the point of loss.
+  ///
+  /// @param copies the counter that numbers the frame's duplicates
+  public void restoreDelayed(
+      FrameId id, Frame frame, long sentNanos, long dueNanos, AtomicInteger copies) {
+    onLink(id, frame, link -> link.restore(id, frame, sentNanos, dueNanos, copies));
+  }
+
+  /// Takes over a frame that an earlier transport had yet to delay, as if it had just been read.
+  /// Until this transport has started, the clock must be paused.
+  public void restoreUnread(FrameId id, Frame frame) {
+    onLink(id, frame, link -> link.arrived(id, frame));
+  }
+
+  private void onLink(FrameId id, Frame frame, Consumer<FaultyLink> action) {
+    var from = frame.sender();
+    link(from).ifPresentOrElse(action, () -> observer.lost(id, from, LossReason.HOLD_FULL));
   }
 
   /// Makes the next message to a restarted peer open a new connection without a backoff.
@@ -245,10 +268,7 @@ public final class FaultyTransport implements Transport {
       if (manual != null && manual.onArrival(address(), id, frame)) {
         return;
       }
-      var from = frame.sender();
-      link(from)
-          .ifPresentOrElse(
-              link -> link.arrived(id, frame), () -> observer.lost(id, from, LossReason.HOLD_FULL));
+      onLink(id, frame, link -> link.arrived(id, frame));
     }
 
     @Override

@@ -39,6 +39,13 @@ public final class Gossiper {
     wasUseful = false;
   }
 
+  /// Takes over a round that another instance began with `state` and `uselessRounds`.
+  public void resumeRound(ReplicaState state, int uselessRounds, boolean hasReply) {
+    this.state = state;
+    this.uselessRounds = uselessRounds;
+    wasUseful = hasReply;
+  }
+
   /// Returns this round's call, if the node makes one.
   ///
   /// @param neighbours ordered by number, including those that are down or cut off
