@@ -1,7 +1,5 @@
 package hearsay.cluster;
 
-import hearsay.journal.steps.StepLog;
-import hearsay.journal.event.JournalEntry;
 import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.clock.Pace;
@@ -32,11 +30,13 @@ import hearsay.engine.runtime.Outcome;
 import hearsay.journal.Journal;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.steps.StepLog;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +46,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /// A cluster of real TCP nodes in this process, named n1, n2 and so on. Cluster commands follow the
@@ -58,9 +57,6 @@ public final class Cluster implements Engine {
 
   /// How long after it fills up the journal is compacted, in real time.
   private static final long COMPACTION_DELAY_NANOS = 50_000_000;
-
-  /// How long ago the past of a resumed run seems on the wall clock, so that it is not news.
-  private static final long PAST_AGE_MILLIS = 4_000;
 
   private final ClusterSettings settings;
   private final Scheduler scheduler;
@@ -120,7 +116,8 @@ public final class Cluster implements Engine {
     this.discovery =
         new Discovery(
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
-    this.membership = new MembershipChanges(settings, journal, members, links, linkEditor, discovery);
+    this.membership =
+        new MembershipChanges(settings, journal, members, links, linkEditor, discovery);
     this.retirement = new Retirement(clock, members, waits, links, discovery);
     this.rounds = new RoundDriver(waits, links, journal);
     this.toggle = new DeliverySwitch(members, waits, links, matcher, journal);
@@ -171,9 +168,8 @@ public final class Cluster implements Engine {
   /// events at the same positions up to there, and then [JournalEvent.Continued].
   ///
   /// Everything stays as it was, including replica IDs, open requests, a round in progress, and the
-  /// messages that wait or move. Cluster time goes on without a gap, so a moving message has the
-  /// rest of its delay. On the wall clock, the past seems four seconds old. External nodes must
-  /// join again, and keep the faults of their links.
+  /// messages that wait or move. Time goes on without a gap, so a moving message has the rest of
+  /// its delay. External nodes must join again, and keep the faults of their links.
   ///
   /// @param past the journal of a running or closed cluster, or a recording. It is not changed.
   /// @param position clamped to the entries that `past` retains
@@ -185,19 +181,25 @@ public final class Cluster implements Engine {
   public static Cluster resume(Journal past, long position, ClusterSettings base)
       throws IOException {
     var moment = past.snapshotAt(position);
+    var step = firstEntryOfStep(past, moment.position());
+    long atNanos = step.map(JournalEntry::atNanos).orElse(moment.atNanos());
+    long ageMillis =
+        step.flatMap(
+                it -> past.find(it.position() - 1).map(last -> it.wallMillis() - last.wallMillis()))
+            .orElse(0L);
     var cluster =
         new Cluster(
             ResumePoint.settings(moment, base, !past.isRecorded()),
-            context -> past.continuedAt(moment, PAST_AGE_MILLIS, context));
-    return cluster.initialize(() -> cluster.takeOver(moment.position(), resumeNanos(past, moment)));
+            context -> past.continuedAt(moment, ageMillis, context));
+    return cluster.initialize(() -> cluster.takeOver(moment.position(), atNanos));
   }
 
-  /// Returns the cluster time from which a run goes on. Before a step, that is when the step was
-  /// taken, which is the time that *Back* shows.
-  private static long resumeNanos(Journal past, ClusterSnapshot moment) {
-    return StepLog.of(past).stream().anyMatch(step -> step.begin() == moment.position())
-        ? past.find(moment.position()).map(JournalEntry::atNanos).orElse(moment.atNanos())
-        : moment.atNanos();
+  /// Returns the entry at `position` if a step begins there. The run then goes on from that entry's
+  /// time, which is the time that *Back* shows, and otherwise from that of the entry before.
+  private static Optional<JournalEntry> firstEntryOfStep(Journal past, long position) {
+    return StepLog.of(past).stream().anyMatch(step -> step.begin() == position)
+        ? past.find(position)
+        : Optional.empty();
   }
 
   /// Returns why the user cannot act at a moment, in the current language, or empty if [#resume]

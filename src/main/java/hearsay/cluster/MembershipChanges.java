@@ -34,7 +34,7 @@ final class MembershipChanges {
   private final Journal journal;
   private final Members members;
   private final LinkControl links;
-  private final LinkEditor steps;
+  private final LinkEditor linkEditor;
   private final Discovery discovery;
   private volatile Topology topology;
   private boolean usesQuorums;
@@ -44,14 +44,14 @@ final class MembershipChanges {
       Journal journal,
       Members members,
       LinkControl links,
-      LinkEditor steps,
+      LinkEditor linkEditor,
       Discovery discovery) {
     this.settings = settings;
     this.topology = settings.topology();
     this.journal = journal;
     this.members = members;
     this.links = links;
-    this.steps = steps;
+    this.linkEditor = linkEditor;
     this.discovery = discovery;
   }
 
@@ -81,7 +81,7 @@ final class MembershipChanges {
     var prepared = members.prepare(point);
     var addresses = new HashMap<String, PeerAddress>();
     prepared.forEach((name, node) -> addresses.put(name, node.address()));
-    journal.appendBackdated(point.bridge(addresses, settings));
+    journal.appendTogether(point.bridge(addresses, settings));
     return prepared;
   }
 
@@ -89,7 +89,7 @@ final class MembershipChanges {
   /// start, crash, link or send.
   void resume(ResumePoint point, Map<String, Members.Prepared> prepared) throws IOException {
     links.resume(point, prepared);
-    steps.continueAfter(point.past().earlierLinks());
+    linkEditor.continueAfter(point.past().earlierLinks());
     OpenFiles.checkAvailable(OpenFiles.needed(settings, prepared.size(), links.topology()));
     var down = point.snapshot().down().stream().map(NodeSnapshot::name).collect(Collectors.toSet());
     down.forEach(name -> members.addCrashed(Objects.requireNonNull(prepared.get(name))));
@@ -163,7 +163,7 @@ final class MembershipChanges {
 
   private void rewire(List<String> names) {
     var next = topology.links(names, settings.seed());
-    steps.extendPartition(next).forEach(links::setDormant);
+    linkEditor.extendPartition(next).forEach(links::setDormant);
     links.rewire(topology.text(), next);
     announceReplicas(names);
   }

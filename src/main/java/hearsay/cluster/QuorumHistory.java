@@ -1,7 +1,5 @@
 package hearsay.cluster;
 
-import hearsay.journal.snapshot.InFlightMessage;
-import java.util.stream.Stream;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.quorum.ConsistencyLevel;
@@ -18,6 +16,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Reads from a journal what each node's quorum protocol has been through, so that new nodes can
 /// take over the open requests, and treat the messages in flight as the old nodes would have.

@@ -1,13 +1,10 @@
 package hearsay.cluster;
 
-import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.snapshot.GossipRounds;
-import hearsay.journal.event.Link;
-import hearsay.cluster.member.ResumePoint;
 import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.link.LinkControl;
 import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
+import hearsay.cluster.member.ResumePoint;
 import hearsay.cluster.settings.CommandLock;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.net.transport.Clock;
@@ -17,8 +14,11 @@ import hearsay.engine.node.gossip.PeerDraw;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Settling;
 import java.io.IOException;
 import java.util.Comparator;

@@ -304,26 +304,11 @@ public final class Journal {
   /// Appends events so that a reader sees either all or none of them. The journal must not be
   /// empty. Any compaction is left to the next [#append].
   public void appendTogether(List<JournalEvent> events) {
-    appendTogether(events, context.wallMillis());
-  }
-
-  /// Like [#appendTogether(List)], but the events get the wall time of the last entry, so that no
-  /// view shows them as news.
-  public void appendBackdated(List<JournalEvent> events) {
-    appendTogether(
-        events,
-        () ->
-            store.end() == store.begin()
-                ? originMillis
-                : store.read(store.end() - 1, 1).getFirst().wallMillis());
-  }
-
-  private void appendTogether(List<JournalEvent> events, LongSupplier wallClock) {
     require(!isRecorded, "a recording is read-only");
     long now = context.clusterNanos().getAsLong();
     synchronized (appendLock) {
       lastNanos = Math.max(lastNanos, now);
-      long wallMillis = wallClock.getAsLong();
+      long wallMillis = context.wallMillis().getAsLong();
       for (var event : isSealed ? List.<JournalEvent>of() : events) {
         store.append(new JournalEntry(store.end(), lastNanos, wallMillis, event));
       }

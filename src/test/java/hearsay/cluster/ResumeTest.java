@@ -11,7 +11,6 @@ import static hearsay.cluster.Clusters.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import hearsay.base.text.Detail;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
@@ -178,7 +177,6 @@ class ResumeTest {
                     it.position(), it.atNanos(), it.wallMillis() - shiftMillis, it.event()))
         .isEqualTo(past.read(0, count));
     assertThat(journal.entry(count).event()).isInstanceOf(JournalEvent.Continued.class);
-    assertThat(journal.entry(count).wallMillis()).isEqualTo(journal.entry(count - 1).wallMillis());
     assertThat(journal.read(count + 1, Integer.MAX_VALUE))
         .map(JournalEntry::event)
         .noneMatch(

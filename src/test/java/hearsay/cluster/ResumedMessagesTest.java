@@ -5,13 +5,17 @@ import static hearsay.cluster.Clusters.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.Tally;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
+import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
@@ -36,12 +40,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What becomes of the messages that are moving when a run is resumed. All times are virtual.
+/// What becomes of the messages that are moving when a run is resumed.
 class ResumedMessagesTest {
   private static final Duration HOP = Duration.ofMillis(20);
   private static final Link LINK = new Link("n1", "n2");
@@ -79,6 +84,7 @@ class ResumedMessagesTest {
     var next = resume(source, position);
 
     assertThat(next.nowNanos()).isEqualTo(source.journal().entry(position).atNanos());
+    assertThat(millisSinceStart(next, position)).isEqualTo(millisSinceStart(source, position));
     assertThat(next.journal().latest().flights()).containsAllEntriesOf(moving);
     pass(HOP);
     assertThat(arrivals(next, moving.keySet()))
@@ -272,6 +278,24 @@ class ResumedMessagesTest {
     }
   }
 
+  @Test
+  @Tag("long")
+  void messageFromAnExternalNodeArrivesToo() throws IOException {
+    var source = Clusters.start(1);
+    clusters.add(source);
+    source.time().pause();
+    try (var external = new TinyForeignNode()) {
+      var update = PnCounter.of(new ActorId("visitor", 1), new Tally(3, 0));
+      external.say(source.address("n1"), new Message.Delta(update));
+      Clusters.eventually().until(() -> events(source, FrameHeld.class).findAny().isPresent());
+
+      var next = resume(source);
+      next.time().resume();
+
+      Clusters.awaitValue(next, 3);
+    }
+  }
+
   /// Returns the informed nodes, the messages and the stop counters at the end of each round.
   private static List<List<Object>> roundResults(Cluster cluster) {
     return Clusters.entries(cluster).stream()
@@ -339,6 +363,11 @@ class ResumedMessagesTest {
         .mapToLong(it -> it.position() + 1)
         .findFirst()
         .orElseThrow();
+  }
+
+  /// Returns the virtual wall time of an entry, as the timeline shows it.
+  private static long millisSinceStart(Cluster cluster, long position) {
+    return cluster.journal().entry(position).wallMillis() - cluster.journal().originMillis();
   }
 
   private static long sent(Cluster cluster, MessageKind kind) {

@@ -1,9 +1,9 @@
 package hearsay.cluster.member;
 
-import hearsay.journal.event.JournalEntry;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;

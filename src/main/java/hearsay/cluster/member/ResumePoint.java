@@ -159,7 +159,10 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
     var link = flight.link();
     return !flight.isExternal()
         && snapshot.node(link.to()).filter(node -> !node.isExternal()).isPresent()
-        && snapshot.node(link.from()).filter(node -> !node.isExternal() || node.address() != null).isPresent();
+        && snapshot
+            .node(link.from())
+            .filter(node -> !node.isExternal() || node.address() != null)
+            .isPresent();
   }
 
   static long lastRecord(NodeSnapshot node) {

@@ -2,9 +2,9 @@ package hearsay.engine.node;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.engine.crdt.ReplicaState;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.PeerDraw;
 import hearsay.engine.node.quorum.ConsistencyLevel;

@@ -16,7 +16,6 @@ import hearsay.engine.node.peer.Provenance;
 import hearsay.engine.node.peer.ReceiveResult;
 import hearsay.engine.node.peer.UnconfirmedPeers;
 import hearsay.engine.node.quorum.ConsistencyLevel;
-import hearsay.engine.node.quorum.PastInput;
 import hearsay.engine.node.quorum.QuorumRequest;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;

@@ -3,13 +3,11 @@ package hearsay.ui.model;
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.Callback;
 import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.run.RunListener;
 import hearsay.ui.model.command.History;
-import hearsay.ui.model.command.UpdatesAtRisk;
 import hearsay.ui.model.message.Notice;
 import java.util.Optional;
 

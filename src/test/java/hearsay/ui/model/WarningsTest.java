@@ -4,7 +4,6 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -12,7 +11,6 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
-import hearsay.ui.model.message.Notice;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

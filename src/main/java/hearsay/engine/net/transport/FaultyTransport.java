@@ -1,7 +1,5 @@
 package hearsay.engine.net.transport;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import hearsay.base.text.Detail;
 import hearsay.engine.fault.FaultDecision;
 import hearsay.engine.fault.LinkFaults;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
