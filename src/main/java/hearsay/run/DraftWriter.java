@@ -54,7 +54,7 @@ final class DraftWriter {
     var place = script.place();
     boolean isShown = place.run().slot.equals(slot);
     var run = script.runOf(slot);
-    var planned = slot.replay.scene();
+    var planned = slot.scene();
     var source = planned.source();
     int index = open.scenes.stream().map(Scene::source).toList().indexOf(source);
     if (source != null) {
@@ -66,7 +66,7 @@ final class DraftWriter {
     if (!isShown && planned.steps().isEmpty() && run.filter(it -> it.taken() == 0).isPresent()) {
       return;
     }
-    switch (run.isPresent() ? WrittenRun.of(run.get()) : slot.written) {
+    switch (run.isPresent() ? WrittenRun.of(run.get()) : slot.written()) {
       case null -> {}
       case WrittenRun.Refused(var reason) -> omissions.add(reason);
       case WrittenRun.Text(var story, int steps, boolean isTimed) -> {
@@ -85,7 +85,7 @@ final class DraftWriter {
             && (!story.entries().isEmpty() || (isShown && copied == 0))) {
           stories.add(story);
           added++;
-          improvised += source != null || (slot.isDetour && copied > 0) ? 1 : 0;
+          improvised += source != null || (slot.isDetour() && copied > 0) ? 1 : 0;
         }
         if (isShown
             && !stories.isEmpty()

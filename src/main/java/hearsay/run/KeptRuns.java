@@ -66,7 +66,7 @@ final class KeptRuns {
       ofScenes.remove(oldest.slot);
       if (!oldest.slot.keepStepsOf(oldest)) {
         slots.remove(oldest.slot);
-        oldest.slot.story.hasLostScene |= oldest.taken() > 0;
+        oldest.slot.story().hasLostScene |= oldest.taken() > 0;
       }
     }
     var runs = all(live, shown);

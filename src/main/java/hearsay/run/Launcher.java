@@ -89,7 +89,7 @@ final class Launcher {
 
   /// Describes the start of a scene with the present engine and comparison.
   Launch launch(Slot slot, Replay replay, Consumer<Run> arrange) {
-    var kept = keepsComparison(replay.scene()) ? variant : null;
+    var kept = slot.comparison().orElse(keepsComparison(replay.scene()) ? variant : null);
     return new Launch(slot, replay, clusters.factory(), kept, arrange);
   }
 
@@ -148,9 +148,10 @@ final class Launcher {
         },
         new Callback<>(
             engines -> {
-              callback.done().accept(onStarted(launch, engines));
+              var run = onStarted(launch, engines);
+              callback.done().accept(run);
               if (refusal.isDone()) {
-                listener.get().failed(Failure.STEP, refusal.join());
+                stopPlaying(run, launch.replay().planned(), refusal.join());
               }
             },
             callback.failed()));
@@ -161,7 +162,16 @@ final class Launcher {
     var replay = launch.replay();
     var run = script.live().startedOver(launch.slot(), replay.scene(), journal);
     run.setPlanned(Math.min(replay.planned(), run.taken()));
-    run.hurried = StoryTiming.isManual(replay.scene().setup(), replay.steps()) ? 0 : run.planned();
+    if (!StoryTiming.isManual(replay.scene().setup(), replay.steps())) {
+      run.markHurried();
+    }
+    if (adapts(launch)) {
+      run.markAdapted();
+    }
+    if (variant != null && launch.variant() == null && !script.live().scene().isStory()) {
+      script.live().slot.setComparison(variant.otherEngine().isEmpty() ? variant : null);
+    }
+    launch.slot().setComparison(null);
     setVariant(launch.variant());
     run.setCounterpart(variant == null ? null : Run.of(engines.getLast().journal()));
     launch.slot().setSaid(replay.planned(), replay.said());
@@ -169,6 +179,24 @@ final class Launcher {
     script.setLive(run);
     listener.get().started(run.taken() == 0 ? Succession.FRESH : Succession.REPLAYED);
     return run;
+  }
+
+  /// See [Run#isAdapted].
+  private static boolean adapts(Launch launch) {
+    var scene = launch.replay().scene();
+    var compared = launch.variant();
+    return compared != null
+        && scene.isStory()
+        && !scene.withSetup(compared.mainSettings(scene.setup())).equals(launch.slot().scene());
+  }
+
+  /// Reports that a run could not play all of its first `wanted` planned steps. An
+  /// [Outline#refusal] needs no further message.
+  void stopPlaying(Run run, int wanted, Throwable cause) {
+    run.stopPlaying(wanted, Callback.reason(cause));
+    if (run.refusal().isEmpty()) {
+      listener.get().failed(Failure.STEP, cause);
+    }
   }
 
   /// Continues a run on new nodes, on both sides if it belongs to the comparison.
@@ -202,7 +230,7 @@ final class Launcher {
               }
               script.setLive(run);
               listener.get().started(Succession.CONTINUED);
-              listener.get().continuedFrom(moment);
+
               then.run();
             },
             cause -> listener.get().failed(Failure.CONTINUATION, cause)));

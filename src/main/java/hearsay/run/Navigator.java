@@ -47,19 +47,41 @@ record Navigator(
     var run = runToShow(slot).orElse(null);
     boolean isAsPlanned =
         run == null
-            ? !slot.isLeft && slot.replay.improvised().isEmpty()
-            : run.exit < 0 && !run.isImprovised();
-    if (isAsPlanned && slot.replay.scene().isStory()) {
-      jump(slot, slot.replay.scene().presses().getLast());
+            ? slot.exit().isEmpty() && slot.replay().improvised().isEmpty()
+            : run.exit().isEmpty() && !run.isImprovised();
+    if (isAsPlanned && slot.scene().isStory()) {
+      jump(slot, sceneOf(slot).presses().getLast());
     } else if (run != null) {
-      if (run.exit >= 0 && run.exit <= run.planned()) {
-        slot.setSaid(run.exit, slot.saidAtExit);
-      }
-      script.moveBefore(run, run.exit < 0 ? run.taken() : run.exit);
+      showExit(run);
       script.endDetour();
-      listener.get().moved();
     } else {
-      start(slot, slot.replay, script::endDetour);
+      start(slot, slot.replay(), script::endDetour);
+    }
+  }
+
+  private void showExit(Run run) {
+    run.exit()
+        .filter(it -> it.taken() <= run.planned())
+        .ifPresent(it -> run.slot.setSaid(it.taken(), it.said()));
+    show(run, run.takenAtExit());
+  }
+
+  /// Discards the open recordings, and shows the place from which they were opened.
+  void closeRecordings() {
+    var closed = script.openRecordings();
+    var behind = closed.stream().findFirst().map(script::before).flatMap(this::runToShow);
+    behind.ifPresentOrElse(this::showExit, () -> show(script.live(), Integer.MAX_VALUE));
+    script.discard(closed);
+  }
+
+  /// Plays a scene again from its own setup, if the comparison that has just ended had changed it.
+  void restoreScene() {
+    var shown = script.place();
+    var place = shown.run().scene().isStory() ? shown : new Run.Place(script.live(), Script.END);
+    var run = place.run();
+    if (run.isAdapted() || script.live().isAdapted()) {
+      run.slot.keepStepsOf(run);
+      start(run.slot, Replay.of(run, place.taken()).orElseThrow().in(run.slot.scene()), () -> {});
     }
   }
 
@@ -83,8 +105,7 @@ record Navigator(
   /// Shows a press of a scene. If no run of it has come that far, it plays the steps up to there
   /// without the message delay.
   void jump(Slot slot, Press press) {
-    var shown = script.place().run();
-    var run = shown.slot.equals(slot) ? Optional.of(shown) : runToShow(slot);
+    var run = runToJumpIn(slot);
     if (run.filter(
             it ->
                 press.taken() <= Math.min(it.planned(), it.taken())
@@ -93,45 +114,65 @@ record Navigator(
       slot.setSaid(press.taken(), press.said());
       show(run.get(), press.taken());
     } else {
+      var scene = sceneOf(slot);
       run.ifPresent(slot::keepStepsOf);
-      start(slot, Replay.upTo(slot.replay.scene(), press), () -> {});
+      start(slot, Replay.upTo(scene, press), () -> {});
     }
   }
 
-  /// Returns a scene's run, unless the scene must be played again: because the run is gone, or
-  /// because a story is being compared and the run has no other side.
+  private Optional<Run> runToJumpIn(Slot slot) {
+    var shown = script.place().run();
+    return shown.slot.equals(slot) ? Optional.of(shown) : runToShow(slot);
+  }
+
+  /// The scene whose presses a [#jump] counts. A comparison or a refusal may have left out steps.
+  private Scene sceneOf(Slot slot) {
+    return runToJumpIn(slot).map(Run::scene).orElse(slot.scene());
+  }
+
+  /// Returns a scene's run, unless the scene must be played again: because the run is gone, because
+  /// it lacks the other side of a comparison, or because it was changed for one that has ended.
   private Optional<Run> runToShow(Slot slot) {
-    var run = script.runOf(slot);
-    var alone =
-        run.filter(it -> it.counterpart().isEmpty() && it.scene().isStory() && !it.isImprovised());
-    if (alone.isPresent() && launcher.keepsComparison(alone.get().scene())) {
-      slot.keepStepsOf(alone.get());
-      return Optional.empty();
+    var run = script.runOf(slot).orElse(null);
+    if (run == null || run.counterpart().isPresent()) {
+      return Optional.ofNullable(run);
     }
-    return run;
+    boolean needsOtherSide =
+        slot.comparison().isPresent()
+            || (run.scene().isStory()
+                && !run.isImprovised()
+                && launcher.keepsComparison(run.scene()));
+    return (needsOtherSide || run.isAdapted()) && slot.keepStepsOf(run)
+        ? Optional.empty()
+        : Optional.of(run);
   }
 
   private void start(Slot slot, Replay replay, Runnable then) {
-    int exit = slot.isLeft ? Math.max(slot.replay.planned(), replay.steps().size()) : -1;
+    int taken = Math.max(slot.replay().planned(), replay.steps().size());
+    var exit = slot.exit().map(it -> new Exit(taken, it.said(), it.dropsRest())).orElse(null);
     launcher
         .pastObstacle()
         .ifPresentOrElse(
             listener.get()::refuse,
-            () -> launcher.startAgain(launcher.launch(slot, replay, run -> run.exit = exit), then));
+            () ->
+                launcher.startAgain(launcher.launch(slot, replay, run -> run.setExit(exit)), then));
   }
 
   /// Returns false if no step or scene follows.
   boolean next() {
     var place = script.place();
     var run = place.run();
+    if (script.outline().refusal().isPresent()) {
+      run.skipRefused();
+    }
     int taken = place.taken();
     var scene = script.next(taken).orElse(null);
     if (script.said() < script.wordsAfter(taken)) {
       run.slot.setSaid(taken, script.said() + 1);
       finishGossip(place);
     } else if (scene != null) {
-      jump(scene, scene.replay.scene().presses().getFirst());
-    } else if (taken < run.taken() && (taken >= run.hurried || run.isImprovised())) {
+      jump(scene, scene.scene().presses().getFirst());
+    } else if (taken < run.taken() && (taken >= run.hurried() || run.isImprovised())) {
       int target = run.pressAfter(taken);
       if (taken < run.planned()) {
         run.slot.setSaid(target, 0);
@@ -172,7 +213,8 @@ record Navigator(
     var run = script.live();
     var timing = new StoryTiming(clusters.engines());
     var wait = timing.longestWait(group);
-    run.setPlanned(run.planned() + group.size());
+    int wanted = run.planned() + group.size();
+    run.setPlanned(wanted);
     queue.start(
         new Job<>(
             Job.Kind.ALONE,
@@ -186,8 +228,7 @@ record Navigator(
             new Callback<>(
                 _ -> {},
                 cause -> {
-                  run.setPlanned(Math.min(run.planned(), run.taken())); // the rest stays unplayed
-                  listener.get().failed(RunListener.Failure.STEP, cause);
+                  launcher.stopPlaying(run, wanted, cause);
                 })));
   }
 

@@ -22,6 +22,11 @@ public final class OpenStory {
     return !scenes.isEmpty() && !draft.text().equals(lecture.text());
   }
 
+  /// The text that was opened or last edited; empty if there is none.
+  public String text() {
+    return lecture.text();
+  }
+
   void set(Lecture text, List<Scene> planned) {
     lecture = text;
     scenes = planned;

@@ -24,17 +24,17 @@ public final class Outline {
     Slot planned = null;
     boolean isDetour = false;
     for (var slot : slots) {
-      var source = slot.replay.scene().source();
+      var source = slot.scene().source();
       boolean isRepeat =
           source != null
               && planned != null
-              && planned.story.equals(slot.story)
-              && source.equals(planned.replay.scene().source());
+              && planned.story().equals(slot.story())
+              && source.equals(planned.scene().source());
       isDetour =
-          source == null && planned != null && (slot.isDetour || (isDetour && !slot.isPlanned()));
+          source == null && planned != null && (slot.isDetour() || (isDetour && !slot.isPlanned()));
       planned = source != null ? slot : isDetour ? planned : null;
-      boolean isOwn = isDetour && planned != null && !planned.story.equals(slot.story);
-      if (slot.story.equals(current.story) && !isRepeat && (!isDetour || isOwn)) {
+      boolean isOwn = isDetour && planned != null && !planned.story().equals(slot.story());
+      if (slot.story().equals(current.story()) && !isRepeat && (!isDetour || isOwn)) {
         listed.add(slot);
       }
       if (slot.equals(current)) {
@@ -46,7 +46,7 @@ public final class Outline {
 
   /// The scenes, without the detours from them. There is at least one.
   public List<Scene> scenes() {
-    return listed.stream().map(it -> it.replay.scene()).toList();
+    return listed.stream().map(it -> it.scene()).toList();
   }
 
   /// The index of the scene shown, or of the one from which a detour began.
@@ -72,8 +72,25 @@ public final class Outline {
 
   /// Whether the user has left an unfinished story, to which [RunController#returnToStory] leads.
   public boolean isAside() {
-    return left != null
-        || (place.run().scene().isStory() && place.run().isImprovised() && script.hasPlanLeft());
+    return script.showsScene()
+        && (left != null
+            || (place.run().scene().isStory()
+                && place.run().isImprovised()
+                && script.hasPlanLeft()));
+  }
+
+  /// Whether *Next* will discard what the user has improvised, and go on with the story.
+  public boolean resumesAtNext() {
+    return isAside() && !script.hasMore(place);
+  }
+
+  /// Why the step that would come next has been refused, if it has. *Next* then skips it.
+  public Optional<String> refusal() {
+    var run = place.run();
+    int taken = place.taken();
+    return run.refusal()
+        .filter(_ -> taken == run.planned() && !run.isImprovised() && script.next(taken).isEmpty())
+        .filter(_ -> script.said() == script.wordsAfter(taken));
   }
 
   /// The press that is shown; empty outside a story, and after an improvised step.
@@ -96,7 +113,7 @@ public final class Outline {
     int taken = place.taken();
     var scene = script.next(taken).filter(_ -> script.said() == script.wordsAfter(taken));
     return scene
-        .map(it -> it.replay.scene().presses().getFirst())
+        .map(it -> it.scene().presses().getFirst())
         .or(
             () ->
                 press()

@@ -10,9 +10,7 @@ import hearsay.story.Story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A moment of a scene, as the steps that lead to it. It needs no journal.
@@ -133,24 +131,34 @@ record Replay(Scene scene, int planned, int said, List<Story.Entry> improvised) 
   }
 
   private Replay with(ClusterSettings setup, Predicate<Story.Entry> isKept) {
-    IntUnaryOperator keptOf =
-        count -> (int) scene.steps().stream().limit(count).filter(isKept).count();
-    var cues = scene.cues().stream().map(it -> it.movedTo(keptOf.applyAsInt(it.after()))).toList();
-    int taken = keptOf.applyAsInt(planned);
-    int earlier =
-        IntStream.range(0, planned)
-            .filter(it -> keptOf.applyAsInt(it) == taken)
-            .map(scene::wordsAfter)
-            .sum();
+    var other = scene.withSetup(setup).keeping(index -> isKept.test(scene.steps().get(index)));
+    int taken = (int) scene.steps().stream().limit(planned).filter(isKept).count();
     return new Replay(
-        new Scene(
-            scene.kind(),
-            setup,
-            scene.steps().stream().filter(isKept).toList(),
-            cues,
-            scene.source()),
+        other,
         taken,
-        earlier + said,
+        wordsShown() - other.wordsBefore(taken),
         improvised.stream().filter(isKept).toList());
+  }
+
+  private int wordsShown() {
+    return scene.wordsBefore(planned) + said;
+  }
+
+  /// Undoes [#comparing]: returns the first moment of the `original` scene that has the same steps
+  /// and words behind it.
+  Replay in(Scene original) {
+    int reached = 0;
+    for (var step : scene.steps().subList(0, planned)) {
+      reached += original.steps().subList(reached, original.steps().size()).indexOf(step) + 1;
+    }
+    int taken = reached;
+    var presses = original.presses();
+    var press =
+        presses.stream()
+            .filter(it -> it.taken() >= taken)
+            .filter(it -> original.wordsBefore(it.taken()) + it.said() >= wordsShown())
+            .findFirst()
+            .orElse(presses.getLast());
+    return new Replay(original, press.taken(), press.said(), improvised);
   }
 }

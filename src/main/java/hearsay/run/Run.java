@@ -24,6 +24,14 @@ import org.jspecify.annotations.Nullable;
 /// One playing of a [Scene], or a recording: a journal, and how much of it was planned. The planned
 /// steps come first, and any further ones are improvised. Steps are counted from the start of the
 /// scene, even after the journal has discarded some. Not thread-safe.
+///
+/// Invariants:
+///
+/// - `0 <= hurried <= planned <= scene.steps().size()`.
+/// - `planned <= taken()`, except while a planned step is being played. The run is improvised if
+///   `planned < taken()`.
+/// - A [#refusal] concerns the scene's step number `planned`, counted from 0.
+/// - A step that the user takes removes the [#exit].
 public final class Run {
   /// A journal position in a run.
   public record Place(Run run, long position) {
@@ -48,19 +56,17 @@ public final class Run {
   /// The runs whose later steps an action has replaced, by the number of steps before that action.
   final NavigableMap<Integer, Run> replaced = new TreeMap<>();
 
-  /// The number of steps after which the user began the next scene; -1 if they have not.
-  int exit = -1;
-
-  /// How many steps were played without the message delay, so that the journal cannot show them.
-  int hurried;
-
-  private final Scene scene;
-  private final List<Press> presses;
   private final Journal journal;
   private final StepLog log;
   private final @Nullable Supplier<String> title;
   private final Layout layout;
+  private Scene scene;
+  private List<Press> presses;
   private int planned;
+  private int hurried;
+  private @Nullable Exit exit;
+  private @Nullable String refusal;
+  private boolean isAdapted;
 
   /// The steps that were already discarded when this run's journal was copied from another.
   private int inherited;
@@ -70,6 +76,8 @@ public final class Run {
   private List<Bookmark> savedBookmarks = List.of();
   private @Nullable Run counterpart;
   private RowOrder rows = RowOrder.DEFAULT;
+
+  /// Whether this is the run of a practice problem, all of whose bookmarks mark its steps.
   private boolean isProblem;
 
   private Run(
@@ -107,11 +115,6 @@ public final class Run {
     return run;
   }
 
-  /// Whether this is the run of a practice problem, whose later events would give answers away.
-  public boolean isProblem() {
-    return isProblem;
-  }
-
   /// Returns a new run with this one's layout.
   Run startedOver(Slot where, Scene next, Journal fresh) {
     return new Run(where, next, fresh, null, layout);
@@ -125,6 +128,7 @@ public final class Run {
     next.planned = Math.min(planned, taken);
     next.hurried = Math.min(hurried, taken);
     next.exit = exit;
+    next.isAdapted = isAdapted;
     next.bookmarks = bookmarks.stream().filter(it -> it.position() <= position).toList();
     next.savedBookmarks = savedBookmarks;
     next.rows = rows;
@@ -137,7 +141,7 @@ public final class Run {
     long end = before(planned).position();
     var plain = continued(journal.recordedUntil(end), end);
     plain.counterpart = counterpart;
-    plain.exit = -1;
+    plain.exit = null;
     return plain;
   }
 
@@ -177,6 +181,61 @@ public final class Run {
   /// Notes that the first `count` steps are those of the scene.
   void setPlanned(int count) {
     planned = count;
+    hurried = Math.min(hurried, count);
+  }
+
+  /// Counts the steps that were played without the message delay. The journal cannot show them.
+  int hurried() {
+    return hurried;
+  }
+
+  /// Notes that the planned steps so far were played without the message delay.
+  void markHurried() {
+    hurried = planned;
+  }
+
+  /// Where the user began the next scene, if they have.
+  Optional<Exit> exit() {
+    return Optional.ofNullable(exit);
+  }
+
+  void setExit(@Nullable Exit next) {
+    exit = next;
+  }
+
+  /// Counts the steps before the [#exit], or else all of them.
+  int takenAtExit() {
+    return exit == null ? taken() : Math.min(exit.taken(), taken());
+  }
+
+  /// Why the next planned step could not be played, if it has been tried.
+  Optional<String> refusal() {
+    return Optional.ofNullable(refusal);
+  }
+
+  /// Notes that playing has stopped early. The steps that are not in the journal stay unplayed.
+  void stopPlaying(int wanted, String reason) {
+    setPlanned(Math.min(wanted, taken()));
+    refusal = planned < wanted ? reason : null;
+  }
+
+  /// Takes the refused step out of the scene, with those that are concurrent with it.
+  void skipRefused() {
+    var refused = Story.firstGroup(unplayed());
+    scene = scene.keeping(index -> index < planned || index >= planned + refused.size());
+    presses = scene.presses();
+    isAdapted |= counterpart != null;
+    refusal = null;
+  }
+
+  /// Whether a comparison has changed the setup or the steps of a story's scene. Without its
+  /// [#counterpart], such a run would contradict the story's words.
+  boolean isAdapted() {
+    return isAdapted;
+  }
+
+  void markAdapted() {
+    isAdapted = true;
   }
 
   /// Returns the steps that remain after *Back*. A story's concurrent steps are one press.

@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// The one owner of a run. The window, stories, lessons, comparisons and reruns all submit to it,
 /// and every press happens once, in the order in which it was made.
@@ -39,6 +40,9 @@ public final class RunController implements AutoCloseable {
   private final Launcher launcher;
   private final Navigator navigator;
   private RunListener listener = new RunListener() {};
+
+  /// The story in which the user began the latest comparison.
+  private @Nullable OpenStory comparedStory;
 
   /// Takes steps, or changes a setting. It runs on another thread, and may block.
   public interface Action<T> {
@@ -212,7 +216,7 @@ public final class RunController implements AutoCloseable {
     submitStep(
         () -> {
           if (script.isLive()) {
-            script.live().exit = -1;
+            script.live().setExit(null);
             start(Job.Kind.STEP, label, action, callback);
           } else {
             submit(
@@ -221,7 +225,7 @@ public final class RunController implements AutoCloseable {
                         /* isReplacing= */ true,
                         () -> {
                           var run = script.live();
-                          run.exit = -1;
+                          run.setExit(null);
                           start(
                               Job.Kind.ALONE,
                               label,
@@ -257,28 +261,54 @@ public final class RunController implements AutoCloseable {
     submit(navigator::back);
   }
 
-  /// Goes on to the next words, step or scene. If there is none, it runs `atEnd`.
+  /// Goes on to the next words, step or scene. If there is none, it runs `atEnd`. After an
+  /// improvisation, it first does what [#returnToStory] does.
   public void next(Runnable atEnd) {
     submit(
         () -> {
-          if (!navigator.next()) {
-            atEnd.run();
+          if (script.outline().resumesAtNext()) {
+            returnToStory();
+          }
+          submit(
+              () -> {
+                if (!navigator.next()) {
+                  atEnd.run();
+                }
+              });
+        });
+  }
+
+  /// Whether [#returnToStory] would change anything.
+  public boolean canReturnToStory() {
+    return script.outline().isAside() || isComparingStory();
+  }
+
+  private boolean isComparingStory() {
+    return script.story().equals(comparedStory) && script.place().run().counterpart().isPresent();
+  }
+
+  /// Discards the improvised steps and scenes, ends a comparison that was begun in the story, and
+  /// shows where the user left it.
+  public void returnToStory() {
+    submit(
+        () -> {
+          if (isComparingStory()) {
+            launcher.endComparison();
+            navigator.returnToStory(navigator::restoreScene);
+          } else {
+            navigator.returnToStory(() -> {});
           }
         });
   }
 
-  /// Discards the improvised steps and scenes, and shows where the user left the story.
-  public void returnToStory() {
-    submit(() -> navigator.returnToStory(() -> {}));
-  }
-
-  /// Shows the start of one of the [Outline#scenes] as they are now, after a [#returnToStory].
+  /// Shows the start of one of the [Outline#scenes] as they are now, and discards what was
+  /// improvised.
   public void goToScene(int index) {
     var slot = script.outline().slot(index);
-    goTo(slot, slot.replay.scene().presses().getFirst());
+    goTo(slot, slot.scene().presses().getFirst());
   }
 
-  /// Shows one of the [Run#presses] of the run that is now shown, after a [#returnToStory].
+  /// Shows one of the [Run#presses] of the run that is now shown, and discards what was improvised.
   public void goToPress(Press press) {
     goTo(script.place().run().slot, press);
   }
@@ -292,7 +322,7 @@ public final class RunController implements AutoCloseable {
         };
     submit(
         () -> {
-          if (slot.replay.scene().source() == null) {
+          if (slot.scene().source() == null) {
             jump.run();
           } else {
             navigator.returnToStory(jump);
@@ -327,6 +357,11 @@ public final class RunController implements AutoCloseable {
                 launcher.launch(new Slot(scene), Replay.startOf(scene), _ -> {}), callback));
   }
 
+  /// Begins a scene without a comparison.
+  public void beginAlone(Scene scene, Callback<Run> callback) {
+    submit(() -> begin(scene, clusters.factory(), callback));
+  }
+
   /// Begins a scene on another engine, without a comparison.
   public void begin(Scene scene, ClusterFactory engine, Callback<Run> callback) {
     submit(
@@ -336,15 +371,22 @@ public final class RunController implements AutoCloseable {
                 callback));
   }
 
-  /// Adds the scenes of a story after the place shown, and begins the first.
+  /// Adds the scenes of a story after the place shown, and begins the first. Only a story without
+  /// `scene:` lines is played on both sides of a comparison.
   ///
   /// @param base see [Story#setup]
   public void open(Lecture lecture, Function<Story, ClusterSettings> base, Callback<Run> callback) {
     var scenes = Scene.of(lecture, base);
     var first = new Slot(scenes.getFirst());
-    first.story.set(lecture, scenes);
+    first.story().set(lecture, scenes);
     Consumer<Run> arrange = run -> script.open(run, scenes.subList(1, scenes.size()));
-    submit(() -> launcher.start(launcher.launch(first, first.replay, arrange), callback));
+    submit(
+        () ->
+            launcher.start(
+                lecture.hasSceneLines()
+                    ? new Launcher.Launch(first, first.replay(), clusters.factory(), null, arrange)
+                    : launcher.launch(first, first.replay(), arrange),
+                callback));
   }
 
   /// Writes all scenes of the story shown. It belongs in a press.
@@ -382,16 +424,15 @@ public final class RunController implements AutoCloseable {
         () -> {
           script.open(recording, List.of());
           script.moveTo(recording, recording.start());
-          listener.opened(recording);
+          listener.opened();
         });
   }
 
-  /// Returns from the open recordings to the running cluster, starting one if necessary.
+  /// Returns from the open recordings to what was shown before, and starts a cluster if none runs.
   public void closeRecordings() {
     submit(
         () -> {
-          script.closeRecordings();
-          listener.moved();
+          navigator.closeRecordings();
           if (engines().isEmpty()) {
             begin(Scene.of(settings()), launcher.reporting(() -> {}));
           }
@@ -447,6 +488,8 @@ public final class RunController implements AutoCloseable {
                               && variant.suits(it.scene().setup()))
                   .orElse(Replay.startOf(Scene.of(setup)));
           var suited = variant.suits(replay.scene().setup()) ? variant : null;
+          boolean isInStory = script.place().run().scene().isStory() || script.outline().isAside();
+          comparedStory = isInStory ? script.story() : null;
           launcher.startAgain(
               new Launcher.Launch(
                   slotToRepeat(replay.scene()), replay, clusters.factory(), suited, _ -> {}),
@@ -454,13 +497,14 @@ public final class RunController implements AutoCloseable {
         });
   }
 
-  /// A story's scene is played again in its place. If that would lose a planned or improvised step,
-  /// it gets a new place, so that *Back* can return to the old one.
+  /// A story's scene is played again in its place. If that would lose an improvised step, it gets a
+  /// new place, so that *Back* can return to the old one.
   private Slot slotToRepeat(Scene scene) {
     var run = script.place().run();
-    return scene.isStory() && scene.equals(run.scene()) && !run.isImprovised()
-        ? run.slot
-        : new Slot(scene);
+    if (!scene.isStory()) {
+      return new Slot(scene);
+    }
+    return run.isImprovised() ? new Slot(run.slot.scene()) : run.slot;
   }
 
   private Optional<Replay> replay() {
@@ -468,9 +512,16 @@ public final class RunController implements AutoCloseable {
     return abilities().isBuiltIn() ? Replay.of(place.run(), place.taken()) : Optional.empty();
   }
 
-  /// Stops the other side of a comparison. The main cluster keeps running.
+  /// Stops the other side of a comparison. The main cluster keeps running, unless the comparison
+  /// had changed a story's scene.
   public void endComparison() {
-    submit(launcher::endComparison);
+    submit(
+        () -> {
+          if (comparison().isPresent()) {
+            launcher.endComparison();
+            navigator.restoreScene();
+          }
+        });
   }
 
   /// Closes all clusters, including any that are starting. Any thread may call this method.

@@ -2,7 +2,6 @@ package hearsay.run;
 
 import hearsay.base.text.Phrase;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.Optional;
 
 /// Whoever shows the run of a [RunController]. All methods are called on the owner's thread.
@@ -36,12 +35,10 @@ public interface RunListener {
   /// A new cluster is running, and the script shows its present.
   default void started(Succession succession) {}
 
-  /// The cluster that has just started continues from this moment, without its messages in flight.
-  default void continuedFrom(ClusterSnapshot moment) {}
-
   default void comparisonEnded() {}
 
-  default void opened(Run recording) {}
+  /// The script shows the start of a recording that has just been opened.
+  default void opened() {}
 
   /// The script shows another place.
   default void moved() {}

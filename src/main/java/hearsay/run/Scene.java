@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A setup, and the steps that are planned on it. Steps that the user improvises are only in the
@@ -80,6 +82,28 @@ public record Scene(
         cues.stream()
             .filter(it -> it.after() == taken && it.content() instanceof Cue.Words)
             .count();
+  }
+
+  Scene withSetup(ClusterSettings other) {
+    return new Scene(kind, other, steps, cues, source);
+  }
+
+  /// Returns this scene with only the steps whose index passes a test. All words stay.
+  Scene keeping(IntPredicate isKept) {
+    return new Scene(
+        kind,
+        setup,
+        IntStream.range(0, steps.size()).filter(isKept).mapToObj(steps::get).toList(),
+        cues.stream()
+            .map(it -> it.movedTo((int) IntStream.range(0, it.after()).filter(isKept).count()))
+            .toList(),
+        source);
+  }
+
+  /// Counts the presses of words before the scene's step number `step`, and before the words that
+  /// directly precede it.
+  int wordsBefore(int step) {
+    return IntStream.range(0, step).map(this::wordsAfter).sum();
   }
 
   /// The setup after the last step. It needs no cluster, so any scene can start without the others.

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The scenes in their order, the runs that are kept of them, and the place that is shown. It
-/// starts no cluster. Not thread-safe.
+/// The scenes in their order, the runs that are kept of them, and the place that is shown. It is
+/// the only owner of that place, and starts no cluster. Not thread-safe.
 public final class Script {
   /// The position of a run's end. In the running cluster's run, it is the live view.
   public static final long END = Long.MAX_VALUE;
@@ -52,6 +52,16 @@ public final class Script {
     return shown.equals(live) && position == END && live.journal().end() > 0;
   }
 
+  /// The place shown, in a form that stays live if it is live.
+  public Run.Place mark() {
+    return new Run.Place(shown, position);
+  }
+
+  /// Whether the run shown is that of one of the scenes, and not only being looked at.
+  public boolean showsScene() {
+    return shown.slot.equals(current);
+  }
+
   /// Every run that is in memory, apart from those of a comparison's other side.
   public Set<Run> runs() {
     return kept.all(live, shown);
@@ -90,22 +100,25 @@ public final class Script {
 
   /// Puts `edited` in the place of the scenes of the story shown.
   void replaceStory(List<Slot> edited) {
-    var story = current.story;
+    var story = current.story();
     int first = slots.indexOf(slotsOfStory().getFirst());
-    slots.removeIf(it -> it.story.equals(story));
+    slots.removeIf(it -> it.story().equals(story));
     slots.addAll(first, edited);
-    edited.forEach(it -> it.story = story);
+    edited.forEach(it -> it.setStory(story));
   }
 
   /// Makes the scene shown the first of a story of its own.
   void beginStory() {
-    current.story = new OpenStory();
+    current.setStory(new OpenStory());
   }
 
-  /// Adds a scene in place of the later ones. Those of a story stay, unless another is opened.
+  /// Adds a scene in place of the later ones. Those of a story stay, unless another is opened, and
+  /// a recording replaces none.
   private void insert(Run run, List<Scene> later, boolean isOpened) {
     var following = following();
-    following.removeIf(it -> !it.isPlanned() || (isOpened && run.scene().isStory()));
+    if (run.title().isEmpty()) {
+      following.removeIf(it -> !it.isPlanned() || (isOpened && run.scene().isStory()));
+    }
     var left = shown.slot.equals(current) ? shown : kept.find(current).orElse(shown);
     int taken = left.equals(shown) ? place().taken() : left.taken();
     boolean hasMore =
@@ -113,26 +126,25 @@ public final class Script {
             || !left.unplayed().isEmpty()
             || hasWordsLeft(left)
             || !following.isEmpty();
-    left.exit = taken;
-    left.slot.saidAtExit = left.slot.said(taken);
-    left.slot.endsAtExit = !isOpened && run.scene().steps().isEmpty();
+    left.setExit(
+        new Exit(taken, left.slot.said(taken), !isOpened && run.scene().steps().isEmpty()));
     if (!isOpened
         && left.title().isEmpty()
         && left.scene().kind() != Scene.Kind.LESSON
         && run.scene().kind() != Scene.Kind.LESSON) {
-      run.slot.story = current.story;
+      run.slot.setStory(current.story());
     }
-    run.slot.isDetour = hasMore && !isOpened;
+    run.slot.setDetour(hasMore && !isOpened);
     following.addAll(0, Stream.concat(Stream.of(run.slot), later.stream().map(Slot::new)).toList());
-    following.subList(1, later.size() + 1).forEach(it -> it.story = run.slot.story);
+    following.subList(1, later.size() + 1).forEach(it -> it.setStory(run.slot.story()));
     // Back must not lead to an empty cluster, as after a second click on Start over.
     if (left.isBlank() && run.title().isEmpty() && (isOpened || hasSameSetup(left, run))) {
-      run.slot.isDetour |= current.isDetour && !isOpened;
+      run.slot.setDetour(!isOpened && (hasMore || current.isDetour()));
       slots.remove(current);
     }
     var oldest =
         slots.subList(0, Math.clamp(slots.size() - MAX_SCENES, 0, slots.indexOf(run.slot)));
-    oldest.forEach(it -> it.story.hasLostScene |= it.written != null);
+    oldest.forEach(it -> it.story().hasLostScene |= it.written() != null);
     oldest.clear();
   }
 
@@ -149,23 +161,36 @@ public final class Script {
     return slots.subList(slots.indexOf(current) + 1, slots.size());
   }
 
-  /// The recordings that were opened after the running cluster's scene.
+  /// The recording shown, and those that were opened directly before or after it. It is empty for a
+  /// recording from which the user has gone on to another scene.
   public List<Run> openRecordings() {
-    return slots.stream()
-        .skip(slots.indexOf(live.slot) + 1L)
-        .flatMap(slot -> kept.find(slot).stream())
-        .filter(run -> run.title().isPresent())
-        .toList();
+    int first = slots.indexOf(current);
+    int end = first;
+    while (end < slots.size() && isRecording(slots.get(end))) {
+      end++;
+    }
+    while (first > 0 && end > first && isRecording(slots.get(first - 1))) {
+      first--;
+    }
+    var runs = slots.subList(first, end).stream().flatMap(it -> runOf(it).stream()).toList();
+    return first > 0 && !runs.isEmpty() && runs.getLast().exit().isEmpty() ? runs : List.of();
   }
 
-  /// Discards the [#openRecordings], and shows the running cluster's present.
-  void closeRecordings() {
-    var closed = openRecordings();
-    moveTo(live, END);
-    for (var recording : closed) {
-      if (!recording.slot.equals(current) && slots.remove(recording.slot)) {
-        live.exit = -1;
-      }
+  private boolean isRecording(Slot slot) {
+    return runOf(slot).flatMap(Run::title).isPresent();
+  }
+
+  /// The scene from which a recording was opened.
+  Slot before(Run recording) {
+    return slots.get(slots.indexOf(recording.slot) - 1);
+  }
+
+  /// Discards recordings that are not shown.
+  void discard(List<Run> recordings) {
+    slots.removeIf(
+        slot -> !slot.equals(current) && recordings.stream().anyMatch(it -> it.slot.equals(slot)));
+    if (following().stream().limit(1).allMatch(Slot::isPlanned)) {
+      shown.setExit(null);
     }
     kept.trim(slots, live, shown);
   }
@@ -189,32 +214,29 @@ public final class Script {
   /// The scene to which *Next* leads after `taken` steps of the run shown.
   Optional<Slot> next(int taken) {
     boolean isAtEnd = taken == shown.taken() && shown.unplayed().isEmpty();
-    boolean isOver = taken == shown.exit || (isAtEnd && shown.exit >= 0);
-    return leadsOn(isOver || (isAtEnd && isAsPlanned()));
+    boolean isOver =
+        shown.exit().filter(it -> isAtEnd || it.taken() == taken).isPresent()
+            || (isAtEnd && !shown.isImprovised() && hasLaterScene());
+    return isOver && showsScene() ? following().stream().findFirst() : Optional.empty();
   }
 
-  private boolean isAsPlanned() {
-    return hasPlan() && !shown.isImprovised();
-  }
-
-  private boolean hasPlan() {
-    return shown.scene().isStory() || !shown.scene().steps().isEmpty();
-  }
-
-  private Optional<Slot> leadsOn(boolean isOver) {
-    return isOver && shown.slot.equals(current)
-        ? following().stream().findFirst()
-        : Optional.empty();
+  /// Whether the plan of the scene shown leads on to another scene of the same story. A detour
+  /// leads back to where it began instead.
+  private boolean hasLaterScene() {
+    var scene = shown.scene();
+    return (scene.isStory() || !scene.steps().isEmpty())
+        && (scene.source() != null || !current.isDetour())
+        && following().stream().limit(1).anyMatch(it -> it.story().equals(current.story()));
   }
 
   /// Discards the next scene if it was a detour, so that *Next* goes on with the one shown.
   void endDetour() {
     var following = following();
-    if (!following.isEmpty() && following.getFirst().isDetour) {
+    if (!following.isEmpty() && following.getFirst().isDetour()) {
       following
           .subList(0, (int) following.stream().takeWhile(it -> !it.isPlanned()).count())
           .clear();
-      shown.exit = -1;
+      shown.setExit(null);
       kept.trim(slots, live, shown);
     }
   }
@@ -233,9 +255,7 @@ public final class Script {
 
   /// Whether the run shown has planned steps or scenes that it has not reached.
   boolean hasPlanLeft() {
-    return shown.planned() < shown.scene().steps().size()
-        || hasWordsLeft(shown)
-        || (hasPlan() && !following().isEmpty());
+    return shown.planned() < shown.scene().steps().size() || hasWordsLeft(shown) || hasLaterScene();
   }
 
   private static boolean hasWordsLeft(Run run) {
@@ -251,15 +271,19 @@ public final class Script {
   /// Counts the presses of words that *Next* passes after `taken` steps of the run shown.
   int wordsAfter(int taken) {
     int words = taken > shown.planned() ? 0 : shown.scene().wordsAfter(taken);
-    return taken == shown.exit ? Math.min(words, shown.slot.saidAtExit) : words;
+    return shown
+        .exit()
+        .filter(it -> it.taken() == taken)
+        .map(it -> Math.min(words, it.said()))
+        .orElse(words);
   }
 
   public OpenStory story() {
-    return current.story;
+    return current.story();
   }
 
   List<Slot> slotsOfStory() {
-    return slots.stream().filter(it -> it.story.equals(current.story)).toList();
+    return slots.stream().filter(it -> it.story().equals(current.story())).toList();
   }
 
   /// Describes the place shown in terms of scenes and presses.
@@ -274,7 +298,11 @@ public final class Script {
   }
 
   private int exitAhead() {
-    return shown.exit >= place().taken() ? shown.exit : Integer.MAX_VALUE;
+    return shown
+        .exit()
+        .map(Exit::taken)
+        .filter(it -> it >= place().taken())
+        .orElse(Integer.MAX_VALUE);
   }
 
   /// The planned steps that *Next* would play after those [#steps], in the same scene.

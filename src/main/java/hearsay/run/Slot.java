@@ -4,32 +4,67 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A scene's position in the [Script]. It outlives the scene's runs.
+///
+/// While [KeptRuns] has a run of the scene, that run says where the scene was left. Otherwise
+/// [#replay], [#exit] and [#written] do, and only [#keepStepsOf] sets them, all at once.
 final class Slot {
-  /// What starts the scene while no run of it is kept, and leads to where it was left.
-  Replay replay;
-
-  /// Whether the next scene follows where [#replay] ends, even if the plan has more steps.
-  boolean isLeft;
-
-  /// Whether the user began this scene in the middle of another. *Back* then discards it.
-  boolean isDetour;
-
-  /// Whether the user gave up the steps after [Run#exit], by beginning an empty scene there.
-  boolean endsAtExit;
-
-  /// How many presses of words followed [Run#exit].
-  int saidAtExit;
-
-  OpenStory story = new OpenStory();
-
-  /// The text of the last run that was freed, if that differed from the story's.
-  @Nullable WrittenRun written;
-
+  private Replay replay;
+  private @Nullable Exit exit;
+  private @Nullable WrittenRun written;
+  private OpenStory story = new OpenStory();
+  private boolean isDetour;
+  private @Nullable Variant comparison;
   private int said;
   private int saidAfter;
 
   Slot(Scene scene) {
     replay = Replay.startOf(scene);
+  }
+
+  /// The scene as it is played without a comparison.
+  Scene scene() {
+    return replay.scene();
+  }
+
+  /// What starts the scene, and leads to where it was left.
+  Replay replay() {
+    return replay;
+  }
+
+  /// The exit at the end of [#replay], even if the plan has more steps.
+  Optional<Exit> exit() {
+    return Optional.ofNullable(exit);
+  }
+
+  /// The text of the last run that was freed, if that differed from the story's.
+  @Nullable WrittenRun written() {
+    return written;
+  }
+
+  OpenStory story() {
+    return story;
+  }
+
+  void setStory(OpenStory next) {
+    story = next;
+  }
+
+  /// Whether the user began this scene in the middle of another. *Back* then discards it.
+  boolean isDetour() {
+    return isDetour;
+  }
+
+  void setDetour(boolean isOn) {
+    isDetour = isOn;
+  }
+
+  /// The comparison that ended only because the next scene began. *Back* brings it back.
+  Optional<Variant> comparison() {
+    return Optional.ofNullable(comparison);
+  }
+
+  void setComparison(@Nullable Variant ended) {
+    comparison = ended;
   }
 
   /// Counts the presses of words that have been shown after `taken` steps. Words are in no journal.
@@ -44,16 +79,19 @@ final class Slot {
 
   /// Notes the steps that lead to where a run was left. Returns false if they cannot be repeated.
   boolean keepStepsOf(Run run) {
-    int taken = run.exit < 0 ? run.taken() : Math.min(run.exit, run.taken());
-    var steps = run.title().isEmpty() ? Replay.of(run, taken) : Optional.<Replay>empty();
-    replay = steps.orElse(replay);
-    isLeft = run.exit >= 0;
+    var steps =
+        run.title().isEmpty() ? Replay.of(run, run.takenAtExit()) : Optional.<Replay>empty();
+    replay = steps.map(it -> run.isAdapted() ? it.in(scene()) : it).orElse(replay);
+    exit =
+        run.exit()
+            .map(it -> new Exit(replay.steps().size(), it.said(), it.dropsRest()))
+            .orElse(null);
     written = steps.isPresent() ? WrittenRun.of(run) : null;
     return steps.isPresent();
   }
 
   /// Whether a story has planned this scene.
   boolean isPlanned() {
-    return replay.scene().isStory() && !isDetour;
+    return scene().isStory() && !isDetour;
   }
 }

@@ -20,12 +20,12 @@ sealed interface WrittenRun {
       return null;
     }
     if (!run.isImprovised()
-        && run.slot.written instanceof Text earlier
-        && (earlier.taken() >= run.taken() && (run.exit < 0 || run.exit >= earlier.taken()))) {
+        && run.slot.written() instanceof Text earlier
+        && earlier.taken() >= run.taken()
+        && run.exit().filter(it -> it.taken() < earlier.taken()).isEmpty()) {
       return earlier; // the scene is being played again
     }
-    int taken =
-        run.slot.endsAtExit && run.exit >= 0 ? Math.min(run.exit, run.taken()) : run.taken();
+    int taken = run.exit().filter(Exit::dropsRest).isPresent() ? run.takenAtExit() : run.taken();
     try {
       var text = StoryWriter.of(run.journal(), run.before(taken).position());
       return new Text(Story.parse(text.file()), taken, text.dependsOnTiming());

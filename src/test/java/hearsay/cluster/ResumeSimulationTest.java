@@ -66,9 +66,7 @@ class ResumeSimulationTest {
               .as("seed %d", seed)
               .isEqualTo(Verdict.of(then).getClass());
         }
-        if (then.heldOnlyByFrames().equals(Tally.ZERO)) {
-          assertThat(losses(now)).as("seed %d", seed).isEqualTo(losses(then));
-        }
+        assertThat(losses(now)).as("seed %d", seed).isEqualTo(losses(then));
       }
     }
   }

@@ -8,7 +8,6 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
-import hearsay.engine.node.BuggyState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.Consistency;
@@ -319,16 +318,6 @@ public record ClusterSnapshot(
     }
     var safe = new UpdateSet(PnOperations.join(others), lineageOf(others));
     return PnOperations.sum(knowledge().missing(safe, knowledge().applied(holders)));
-  }
-
-  /// Counts the operations that exist only in in-flight messages and so can be lost.
-  public Tally heldOnlyByFrames() {
-    var carried = BuggyState.of(PnOperations.inFlight(this)).counter();
-    return PnOperations.sum(
-        knowledge()
-            .missing(
-                new UpdateSet(PnOperations.stored(this), lineageOf(recoverable())),
-                new UpdateSet(carried, operations.lineages().onlyInFlight())));
   }
 
   /// Returns the versioned counter operations that at least one of `holders` has in its state.

@@ -15,8 +15,8 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
-import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.SelectionState;
@@ -38,8 +38,8 @@ final class BroadcastTreeDisplay {
   private final Timeline timeline;
   private final OperationCommands operations;
   private final SelectionState selectionState;
-  private final Lessons lessons;
-  private final OpenQuestion question;
+
+  private final ShownPresentation presentation;
   private BroadcastPaths paths = BroadcastPaths.NONE;
   private long updatedAtNanos;
   private boolean isStale;
@@ -48,13 +48,12 @@ final class BroadcastTreeDisplay {
       Timeline timeline,
       OperationCommands operations,
       SelectionState selectionState,
-      Lessons lessons,
-      OpenQuestion question) {
+      ShownPresentation presentation) {
     this.timeline = timeline;
     this.operations = operations;
     this.selectionState = selectionState;
-    this.lessons = lessons;
-    this.question = question;
+
+    this.presentation = presentation;
   }
 
   /// Whether playback is in slow motion. In that case every message is drawn as a dot, and fading
@@ -72,12 +71,12 @@ final class BroadcastTreeDisplay {
                 shown,
                 timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
             : FlightTable.of(snapshot, plan, shown);
-    return question.isStateHidden() ? flights.withoutContent() : flights;
+    return presentation.hides(Concealed.STATE) ? flights.withoutContent() : flights;
   }
 
   /// Returns the latest round's calls, unless a lesson hides what messages carry.
   List<CallArrow> calls(ClusterSnapshot snapshot) {
-    return question.isStateHidden() ? List.of() : CallArrow.of(snapshot);
+    return presentation.hides(Concealed.STATE) ? List.of() : CallArrow.of(snapshot);
   }
 
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {
@@ -104,13 +103,17 @@ final class BroadcastTreeDisplay {
 
   /// Recomputes the broadcast tree and returns which links to emphasise.
   LinkFrames.Emphasis update(ShownMoment now) {
-    var hovered = now.isLive() && !question.isOpen() ? operations.hoveredNodeProperty().get() : "";
+    var hovered =
+        now.isLive() && !presentation.hides(Concealed.CONCLUSIONS)
+            ? operations.hoveredNodeProperty().get()
+            : "";
     var root = hovered.isEmpty() ? latestOrigin(now) : hovered;
     paths = isShown(now.snapshot()) ? BroadcastPaths.of(now.snapshot(), root) : BroadcastPaths.NONE;
     isStale = false;
     updatedAtNanos = now.wallNanos();
     var selected = selectionState.selectedNodeProperty().get();
-    return new LinkFrames.Emphasis(selected, paths, !hovered.isEmpty(), lessons.isHunt());
+    return new LinkFrames.Emphasis(
+        selected, paths, !hovered.isEmpty(), presentation.hides(Concealed.SETUP));
   }
 
   boolean isShown(ClusterSnapshot snapshot) {
@@ -136,8 +139,8 @@ final class BroadcastTreeDisplay {
             ? without(MessageEffect.Kind.FLASH, without(MessageEffect.Kind.REDUNDANT, marks))
             : marks;
     // The colour of a halo would tell whose update has arrived.
-    seen = question.isStateHidden() ? without(MessageEffect.Kind.APPLIED, seen) : seen;
-    return flights.isBeforeFirstUpdate() && lessons.isHunt()
+    seen = presentation.hides(Concealed.STATE) ? without(MessageEffect.Kind.APPLIED, seen) : seen;
+    return flights.isBeforeFirstUpdate() && presentation.hides(Concealed.SETUP)
         ? without(MessageEffect.Kind.LOST, seen)
         : seen;
   }
@@ -150,7 +153,7 @@ final class BroadcastTreeDisplay {
   void showTooltip(GesturePane gestures, CardPlan plan, CardPopover popover) {
     var node = operations.hoveredNodeProperty().get();
     var card = node.equals(popover.node()) ? popover.box() : plan.find(node);
-    if (node.isEmpty() || card == null || question.isOpen()) {
+    if (node.isEmpty() || card == null || presentation.hides(Concealed.CONCLUSIONS)) {
       gestures.clear();
     } else {
       gestures.showTooltip(timeline.journal().latest().names().in(paths.text()), card);

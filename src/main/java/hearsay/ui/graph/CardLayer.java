@@ -21,9 +21,9 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.narration.Badge;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ final class CardLayer {
             camera,
             pixels);
     answers = new AnswerPane(model.lessons());
-    tags = new NameTags(snapshots, model.story(), model.verdict(), model.selection());
+    tags = new NameTags(snapshots, model.status(), model.verdict(), model.selection());
     model
         .lessons()
         .viewProperty()
@@ -119,7 +119,7 @@ final class CardLayer {
   /// Which nodes are behind is hidden with the status, because it would give the answer away.
   @SuppressWarnings("ReferenceEquality") // equals is too slow
   private Lag lag(ClusterSnapshot snapshot) {
-    if (model.question().isStatusHidden()) {
+    if (model.presentation().hides(Concealed.STATUS)) {
       return Lag.NONE;
     }
     lag = lag.snapshot() == snapshot ? lag : Lag.of(snapshot);
@@ -129,7 +129,7 @@ final class CardLayer {
   /// During a story's question, a read shows its value without a verdict on it.
   private Map<String, Badge> badges() {
     var badges = model.badges().getValue();
-    if (model.question().isAtLeast(Suspense.ASKING)) {
+    if (model.presentation().hides(Concealed.VERDICTS)) {
       badges = new HashMap<>(badges);
       badges.replaceAll((_, it) -> it.asSeenByClient());
     }
@@ -153,7 +153,7 @@ final class CardLayer {
             model.selection().selectedNodeProperty().get(),
             model.appearance().levelProperty().get() != DetailLevel.LECTURE,
             !model.gate().canAct(),
-            model.question().isStateHidden()
+            model.presentation().hides(Concealed.STATE)
                 ? CardMarks.STATE_HIDDEN
                 : CardMarks.of(
                         journal,
@@ -166,7 +166,7 @@ final class CardLayer {
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());
-    var isPredicting = model.question().isOpen();
+    var isPredicting = model.presentation().hides(Concealed.CONCLUSIONS);
     if (isPredicting) {
       models.replaceAll((_, card) -> card.withoutConclusions());
     }

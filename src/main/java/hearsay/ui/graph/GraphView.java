@@ -30,6 +30,7 @@ import hearsay.ui.graph.style.Styles;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.graph.waiting.WaitingLayer;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import java.util.Collection;
@@ -107,9 +108,9 @@ public final class GraphView extends Region {
     viewportPane = new ViewportPane(camera);
     treeDisplay =
         new BroadcastTreeDisplay(
-            model.timeline(), operations, selectionState, model.lessons(), model.question());
+            model.timeline(), operations, selectionState, model.presentation());
     links = new LinkLayer(pixels, treeDisplay, server);
-    sides = new SideLayer(hulls, model.question());
+    sides = new SideLayer(hulls, model.presentation());
     messages = new MessageLayer(pixels, treeDisplay, server, waiting, model::shownMessages);
     getStyleClass().add("graph");
     setId("graph");
@@ -148,9 +149,9 @@ public final class GraphView extends Region {
             appearance.viewportProperty(),
             appearance.allMessagesProperty(),
             model.selection().treeShownProperty(),
-            model.question().openProperty(),
-            model.question().statusHiddenProperty(),
-            model.question().stateHiddenProperty(),
+            model.presentation().hiding(Concealed.CONCLUSIONS),
+            model.presentation().hiding(Concealed.STATUS),
+            model.presentation().hiding(Concealed.STATE),
             model.discovery().shownProperty(),
             model.timeline().speedProperty(),
             model.gate().obstacleProperty(),
@@ -252,7 +253,7 @@ public final class GraphView extends Region {
   }
 
   private void showLegend() {
-    var isHidden = model.question().isStateHidden();
+    var isHidden = model.presentation().hides(Concealed.STATE);
     notes.showLegend(
         model.timeline().journal(),
         now.snapshot(),
@@ -311,7 +312,7 @@ public final class GraphView extends Region {
     links.plan(snapshot, plan);
     planLinks();
     sides.plan(now, plan, links.frame(), area, textSize().notes(), viewportPane.taken());
-    waiting.plan(plan, area, model.question().isStateHidden());
+    waiting.plan(plan, area, model.presentation().hides(Concealed.STATE));
   }
 
   private void planLinks() {

@@ -9,7 +9,8 @@ import hearsay.ui.graph.group.HullPane;
 import hearsay.ui.graph.group.SideQuorum;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
-import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +18,14 @@ import java.util.Map;
 /// The outlines and labels of the sides of a partition. JavaFX thread only.
 final class SideLayer {
   private final HullPane pane;
-  private final OpenQuestion question;
+  private final ShownPresentation presentation;
   private List<Group> groups = List.of();
   private Map<Integer, SideQuorum> quorums = Map.of();
   private List<Box> labelBounds = List.of();
 
-  SideLayer(HullPane pane, OpenQuestion question) {
+  SideLayer(HullPane pane, ShownPresentation presentation) {
     this.pane = pane;
-    this.question = question;
+    this.presentation = presentation;
   }
 
   List<Group> groups() {
@@ -44,7 +45,7 @@ final class SideLayer {
         new HullLayout.Surroundings(plan, links, area, label, List.of(tools))
             .withRequestLabels(snapshot)
             .withCorrections(snapshot);
-    quorums = question.isStatusHidden() ? Map.of() : SideQuorum.ofSides(snapshot);
+    quorums = presentation.hides(Concealed.STATUS) ? Map.of() : SideQuorum.ofSides(snapshot);
     var found = HullLayout.hulls(groups, side -> titles(snapshot, side), around);
     labelBounds =
         found.stream().flatMap(hull -> hull.labelBounds(label.width(), label.height())).toList();
@@ -58,6 +59,6 @@ final class SideLayer {
   }
 
   void updateLabels(ClusterSnapshot snapshot) {
-    pane.updateLabels(snapshot, groups, quorums, question.isStatusHidden());
+    pane.updateLabels(snapshot, groups, quorums, presentation.hides(Concealed.STATUS));
   }
 }

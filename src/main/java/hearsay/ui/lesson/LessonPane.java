@@ -95,8 +95,7 @@ public final class LessonPane extends BorderPane {
     Runnable showAgain = () -> show(lessons.viewProperty().get());
     lessons.viewProperty().addListener(any -> showAgain.run());
     lessons.votes().stateProperty().addListener(any -> showAgain.run());
-    // The list counts solved problems.
-    lessons.practice().modeProperty().subscribe((_, _) -> showAgain.run());
+
     lessons.comparison().shownProperty().addListener(any -> showAgain.run());
     LocalizedBindings.bind(close.accessibleTextProperty(), () -> TEXTS.get("close"));
     LocalizedBindings.bind(restart.accessibleTextProperty(), () -> TEXTS.get("again"));

@@ -3,19 +3,22 @@ package hearsay.ui.model;
 import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.run.Scene;
+import hearsay.story.Press;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.practice.Marking;
 import hearsay.ui.model.lesson.LessonSpeech;
 import hearsay.ui.model.lesson.Lessons.View;
-import hearsay.ui.model.lesson.OpenQuestion;
-import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.narration.SpokenEvents;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.rule.RuleStatus;
 import hearsay.ui.model.rule.RuleVerdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -35,6 +38,8 @@ public final class Announcer {
   /// Lesson lines and verdicts to announce on the next frame.
   private final List<String> waiting = new ArrayList<>();
 
+  private Optional<Object> pressShown = Optional.empty();
+
   Announcer() {}
 
   public ReadOnlyStringProperty lineProperty() {
@@ -51,10 +56,15 @@ public final class Announcer {
     }
   }
 
-  /// Announces a story's words as written, even if they were also the last thing said.
-  void announceWords(String words) {
-    line.set("");
-    waiting.add(words);
+  /// Announces a story's words as written when their press is reached, even if they were also the
+  /// last thing said.
+  void follow(Optional<Press> press, Scene scene) {
+    var now = press.<Object>map(it -> List.of(it, scene));
+    if (!now.equals(pressShown) && press.filter(it -> !it.text().isEmpty()).isPresent()) {
+      line.set("");
+      waiting.add(press.get().text());
+    }
+    pressShown = now;
   }
 
   void announce(Score score) {
@@ -89,11 +99,7 @@ public final class Announcer {
   ///
   /// @param omitsValues whether the status describes updates and arrivals by the diagram's labels
   void onFrame(
-      List<JournalEntry> fresh,
-      boolean isHunt,
-      OpenQuestion question,
-      boolean omitsValues,
-      ProcessNames names) {
+      List<JournalEntry> fresh, Presentation shown, boolean omitsValues, ProcessNames names) {
     if (fresh.isEmpty() && waiting.isEmpty()) {
       return;
     }
@@ -105,16 +111,16 @@ public final class Announcer {
                         .map(JournalEntry::event)
                         .map(
                             event ->
-                                question.isAtLeast(Suspense.ASKING) ? withoutVerdict(event) : event)
+                                shown.hides(Concealed.VERDICTS) ? withoutVerdict(event) : event)
                         .filter(event -> !omitsValues || !statesAValue(event))
                         .filter(
                             event ->
-                                !isHunt
+                                !shown.hides(Concealed.SETUP)
                                     || !(event instanceof JournalEvent.LinkEvent
                                         || event instanceof JournalEvent.ClockChanged))
                         .toList(),
                     MAX_EVENTS,
-                    question.isStatusHidden()));
+                    shown.hides(Concealed.STATUS)));
     var lines = new ArrayList<>(waiting);
     waiting.clear();
     events.forEach(event -> lines.add(names.in(event)));

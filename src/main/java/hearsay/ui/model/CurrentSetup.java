@@ -6,11 +6,11 @@ import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.ClusterChoice;
 
 /// Reads the window's current setup in the form that settings and presets store.
-record CurrentSetup(Appearance appearance, StoryStage stage, ClusterChoice choice) {
+record CurrentSetup(Appearance appearance, ClusterChoice choice) {
   LabSettings.Start start(LabSettings.WindowSize size) {
     return new LabSettings.Start(
         appearance.levelProperty().get(),
-        stage.usersStage(),
+        appearance.stagePreference().chosen(),
         appearance.chosenDark(),
         appearance.projectorProperty().get(),
         size,

@@ -1,6 +1,7 @@
 package hearsay.ui.model;
 
-import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
@@ -17,7 +18,7 @@ public final class InspectorOpener {
 
   private final PaneChoice panes;
   private final Appearance appearance;
-  private final OpenQuestion question;
+  private final ShownPresentation presentation;
   private final SelectionState own;
   private final ObservableValue<SelectionState> compared;
 
@@ -28,12 +29,12 @@ public final class InspectorOpener {
   InspectorOpener(
       PaneChoice panes,
       Appearance appearance,
-      OpenQuestion question,
+      ShownPresentation presentation,
       SelectionState own,
       ObservableValue<SelectionState> compared) {
     this.panes = panes;
     this.appearance = appearance;
-    this.question = question;
+    this.presentation = presentation;
     this.own = own;
     this.compared = compared;
     compared.subscribe(_ -> selections().forEach(it -> it.setInspector(this::open)));
@@ -52,7 +53,7 @@ public final class InspectorOpener {
   }
 
   private void open(int tab) {
-    if (question.isSetupHidden()) {
+    if (presentation.hides(Concealed.SETUP)) {
       return;
     }
     var level = appearance.levelProperty();

@@ -13,7 +13,6 @@ import hearsay.run.Script;
 import hearsay.ui.model.command.Amnesia;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.History;
-import hearsay.ui.model.command.LessonPermissions;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
@@ -24,14 +23,13 @@ import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.gossip.GossipViewModel;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
-import hearsay.ui.model.lesson.LessonMessages;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.narration.ExternalReports;
 import hearsay.ui.model.narration.FirstHints;
@@ -39,6 +37,9 @@ import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.clock.ShownDiagram;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.Presentation;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.Approach;
 import hearsay.ui.model.pulse.ArrivalPacer;
 import hearsay.ui.model.pulse.JournalReader;
@@ -62,6 +63,7 @@ import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
+import hearsay.ui.model.steps.AfterLastStep;
 import hearsay.ui.model.steps.DeliveryMode;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
@@ -99,8 +101,8 @@ public final class LabViewModel implements AutoCloseable {
   private final Captions captions = new Captions();
   private final Notices notices = new Notices();
   private final Announcer announcer = new Announcer();
-  private final LessonPermissions permissions = new LessonPermissions();
-  private final OpenQuestion question = new OpenQuestion();
+  private final ModeSwitch modes;
+  private final ShownPresentation presentation = new ShownPresentation();
   private final TeacherNotes notes;
   private final PartitionOffers partitions;
   private final LinkCommands links;
@@ -120,14 +122,16 @@ public final class LabViewModel implements AutoCloseable {
   private final Steps steps;
   private final RuleFiles rules;
   private final Lessons lessons;
-  private final PracticePlayback practicePlayback;
+
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
-  private final StatusFollower story;
+  private final StatusFollower status;
   private final ShownDiagram diagram;
   private final FirstHints hints;
 
-  private final ShownPress press;
+  /// Null on the other side of a comparison, which shows the main side's presentation.
+  private final @Nullable PresentationUpdater updater;
+
   private final ObservableMap<String, double[]> positions = FXCollections.observableHashMap();
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
@@ -138,44 +142,47 @@ public final class LabViewModel implements AutoCloseable {
   private final CaptionActions captionActions;
   private final LabSettings loaded;
 
-  /// The view model whose lesson applies: the main one if this is the other half of a comparison.
-  private LabViewModel lessonOwner = this;
-
   private boolean isMerging;
   private boolean hasGraph;
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
   public LabViewModel(Engine cluster, LabSettings settings) {
-    this(new RunController(cluster), null, settings);
+    this(new RunController(cluster), null, /* isBeside= */ false, settings);
   }
 
   /// Creates a view model with no running cluster. A cluster started later uses `defaults`.
   public LabViewModel(ClusterSettings defaults, LabSettings settings) {
-    this(new RunController(defaults), null, settings);
+    this(new RunController(defaults), null, /* isBeside= */ false, settings);
   }
 
   /// Creates the view model of a comparison's other side. Its commands go to the same controller.
   static LabViewModel ofOtherSide(RunController run, History main, boolean isFresh) {
-    var model = new LabViewModel(run, run.engines().getLast(), LabSettings.DEFAULT);
+    var model =
+        new LabViewModel(run, run.engines().getLast(), /* isBeside= */ true, LabSettings.DEFAULT);
     model.gate.setOtherSide();
     model.gate.follow(main);
     model.startReading(isFresh);
     return model;
   }
 
-  private LabViewModel(RunController run, @Nullable Engine otherSide, LabSettings settings) {
+  /// Creates the view model of a recording that is shown beside the main view.
+  static LabViewModel ofRecordingBeside(ClusterSettings defaults) {
+    return new LabViewModel(
+        new RunController(defaults), null, /* isBeside= */ true, LabSettings.DEFAULT);
+  }
+
+  private LabViewModel(
+      RunController run, @Nullable Engine otherSide, boolean isBeside, LabSettings settings) {
+
     this.otherSide = otherSide;
     this.run = run;
     reader = new JournalReader(run.settings().host().scheduler());
-    timeline =
-        new Timeline(
-            otherSide == null
-                ? run.script()
-                : new Script(run.script().live().counterpart().orElseThrow()),
-            captions);
-    gate = new CommandGate(run, captions, permissions);
-    selection = new SelectionState(timeline::journal, question.openProperty());
-    story = new StatusFollower(timeline::journal);
+    timeline = createTimeline();
+    gate = new CommandGate(run, captions, () -> presentation.get().controls());
+    modes = new ModeSwitch(run, gate.confirmation(), new WindowWork(this));
+    timeline.runProperty().subscribe((_, _) -> modes.followPlace());
+    selection = new SelectionState(timeline::journal, presentation.hiding(Concealed.CONCLUSIONS));
+    status = new StatusFollower(timeline::journal);
     messages = new MessageFilter(timeline::journal);
     rate = new PulseRate(messages, System.nanoTime());
     appearance = new Appearance(settings);
@@ -183,55 +190,68 @@ public final class LabViewModel implements AutoCloseable {
     hints = new FirstHints(activity.followedHints());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     panes = new PaneChoice(settings, appearance.levelProperty());
-    press = new ShownPress(timeline, appearance, panes, announcer);
+
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, run.settings().hopNanos(), timeline.speedProperty());
-    twin = new Twin(run, timeline, appearance, selection.treeShownProperty(), positions, gate.confirmation());
+    twin =
+        new Twin(
+            run,
+            timeline,
+            presentation,
+            appearance,
+            selection.treeShownProperty(),
+            positions,
+            gate.confirmation());
     var savedRule = settings.start().cluster().rule();
     choice = new ClusterChoice(run, twin, gate, captions, notices, pace, savedRule);
-    gossip = new GossipViewModel(panes, twin, question, links, run.settings().host().scheduler());
+    gossip =
+        new GossipViewModel(panes, twin, presentation, links, run.settings().host().scheduler());
     delivery = new DeliveryMode(run, gate, captions);
-    storyPlayer = new StoryPlayer(run, timeline, choice, notices, captions);
+    storyPlayer = new StoryPlayer(run, modes, presentation, timeline, choice, notices, captions);
     rules = new RuleFiles(run, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
-    engine = new EngineChoice(run, otherSide, choice, notices);
+    engine = new EngineChoice(run, otherSide, notices);
     discovery = new DiscoveryControl(run, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
     sessions =
-        new Sessions(timeline, run, gate.confirmation(), twin, shown, captions, notices, activity);
+        new Sessions(
+            timeline, run, modes, gate.confirmation(), twin, shown, captions, notices, activity);
     externalReports = new ExternalReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(timeline.journal().latest());
     partitions = new PartitionOffers(snapshot::get, run.settings().seed());
     captionActions = new CaptionActions(nodes, discovery, positions, timeline);
     notes = new TeacherNotes(settings.notes());
-    lessons =
-        new Lessons(
-            run,
-            choice,
-            new LessonComparison(timeline, sessions, twin),
-            captions,
-            notices,
-            activity);
-    diagram = new ShownDiagram(timeline, appearance, panes, question, lessons.boxes());
-    steps = new Steps(run, timeline, gate, pace, storyPlayer, lessons, captions);
-    editor = new StoryEditor(run, storyPlayer, lessons, gate.confirmation());
+    var whatIf = new LessonComparison(timeline, sessions, twin);
+    lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity);
+    diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
+    editor = new StoryEditor(run, storyPlayer, modes, presentation, gate.confirmation());
+    var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
+    steps = new Steps(run, modes, presentation, afterLast, lessons, editor::keepingClicks);
 
-    var current = new CurrentSetup(appearance, press.stage(), choice);
-    var presets = new Presets(current, panes, lessons, captions, notices);
+    var current = new CurrentSetup(appearance, choice);
+    var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.add(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     loaded = settings;
     var compared = twin.shownProperty().map(LabViewModel::selection);
-    inspector = new InspectorOpener(panes, appearance, question, selection, compared);
+    inspector = new InspectorOpener(panes, appearance, presentation, selection, compared);
     if (otherSide == null) {
       displayRun();
     }
+    updater = isBeside ? null : new PresentationUpdater(this);
     followLessons();
-    practicePlayback = new PracticePlayback(this);
+    new PracticePlayback(this);
     announceLessonsAndRules();
+  }
+
+  private Timeline createTimeline() {
+    return otherSide == null
+        ? new Timeline(run.script(), run::submitStep, captions)
+        : new Timeline(
+            new Script(run.script().live().counterpart().orElseThrow()), Runnable::run, captions);
   }
 
   private void displayRun() {
@@ -241,16 +261,15 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void followLessons() {
-    story.setOnStatus(
-        (input, status) ->
+    status.setOnStatus(
+        (input, now) ->
             hints.accept(
                 input,
-                status,
-                !storyPlayer.ownsRun() && !lessons.isHidden() && lessonOwner.equals(this)));
+                now,
+                updater != null
+                    && !storyPlayer.ownsRun()
+                    && (lessons.isPlaying() || !lessons.isOpen())));
     lessons.viewProperty().subscribe(this::followLesson);
-    // Not only on a change, because the pane of a hidden lesson stays closed when the lesson ends.
-    lessons.viewProperty().subscribe(() -> question.follow(lessons));
-    new LessonMessages(lessons.viewProperty(), appearance.allMessagesProperty());
   }
 
   private void announceLessonsAndRules() {
@@ -267,12 +286,12 @@ public final class LabViewModel implements AutoCloseable {
     appearance.reset();
   }
 
-  private void resetView() {
-    press.stage().release();
+  /// Restores the view and the layout of the first screen.
+  void resetView() {
     discovery.resetShown();
     appearance.levelProperty().set(DetailLevel.LECTURE);
-    appearance.stageProperty().set(StageView.GRAPH);
-    appearance.allMessagesProperty().set(false);
+    appearance.stagePreference().choose(StageView.GRAPH);
+    appearance.allMessagesPreference().choose(false);
     panes.reset();
     gossip.endSeries();
     positions.clear();
@@ -283,7 +302,7 @@ public final class LabViewModel implements AutoCloseable {
     start.stopSaving(); // visitors must not change the owner's settings
     // At this level a touch cuts a link, as the greeting promises.
     appearance.levelProperty().set(DetailLevel.LECTURE);
-    var cluster = new CurrentSetup(appearance, press.stage(), choice).nodes();
+    var cluster = new CurrentSetup(appearance, choice).nodes();
     Consumer<String> startFresh =
         greeting -> {
           positions.clear();
@@ -300,10 +319,9 @@ public final class LabViewModel implements AutoCloseable {
 
   private void followLesson(Lessons.View view) {
     var page = new ShownPage(view);
-    permissions.allow(page.unlocked());
+
     partitions.setLessonHalves(page.halves());
     if (view instanceof Lessons.View.Starting(var lesson)) {
-      press.stage().release();
       appearance.beginLesson(lesson.kind());
       gossip.endSeries();
     }
@@ -459,12 +477,12 @@ public final class LabViewModel implements AutoCloseable {
     return twin;
   }
 
-  public ShownPress press() {
-    return press;
+  public ModeSwitch modes() {
+    return modes;
   }
 
-  public OpenQuestion question() {
-    return question;
+  public ShownPresentation presentation() {
+    return presentation;
   }
 
   public VerdictViewModel verdict() {
@@ -480,8 +498,8 @@ public final class LabViewModel implements AutoCloseable {
     return hints;
   }
 
-  public StatusFollower story() {
-    return story;
+  public StatusFollower status() {
+    return status;
   }
 
   public ShownDiagram diagram() {
@@ -493,8 +511,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   public RunCommands run() {
-    return new RunCommands(
-        gate, timeline, choice, lessons, rules, sessions, editor, this::resetView);
+    return new RunCommands(this);
   }
 
   public CaptionActions captionActions() {
@@ -554,8 +571,8 @@ public final class LabViewModel implements AutoCloseable {
   /// 2. Read the running cluster's journal once, so that all view models see the same entries.
   /// 3. Update the view models that follow the running cluster even while history is shown,
   ///    including the lesson, which decides what step 6 hides.
-  /// 4. Let the timeline choose the moment to show: live, past or recorded. A story's press at that
-  ///    moment decides what speech and the later steps hide.
+  /// 4. Let the timeline choose the moment to show: live, past or recorded. The mode and that place
+  ///    decide what speech and the later steps hide.
   /// 5. Open or close `CommandGate`, and follow the state from which a step would start.
   /// 6. Update the view models that describe the displayed moment, which waits for a message that
   ///    is still on its way to its receiver.
@@ -566,7 +583,7 @@ public final class LabViewModel implements AutoCloseable {
   /// @param realNanos the time of the frame, on the scale of [System#nanoTime]
   public void pulse(long realNanos) {
     collectBackgroundWork();
-    practicePlayback.onFrame();
+
     var reading = reader.read(timeline.liveRun().journal());
     updateLiveParts(reading, realNanos);
     var clusterNow = shownCluster().map(Engine::nowNanos).orElse(0L);
@@ -580,7 +597,7 @@ public final class LabViewModel implements AutoCloseable {
     amnesia.onFrame(basis, reading.fresh());
     links.onFrame(showing);
     gossip.onFrame(timeline.script(), showing.snapshot());
-    steps.onFrame(showing, lessons.isHunt() || question.isSetupHidden());
+    steps.onFrame(showing);
     editor.onFrame();
     notes.followStory(steps::storyPage);
     var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
@@ -625,24 +642,23 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void followPress() {
-    if (lessonOwner.equals(this)) {
-      press.onFrame(
-          lessons.isPlaying()
-              || lessons.viewProperty().get() instanceof Lessons.View.Starting
-              || lessons.practice().attemptProperty().get() != null);
+    if (!run.isBusy()) {
+      modes.followPlace();
     }
-    question.followStory(lessonOwner.press.suspense());
-    verdict.coveredProperty().set(lessonOwner.press.wordsProperty().get().isPresent());
+    if (updater != null) {
+      updater.update();
+      announcer.follow(presentation.get().press(), timeline.run().scene());
+    }
+    verdict.coveredProperty().set(presentation.get().words().isPresent());
   }
 
   private void announce(JournalReader.Reading reading) {
     var now = reading.snapshot();
     // After Back, the running cluster is ahead of the story and may have a question's answer.
-    boolean isAhead = press.presentingProperty().get() && !timeline.isLive();
+    boolean isAhead = presentation.get().press().isPresent() && !timeline.isLive();
     announcer.onFrame(
         isAhead ? List.of() : reading.fresh(),
-        lessons.isHunt(),
-        question,
+        presentation.get(),
         diagram.isNarrated(now.nodes().size()),
         now.names());
   }
@@ -659,19 +675,14 @@ public final class LabViewModel implements AutoCloseable {
     operations.onFrame(showing.snapshot());
     hideSolution();
     filterMessages(showing);
-    var status =
-        story.onFrame(showing, audience(showing), messages.shown(), diagram.latest(showing));
-    verdict.onFrame(status, showing, timeline.times());
+    var narrated =
+        status.onFrame(showing, audience(showing), messages.shown(), diagram.latest(showing));
+    verdict.onFrame(narrated, showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
     var wasMerging = isMerging;
-    isMerging = showing.snapshot().partitionMerge() != null && status.showsMerge();
+    isMerging = showing.snapshot().partitionMerge() != null && narrated.showsMerge();
     if (isMerging && !wasMerging) {
       captions.withdrawOutdated();
-    }
-    var other = twin.shownProperty().get();
-    if (other != null) {
-      other.lessonOwner = this;
-      other.question.follow(lessons);
     }
   }
 
@@ -684,30 +695,37 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Whether routine messages move must not answer a question. A fault hunt needs them all.
   private MessageFilter.Mode messageMode() {
-    if (appearance.allMessagesProperty().get() || question.isSetupHidden()) {
+    if (appearance.allMessagesProperty().get() || presentation.hides(Concealed.SETUP)) {
       return MessageFilter.Mode.ALL;
     }
-    return question.lessonHidesStatus() ? MessageFilter.Mode.NONE : MessageFilter.Mode.CATCHING_UP;
+    return presentation.hides(Concealed.TRAFFIC)
+        ? MessageFilter.Mode.NONE
+        : MessageFilter.Mode.CATCHING_UP;
   }
 
   private Audience audience(ShownMoment showing) {
+    var shown = presentation.get();
     return new Audience(
         showing.isLive()
-            && !lessonOwner.lessons.isPlaying()
+            && shown.lesson().isEmpty()
             && run.script().upcoming().isEmpty()
-            && !lessonOwner.press.hasNext(),
-        question.isLessonAsking(),
-        question.isStatusHidden(),
-        question.isSetupHidden(),
-        lessonOwner.equals(this) ? question.harm(showing.snapshot()) : Optional.empty());
+            && !shown.hasNext(),
+        shown.hides(Concealed.RESULTS),
+        shown.hides(Concealed.STATUS),
+        shown.hides(Concealed.SETUP),
+        shown
+            .lesson()
+            .filter(_ -> updater != null)
+            .flatMap(lesson -> lesson.harmIn(showing.snapshot()))
+            .map(lessons::text));
   }
 
   private void hideSolution() {
     // The other levels list the rule and the link faults.
-    if (question.setupHiddenProperty().get()
+    if (presentation.hides(Concealed.SETUP)
         && appearance.levelProperty().get() != DetailLevel.LECTURE) {
       appearance.levelProperty().set(DetailLevel.LECTURE);
-      captions.showText(OpenQuestion.message("level.locked"));
+      captions.showText(Presentation.placeholder("level.locked"));
     }
   }
 
@@ -724,7 +742,7 @@ public final class LabViewModel implements AutoCloseable {
     startReading(succession == Succession.FRESH);
     operations.clear(isContinued);
     notices.clear();
-    story.clusterChanged();
+    status.clusterChanged();
     discovery.clear();
     timeline.clusterChanged();
     choice.clusterChanged(isContinued);
@@ -735,7 +753,7 @@ public final class LabViewModel implements AutoCloseable {
     if (!isContinued) {
       verdict.whyShownProperty().set(false);
       pace.clusterChanged(run.settings().hopNanos());
-      lessons.clusterChanged();
+      modes.onClusterStarted();
     }
   }
 

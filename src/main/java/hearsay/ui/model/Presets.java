@@ -12,6 +12,7 @@ import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
@@ -37,6 +38,7 @@ public final class Presets {
   private final ClusterChoice choice;
   private final PaneChoice panes;
   private final Lessons lessons;
+  private final ModeSwitch modes;
   private final Captions captions;
   private final Notices notices;
   private final BackgroundWork files = new BackgroundWork();
@@ -44,12 +46,18 @@ public final class Presets {
   private Path directory = Path.of("");
 
   Presets(
-      CurrentSetup current, PaneChoice panes, Lessons lessons, Captions captions, Notices notices) {
+      CurrentSetup current,
+      PaneChoice panes,
+      Lessons lessons,
+      ModeSwitch modes,
+      Captions captions,
+      Notices notices) {
     this.current = current;
     appearance = current.appearance();
     choice = current.choice();
     this.panes = panes;
     this.lessons = lessons;
+    this.modes = modes;
     this.captions = captions;
     this.notices = notices;
   }
@@ -165,13 +173,26 @@ public final class Presets {
   private void show(WindowPreset preset, Optional<Lesson> lesson, long seed, String name) {
     var start = preset.start();
     var isSame = choice.fileName().isEmpty() && current.nodes().equals(start.cluster());
-    appearance.show(preset);
-    panes.temporarily(() -> panes.load(preset.panes()));
-    captions.showText(TEXTS.phrase("preset.shown", new ProcessNames.Verbatim(name)));
+    Runnable look =
+        () -> {
+          appearance.show(preset);
+          panes.temporarily(() -> panes.load(preset.panes()));
+          captions.showText(TEXTS.phrase("preset.shown", new ProcessNames.Verbatim(name)));
+        };
     if (lesson.isPresent()) {
-      choice.askToEndRun(() -> lessons.start(lesson.get(), seed));
+      modes.startNew(
+          () -> {
+            look.run();
+            lessons.start(lesson.get(), seed);
+          });
     } else if (!isSame && choice.gossip().isAvailable(start.cluster().gossipMode())) {
-      choice.askToEndRun(() -> choice.start(start.cluster()));
+      modes.startNew(
+          () -> {
+            look.run();
+            choice.start(start.cluster());
+          });
+    } else {
+      look.run();
     }
   }
 

@@ -4,11 +4,11 @@ import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.run.Callback;
-import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.run.RunListener;
 import hearsay.ui.model.command.History;
 import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.mode.WindowMode;
 import java.util.Optional;
 
 /// Shows in the window what the [RunController] does. Application thread only.
@@ -37,10 +37,15 @@ record RunDisplay(LabViewModel lab, RunController run) implements RunListener, H
 
   @Override
   public Optional<String> pastLock() {
-    return lab.lessons().isPlaying() || lab.lessons().isHidden()
-        ? Optional.of(
-            TEXTS.get(lab.timeline().isRecording() ? "continue.watch" : "continue.lesson"))
-        : Optional.empty();
+    var key =
+        switch (lab.modes().get()) {
+          case WindowMode.Practising _ -> "continue.practice";
+          case WindowMode.InLesson _ ->
+              lab.timeline().isRecording() ? "continue.watch" : "continue.lesson";
+          case WindowMode.Viewing(var lesson) -> lesson == null ? null : "continue.watch";
+          case WindowMode.Lab _, WindowMode.Presenting _ -> null;
+        };
+    return Optional.ofNullable(key).map(TEXTS::get);
   }
 
   @Override
@@ -54,13 +59,13 @@ record RunDisplay(LabViewModel lab, RunController run) implements RunListener, H
   }
 
   @Override
-  public void opened(Run recording) {
-    lab.timeline().open(recording);
+  public void opened() {
+    lab.timeline().onOpened();
   }
 
   @Override
   public void moved() {
-    lab.timeline().follow();
+    lab.timeline().followToStep();
   }
 
   @Override

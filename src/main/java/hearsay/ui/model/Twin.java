@@ -16,11 +16,11 @@ import hearsay.ui.model.command.History;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
-import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.message.Confirmation;
+import hearsay.ui.model.presentation.ShownPresentation;
+import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.setup.Comparison;
 import hearsay.ui.model.setup.TwinVariant;
 import java.util.HashSet;
@@ -51,6 +51,7 @@ public final class Twin implements Comparison {
   private final RunController run;
   private final Confirmation confirmation;
   private final Timeline timeline;
+  private final ShownPresentation presentation;
   private final Appearance appearance;
   private final BooleanProperty treeShown;
   private final ObservableMap<String, double[]> positions;
@@ -77,6 +78,7 @@ public final class Twin implements Comparison {
   Twin(
       RunController run,
       Timeline timeline,
+      ShownPresentation presentation,
       Appearance appearance,
       BooleanProperty treeShown,
       ObservableMap<String, double[]> positions,
@@ -84,6 +86,7 @@ public final class Twin implements Comparison {
     this.confirmation = confirmation;
     this.run = run;
     this.timeline = timeline;
+    this.presentation = presentation;
     this.appearance = appearance;
     this.treeShown = treeShown;
     this.positions = positions;
@@ -172,7 +175,7 @@ public final class Twin implements Comparison {
   public void compare(Journal recording, Supplier<String> mainHeading, Supplier<String> name) {
     end();
     detach();
-    var model = new LabViewModel(run.settings(), LabSettings.DEFAULT);
+    var model = LabViewModel.ofRecordingBeside(run.settings());
     model.sessions().showEnd(name, recording, List.of());
     show(model, mainHeading, name);
     isBesidePast = !timeline.isLive();
@@ -180,6 +183,7 @@ public final class Twin implements Comparison {
 
   private void show(LabViewModel model, Supplier<String> mainHeading, Supplier<String> name) {
     model.gate().shareConfirmation(confirmation);
+    model.presentation().set(presentation.get());
     model.twin().differing.bind(differing);
     mainTitle = mainHeading;
     otherTitle = name;
@@ -264,6 +268,7 @@ public final class Twin implements Comparison {
       if (isPaired) {
         align(model.timeline(), showing);
       }
+      model.presentation().set(presentation.get());
       model.pulse(realNanos);
       differing.set(
           visible.get() ? differing(timeline.shown(), model.snapshotProperty().get()) : Set.of());

@@ -3,6 +3,8 @@ package hearsay.ui.practice;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.mode.ModeSwitch;
+import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.settings.Appearance;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
@@ -25,32 +27,44 @@ public final class PracticeHost {
   private @Nullable PracticePane pane;
   private @Nullable Node banner;
 
-  /// Follows the mode of `practice`.
+  /// Follows the mode of the window.
   ///
   /// @param room all of the window that practice replaces, which must be in a [StackPane]
   /// @param banners where the way back is shown while the story is played
   /// @param home what has the focus outside practice
   public PracticeHost(
-      Practice practice, Appearance appearance, BorderPane room, Pane banners, Node home) {
+      ModeSwitch modes,
+      Practice practice,
+      Appearance appearance,
+      BorderPane room,
+      Pane banners,
+      Node home) {
     this.practice = practice;
     this.appearance = appearance;
     this.room = room;
     this.banners = banners;
     this.home = home;
-    practice.modeProperty().subscribe((_, mode) -> show(mode));
+    modes
+        .modeProperty()
+        .subscribe(
+            (before, now) -> {
+              if (before instanceof WindowMode.Practising || now instanceof WindowMode.Practising) {
+                show(now);
+              }
+            });
   }
 
-  private void show(Practice.Mode mode) {
+  private void show(WindowMode mode) {
     if (pane == null) {
       pane = new PracticePane(practice, appearance);
       ((StackPane) room.getParent()).getChildren().add(1, pane);
     }
     banners.getChildren().remove(banner);
-    if (mode == Practice.Mode.WATCHING) {
+    if (mode instanceof WindowMode.Practising it && it.isWatching()) {
       banner = banner();
       banners.getChildren().add(banner);
     }
-    boolean isSolving = mode == Practice.Mode.SOLVING;
+    boolean isSolving = mode.isSolving();
     pane.setVisible(isSolving);
     room.setVisible(!isSolving);
     (isSolving ? pane : home).requestFocus();

@@ -4,10 +4,10 @@ import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.lesson.LessonFigures;
+import hearsay.ui.lesson.EntriesHost;
 import hearsay.ui.lesson.LessonPane;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.practice.PracticeHost;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.menu.ClusterMenus;
@@ -76,15 +76,9 @@ public final class LabController {
             viewModel.pulses(),
             viewModel.sessions(),
             body.widthProperty(),
-            viewModel.appearance().projectorProperty().or(viewModel.press().presentingProperty()));
+            viewModel.appearance().projectorProperty().or(viewModel.presentation().pressShown()));
     var isLive = viewModel.timeline().liveProperty();
-    var figures =
-        new LessonFigures(
-            pictures,
-            viewModel.lessons(),
-            viewModel.snapshotProperty(),
-            viewModel.panes(),
-            viewModel.appearance());
+    var figures = new EntriesHost(pictures, viewModel.lessons(), viewModel.snapshotProperty());
     stage.getChildren().addFirst(figures);
     stage.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     // The engine's settings do not apply to the past.
@@ -93,7 +87,12 @@ public final class LabController {
     var banners = new VBox(new ClassroomBanner(viewModel.discovery().network()), engine);
     middle.setTop(banners);
     new PracticeHost(
-        viewModel.lessons().practice(), viewModel.appearance(), room, banners, pictures);
+        viewModel.modes(),
+        viewModel.lessons().practice(),
+        viewModel.appearance(),
+        room,
+        banners,
+        pictures);
     var isPaused = viewModel.pace().pausedProperty().and(isLive);
     var dropped =
         new StatusOverlay(
@@ -104,7 +103,7 @@ public final class LabController {
         new StackPane(
             new TwinFrame(middle, strip, viewModel, files, menus),
             frame("sign-frame", isPaused),
-            frame("past-frame", isLive.or(viewModel.press().presentingProperty()).not()),
+            frame("past-frame", isLive.or(viewModel.presentation().pressShown()).not()),
             dropped);
     Visibility.detachWhileHidden(framed.getChildren());
     framed.setMinSize(0, 0);
@@ -120,7 +119,7 @@ public final class LabController {
             () -> files.open(room.getScene().getWindow()),
             () -> files.saveVotes(room.getScene().getWindow()),
             () -> files.saveAnswers(room.getScene().getWindow())));
-    viewModel.sessions().recordingProperty().subscribe(this::onRecordingChanged);
+
     bindAnnouncements();
   }
 
@@ -181,20 +180,13 @@ public final class LabController {
                     .visibleProperty()
                     .bind(
                         viewModel
-                            .question()
-                            .openProperty()
-                            .and(viewModel.press().presentingProperty())
+                            .presentation()
+                            .hiding(Concealed.CONCLUSIONS)
+                            .and(viewModel.presentation().pressShown())
                             .not());
                 body.setTop(strip);
               }
             });
-  }
-
-  private void onRecordingChanged(String recording) {
-    var lessons = viewModel.lessons();
-    if (!recording.isEmpty() && lessons.viewProperty().get() instanceof Lessons.View.Choice) {
-      lessons.close();
-    }
   }
 
   private void bindAnnouncements() {

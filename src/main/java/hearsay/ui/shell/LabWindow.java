@@ -83,7 +83,7 @@ public final class LabWindow {
             viewModel.sessions(),
             viewModel.storyFiles(),
             viewModel.lessons(),
-            viewModel.question(),
+            viewModel.presentation(),
             viewModel.timeline(),
             viewModel.appearance(),
             viewModel.momentLinks());
@@ -94,7 +94,10 @@ public final class LabWindow {
         new ScaleWindow(
             viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage);
     var menus = new ClusterMenus(viewModel, stage, scale, files);
-    actions = new MainMenu(menus, files, graph, panels, pen).actions();
+    var mainMenu = new MainMenu(menus, files, panels, pen);
+    graph.setBackgroundMenu(mainMenu::backgroundItems);
+    actions = mainMenu.actions();
+    viewModel.modes().setDialogs(files.saveDialogs(stage));
     createNotesWindow();
     // An explicit size avoids an extra layout pass at the preferred size.
     var scene = new Scene(load(pictures, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
@@ -238,7 +241,9 @@ public final class LabWindow {
                         viewModel.engine().offers(Capability.FAULTS),
                         panels),
             QuestionController.class,
-                () -> new QuestionController(viewModel.gate().confirmation(), viewModel.appearance(), panels),
+                () ->
+                    new QuestionController(
+                        viewModel.gate().confirmation(), viewModel.appearance(), panels),
             HelpController.class,
                 () ->
                     new HelpController(

@@ -35,7 +35,7 @@ public final class SpokenFeedback {
         .liveProperty()
         .subscribe(
             (before, isLive) -> {
-              if (!model.press().presentingProperty().get()) {
+              if (!model.presentation().pressShown().get()) {
                 voice.accept(TEXTS.get(isLive ? "heard.live" : "heard.past"));
               }
             });

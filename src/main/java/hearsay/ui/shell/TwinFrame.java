@@ -66,7 +66,7 @@ final class TwinFrame extends Region {
     mainColumn = new VBox(mainHeading, view);
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(mainColumn, viewModel);
-    words = new WordsBar(viewModel.press(), viewModel.appearance().barTextSize());
+    words = new WordsBar(viewModel.presentation(), viewModel.appearance().barTextSize());
     statusBar = (Region) mainVerdict.lookup(".status-bar");
     isLineBorrowed =
         viewModel

@@ -5,8 +5,8 @@ import hearsay.journal.spacetime.DiagramClocks.Stamped;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
-import hearsay.ui.model.lesson.OpenQuestion;
 import hearsay.ui.model.narration.clock.ClockText;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
 import java.util.List;
@@ -36,7 +36,7 @@ record ClockExplanation(String headline, String detail) {
   /// Returns the text while a lesson's question is open: the rule, but nothing about an event.
   static Optional<ClockExplanation> duringQuestion(
       DiagramIndex index, FrameFilter filter, EventLabels labels) {
-    var headline = OpenQuestion.message("clocks.locked").toString();
+    var headline = Presentation.placeholder("clocks.locked").toString();
     return of(index, filter, labels, Selection.NONE, Measure.NONE)
         .map(rule -> new ClockExplanation(headline, rule.detail()));
   }

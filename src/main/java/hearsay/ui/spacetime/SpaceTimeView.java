@@ -11,10 +11,10 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.history.Timeline;
-import hearsay.ui.model.lesson.OpenQuestion;
-import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.lesson.TypedBoxes;
 import hearsay.ui.model.narration.clock.ShownDiagram;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Measure;
@@ -69,7 +69,7 @@ public final class SpaceTimeView extends StackPane {
   private final DiagramViewModel viewModel = new DiagramViewModel();
   private final DiagramPane diagram = new DiagramPane();
   private final AnswerBoxes boxes = new AnswerBoxes();
-  private final OpenQuestion question;
+  private final ShownPresentation presentation;
   private final ObservableValue<EventLabels> labels;
   private final BooleanProperty isBlank;
   private final ExplanationBar explanation = new ExplanationBar();
@@ -86,9 +86,9 @@ public final class SpaceTimeView extends StackPane {
       PulseListeners pulses,
       Appearance appearance,
       ShownDiagram shown,
-      OpenQuestion question,
+      ShownPresentation presentation,
       ObservableValue<@Nullable TypedBoxes> lessonBoxes) {
-    this.question = question;
+    this.presentation = presentation;
     this.shown = shown;
     labels = shown.labels();
     isBlank = shown.blankProperty();
@@ -107,7 +107,7 @@ public final class SpaceTimeView extends StackPane {
     LocalizedBindings.onLanguageChange(this, viewModel::invalidate);
     var ruler = new DiagramRuler(timeline, selectionState, viewModel);
     var labelMenu = DiagramControls.labelMenu(labels, chosenLabels::set, isBlank);
-    labelMenu.disableProperty().bind(question.labelsProperty().map(Optional::isPresent));
+    labelMenu.disableProperty().bind(presentation.hiding(Concealed.RESULTS));
     controls =
         new DiagramControls(
             viewModel,
@@ -149,7 +149,9 @@ public final class SpaceTimeView extends StackPane {
 
   /// Turns empty boxes off when a fresh run begins. A lesson or a lecture decides that for itself.
   private void fillBoxes(Run run, ObjectProperty<EventLabels> chosenLabels) {
-    if (run.steps().isEmpty() && !question.isLessonPlaying() && run.scene().cues().isEmpty()) {
+    if (run.steps().isEmpty()
+        && !presentation.get().lesson().isPresent()
+        && run.scene().cues().isEmpty()) {
       isBlank.set(false);
       if (chosenLabels.get() == EventLabels.BOXES) {
         chosenLabels.set(EventLabels.NONE);
@@ -219,15 +221,19 @@ public final class SpaceTimeView extends StackPane {
     // A lecture states the rule in its own words and time, but the presenter may ask about an
     // event.
     boolean isWanted =
-        !question.isOpen()
+        !presentation.hides(Concealed.CONCLUSIONS)
             && !(focus.selection().equals(Selection.NONE) && focus.measure().equals(Measure.NONE));
-    if (question.isAtLeast(Suspense.LECTURE) && !isWanted) {
+    if (isLecture() && !isWanted) {
       return Optional.empty();
     }
     var filter = viewModel.filter();
-    return question.isOpen()
+    return presentation.hides(Concealed.CONCLUSIONS)
         ? ClockExplanation.duringQuestion(index, filter, labels.getValue())
         : ClockExplanation.of(index, filter, labels.getValue(), focus.selection(), focus.measure());
+  }
+
+  private boolean isLecture() {
+    return presentation.hides(Concealed.FUTURE) && !presentation.hides(Concealed.STORY);
   }
 
   private String selectionText() {

@@ -42,11 +42,7 @@ class LinkVisibilityTest {
       var model = lab.model();
       var tree =
           new BroadcastTreeDisplay(
-              model.timeline(),
-              model.operations(),
-              model.selection(),
-              model.lessons(),
-              model.question());
+              model.timeline(), model.operations(), model.selection(), model.presentation());
       model.operations().hoveredNodeProperty().set("n1");
       assertThat(DrawnLinks.of(now, world.plan(), List.of(), tree.update(moment)).lines())
           .extracting(LinkLine::weight)

@@ -127,6 +127,6 @@ class ShownWaysTest {
   private BroadcastTreeDisplay shownWays() {
     var model = lab.model();
     return new BroadcastTreeDisplay(
-        model.timeline(), model.operations(), model.selection(), model.lessons(), model.question());
+        model.timeline(), model.operations(), model.selection(), model.presentation());
   }
 }

@@ -10,7 +10,10 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.group.HullPane;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.presentation.Place;
+import hearsay.ui.model.presentation.Presentation;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import javafx.scene.control.Label;
@@ -20,7 +23,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 
 @ExtendWith(ApplicationExtension.class)
 class SideLayerTest {
-  private final OpenQuestion question = new OpenQuestion();
+  private final ShownPresentation presentation = new ShownPresentation();
 
   @Test
   void anOpenQuestionHidesWhichSideCanConfirm() {
@@ -28,7 +31,8 @@ class SideLayerTest {
         .containsExactly(GRAPH.text("side.quorum", 1, 3, GRAPH.text("side.quorum.none")));
 
     var hunt = LessonLibrary.open().find("which-rule", 0).orElseThrow().lesson().orElseThrow();
-    question.follow(new Lessons.View.Starting(hunt));
+    var place = new Place(null, new Lessons.View.Starting(hunt), false, false);
+    presentation.set(Presentation.of(new WindowMode.InLesson(false, hunt.setup()), place));
 
     assertThat(onFx(() -> titles(".hull-words:unavailable .hull-title"))).isEmpty();
     assertThat(onFx(() -> titles(".hull-title")))
@@ -39,7 +43,7 @@ class SideLayerTest {
     var split = QuorumStory.waiting().cut("n1", "n3").cut("n2", "n3").snapshot();
     var now = new ShownMoment(split, split, List.of(), true, true, split.atNanos(), 0);
     var pane = new HullPane();
-    var sides = new SideLayer(pane, question);
+    var sides = new SideLayer(pane, presentation);
     var area = new Box(0, 0, 1280, 650);
     sides.plan(now, GraphWorld.mesh(3).plan(), LinkFrame.EMPTY, area, 16, new Box(0, 0, 0, 0));
     sides.updateLabels(split);

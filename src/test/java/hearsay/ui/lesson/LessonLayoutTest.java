@@ -25,18 +25,12 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(ApplicationExtension.class)
 class LessonLayoutTest {
   private LabViewModel model;
-  private LessonFigures figures;
+  private EntriesHost figures;
 
   @Start
   void start(Stage stage) throws Exception {
     model = new LabViewModel(Cluster.start(ClusterSettings.of(2)), LabSettings.DEFAULT);
-    figures =
-        new LessonFigures(
-            new Region(),
-            model.lessons(),
-            model.snapshotProperty(),
-            model.panes(),
-            model.appearance());
+    figures = new EntriesHost(new Region(), model.lessons(), model.snapshotProperty());
   }
 
   @AfterEach

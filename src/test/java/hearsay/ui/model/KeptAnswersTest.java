@@ -10,6 +10,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Topic;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.presentation.Concealed;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -118,11 +119,13 @@ class KeptAnswersTest {
     draft(7);
     var cluster = model.cluster();
     watch();
-    assertThat(model.question().isOpen()).as("the problem's labels are shown").isFalse();
+    assertThat(model.presentation().hides(Concealed.CONCLUSIONS))
+        .as("the problem's labels are shown")
+        .isFalse();
     assertThat(model.gate().canAct()).isFalse();
     lessons.practice().close();
     played.lab().pulse();
-    assertThat(model.question().isOpen()).isTrue();
+    assertThat(model.presentation().hides(Concealed.CONCLUSIONS)).isTrue();
     assertThat(model.cluster()).isSameAs(cluster);
     assertThat(model.timeline().isLive()).isTrue();
     lessons.commit();
@@ -186,7 +189,7 @@ class KeptAnswersTest {
     long seed = answers().seed();
     model.run().startOver();
     assertThat(played.phase()).isEqualTo(Phase.FINISHED);
-    model.gate().confirmation().confirm();
+    model.gate().confirmation().chooseAlternative();
     played.until(Phase.ASKING);
     assertThat(answers().seed()).isEqualTo(seed);
     assertThat(mayQuit()).isTrue();

@@ -9,6 +9,7 @@ import hearsay.teach.lesson.expression.Snapshots;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.vote.ClassVote;
+import hearsay.ui.model.presentation.Concealed;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +60,7 @@ class LessonWhatIfTest {
   void theGossipPanelMakesRoomForTheScenario() throws IOException {
     try (var user = new LessonDriver("push-and-pull")) {
       user.skipTo(1);
-      user.until(user.model.question()::isOpen);
+      user.until(() -> user.model.presentation().hides(Concealed.CONCLUSIONS));
       user.lessons.answer().press(1);
       user.lessons.commit();
       user.until(Phase.REVEALED);

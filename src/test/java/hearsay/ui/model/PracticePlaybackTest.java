@@ -113,7 +113,8 @@ class PracticePlaybackTest {
     assertThat(taken()).isZero();
     model.sessions().close();
     lab.pulse();
-    assertThat(practice.modeProperty().get()).isEqualTo(Practice.Mode.SOLVING);
+    assertThat(model.modes().get().isSolving()).isTrue();
+    practice.close();
     assertThat(model.lessons().viewProperty().get()).isInstanceOf(Lessons.View.Choice.class);
   }
 }

@@ -93,7 +93,7 @@ class QuitTest {
 
     assertThat(quits).hasValue(0);
     assertThat(lab.model().gate().confirmation().questionProperty().get())
-        .isEqualTo(LAB.text("quit"));
+        .contains(LAB.text("unsaved.bookmarks"));
   }
 
   private boolean mayQuit() {

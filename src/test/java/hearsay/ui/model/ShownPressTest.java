@@ -10,6 +10,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.model.gossip.ShownCurve;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
@@ -83,7 +84,7 @@ class ShownPressTest {
         .isEqualTo(lab.now().position())
         .isLessThan(model.timeline().journal().end());
     assertThat(model.diagram().labels().getValue()).isEqualTo(EventLabels.VECTOR);
-    assertThat(model.question().diagramHiddenProperty().get()).isFalse();
+    assertThat(model.presentation().hides(Concealed.DIAGRAM)).isFalse();
   }
 
   @Test

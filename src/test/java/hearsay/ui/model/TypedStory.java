@@ -13,7 +13,7 @@ public final class TypedStory {
   public static Optional<String> open(LabViewModel model, String text) {
     var errors = new ArrayList<StoryException>();
     try {
-      model.storyPlayer().play(Lecture.parse(text), () -> {}, errors::add);
+      model.storyPlayer().play(Lecture.parse(text), () -> {}, () -> {}, errors::add);
     } catch (StoryException wrong) {
       errors.add(wrong);
     }

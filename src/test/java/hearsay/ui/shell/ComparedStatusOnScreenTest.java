@@ -33,7 +33,7 @@ class ComparedStatusOnScreenTest {
   void neitherSideShowsATiming() {
 
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
-    lab.until(() -> !lab.viewModel().story().costProperty().get().text().isEmpty());
+    lab.until(() -> !lab.viewModel().status().costProperty().get().text().isEmpty());
     // Only a wide bar has room for a cost.
     lab.run(() -> ((Region) lab.node("#pill")).setMinWidth(3_000));
     lab.until(() -> has("#pill", "wide"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.setup.TwinVariant;
@@ -35,7 +36,7 @@ class DistinctLabelsTest {
     var choice = model.choice();
     lab.increment();
     check("lecture", () -> {});
-    check("end prompt", () -> choice.askToEndRun(() -> {}));
+    check("end prompt", () -> Prompts.ask(lab.viewModel(), () -> {}));
     check("partition menu", () -> lab.window().actions().get("partition.choose").run());
     check("partition", () -> lab.robot().lookup("#halves").queryButton().fire());
     check("explanation", () -> model.verdict().whyShownProperty().set(true));

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Checks the whole action list, so that a new command is covered without a new test.
 @Tag("long")
 class EveryActionTest {
-  /// Commands whose name says that they end the partition.
+  /// Commands whose name says that they end the partition or the run.
   private static final Set<String> ENDING =
-      Set.of("name.healAll", "link.heal", "name.startOver", "name.resetAll");
+      Set.of("name.healAll", "link.heal", "name.startOver", "name.resetAll", "lessons.next");
 
   /// Commands that leave the window, or change the texts by which the other commands are found.
   private static final Set<String> SKIPPED =

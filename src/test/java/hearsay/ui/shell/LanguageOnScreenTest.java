@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.Clipped;
 import hearsay.ui.Untranslated;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
 import java.util.LinkedHashMap;
@@ -111,7 +112,7 @@ class LanguageOnScreenTest {
     see("help", lab.window().actions().get("help.title")::run);
     lab.robot().type(KeyCode.ESCAPE);
     lab.increment();
-    see("a question", () -> model.choice().askToEndRun(() -> {}));
+    see("a question", () -> Prompts.ask(model, () -> {}));
     lab.run(model.gate().confirmation()::dismiss);
     lab.run(model.lessons()::choose);
     lab.until(() -> lab.isShown("#lesson-one-click"));

@@ -80,7 +80,7 @@ class OpenQuestionOnScreenTest {
     ask();
 
     lab.run(lessons::toggle);
-    assertThat(lab.onFx(lessons::isHidden)).isTrue();
+    assertThat(lab.onFx(() -> lessons.isOpen() && !lessons.isPlaying())).isTrue();
     assertThat(lab.onFx(lab.viewModel().selection()::canAnalyse)).isFalse();
     untilVectorsShown(false);
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -231,7 +232,7 @@ class PresenterTest {
     lab.until(() -> lab.isShown("#twin"));
 
     lab.increment();
-    lab.run(() -> choice.askToEndRun(() -> {}));
+    lab.run(() -> Prompts.ask(lab.viewModel(), () -> {}));
     var question = lab.onFx(lab.viewModel().gate().confirmation().questionProperty()::get);
 
     lab.until(

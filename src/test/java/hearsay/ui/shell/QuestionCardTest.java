@@ -37,7 +37,8 @@ class QuestionCardTest {
       Möchtest du deine Arbeit zuerst speichern?
       • Änderungen an verteilte-systeme-vorlesung-03-vektoruhren.story
       • Deine Antworten in „Abgestürzt oder abgeschnitten?“ und 2 weiteren Lektionen
-      • Lesezeichen in der Aufzeichnung""";
+      • Lesezeichen in der Aufzeichnung\
+      """;
 
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 

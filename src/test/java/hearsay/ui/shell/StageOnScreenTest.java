@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.setup.TwinVariant;
@@ -86,7 +87,8 @@ class StageOnScreenTest {
     var lesson = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
     show(StageView.BOTH);
     lab.run(() -> model.lessons().start(lesson));
-    lab.until(() -> model.question().isOpen() && !lab.isShown(".diagram-area"));
+    lab.until(
+        () -> model.presentation().hides(Concealed.CONCLUSIONS) && !lab.isShown(".diagram-area"));
 
     show(StageView.BOTH);
     lab.until(() -> lab.isShown("#diagramHiddenByQuestion"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Wording;
 import hearsay.engine.crdt.Rule;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.setup.TwinVariant;
 import java.util.stream.Stream;
@@ -61,7 +62,8 @@ class StoryQuestionOnScreenTest {
           hall.settle();
           double height = hall.bounds("#stage").getHeight();
           checkConcealment(3, TOTAL);
-          assertThat(hall.model().twin().shownProperty().get().question().isStatusHidden())
+          assertThat(
+                  hall.model().twin().shownProperty().get().presentation().hides(Concealed.STATUS))
               .isTrue();
           assertThat(hall.bounds("#stage").getHeight()).isEqualTo(height);
         });

@@ -44,7 +44,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The size of the toolbar, the content of the menus, and the switch that chooses what the stage shows.
+/// The size of the toolbar, the content of the menus, and the switch that chooses what the stage
+/// shows.
 @Tag("long")
 class ToolbarTest {
   private static final int MAX_CONTROLS = 20;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.DetailLevel;
@@ -134,7 +135,7 @@ class WindowTest {
     lab.run(
         () -> {
           var choice = lab.viewModel().choice();
-          choice.askToEndRun(() -> choice.askFor(Rule.VERSIONED));
+          Prompts.ask(lab.viewModel(), () -> choice.askFor(Rule.VERSIONED));
         });
     lab.until(() -> lab.node("#keep").isFocused());
     // From the last answer Tab leads to the first.

@@ -69,7 +69,7 @@ class SpaceTimeViewTest {
             model.pulses(),
             model.appearance(),
             model.diagram(),
-            model.question(),
+            model.presentation(),
             model.lessons().boxes().openProperty());
     timer =
         new AnimationTimer() {

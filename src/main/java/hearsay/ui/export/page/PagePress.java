@@ -9,12 +9,15 @@ import hearsay.journal.steps.StepLog;
 import hearsay.run.RecordedScene;
 import hearsay.story.Cue;
 import hearsay.story.Press;
-import hearsay.ui.model.ShownPress;
+import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.Place;
+import hearsay.ui.model.presentation.Presentation;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.steps.StepList;
 import hearsay.ui.spacetime.layout.Labelling;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -28,7 +31,7 @@ import java.util.stream.Collectors;
 record PagePress(
     long position,
     String step,
-    Optional<ShownPress.Words> words,
+    Optional<Presentation.Words> words,
     boolean isConcealed,
     Cue.Stage stage,
     Labelling labels,
@@ -48,21 +51,29 @@ record PagePress(
             && scene.presses().stream().noneMatch(Press::hasWords);
     var usual = new Cue.Show(hasOnlyEvents ? Cue.Stage.DIAGRAM : Cue.Stage.GRAPH, EventLabels.NONE);
     var presses = new ArrayList<PagePress>();
-    for (var press : scene.presses()) {
+    for (long to : scene.positions()) {
       long from = presses.isEmpty() ? 0 : presses.getLast().position();
-      long to = scene.positions().get(presses.size());
+
       var label =
           steps.stream()
               .filter(it -> it.end() > from && it.end() <= to)
               .map(it -> StepList.label(it, end.names()))
               .collect(Collectors.joining(" · "));
-      var show = Objects.requireNonNullElse(press.show(), usual);
+      var shown =
+          Presentation.of(new WindowMode.Presenting(), Place.of(scene.presses(), presses.size()));
+      var show =
+          new Cue.Show(
+              shown.stage().views().stream()
+                  .findFirst()
+                  .map(StageView::toCue)
+                  .orElse(usual.stage()),
+              shown.stage().labels().orElse(usual.labels()));
       presses.add(
           new PagePress(
               to,
               label,
-              ShownPress.wordsOf(press),
-              press.isConcealed(),
+              shown.words(),
+              shown.hides(Concealed.STATUS),
               options.stageOr(show),
               options.labelsOr(show),
               canSwitch(end, options)));

@@ -1,6 +1,5 @@
 package hearsay.ui.model.command;
 
-import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capability;
@@ -13,10 +12,12 @@ import hearsay.run.StepTargets;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -39,7 +40,7 @@ public final class CommandGate {
 
   private final RunController run;
   private final Captions captions;
-  private final LessonPermissions permissions;
+  private final Supplier<Set<Control>> unlocked;
 
   /// During a lesson, commands are allowed only if at least one of these controls is unlocked. If
   /// the set is empty, lessons never lock this gate.
@@ -48,19 +49,19 @@ public final class CommandGate {
   private final Shared shared;
 
   /// Creates a gate for commands that lessons never lock, such as pause.
-  public CommandGate(RunController run, Captions captions, LessonPermissions permissions) {
-    this(run, captions, permissions, Set.of(), new Shared());
+  public CommandGate(RunController run, Captions captions, Supplier<Set<Control>> unlocked) {
+    this(run, captions, unlocked, Set.of(), new Shared());
   }
 
   private CommandGate(
       RunController run,
       Captions captions,
-      LessonPermissions permissions,
+      Supplier<Set<Control>> unlocked,
       Set<Control> controls,
       Shared shared) {
     this.run = run;
     this.captions = captions;
-    this.permissions = permissions;
+    this.unlocked = unlocked;
     this.controls = controls;
     this.shared = shared;
   }
@@ -97,7 +98,7 @@ public final class CommandGate {
 
   /// Returns a gate that allows commands only if the current lesson has unlocked one of `anyOf`.
   public CommandGate requiring(Control... anyOf) {
-    return new CommandGate(run, captions, permissions, Set.of(anyOf), shared);
+    return new CommandGate(run, captions, unlocked, Set.of(anyOf), shared);
   }
 
   /// Whether the window shows the running cluster's present.
@@ -107,7 +108,9 @@ public final class CommandGate {
 
   /// The message to show if the lesson locks this gate; otherwise empty.
   public String refusal() {
-    return permissions.refusal(controls).map(Phrase::toString).orElse("");
+    return controls.isEmpty() || !Collections.disjoint(unlocked.get(), controls)
+        ? ""
+        : TEXTS.get("later");
   }
 
   /// Why no step can be taken at the moment shown; empty if one can.

@@ -52,20 +52,6 @@ public record UpdatesAtRisk(Set<String> nodes, ClusterSnapshot cluster, boolean 
     return isTwinOnly ? TEXTS.get("loss.beside", held) : held;
   }
 
-  /// Names the updates that exist only in messages in flight, if there are any.
-  public static Optional<String> inFlight(ClusterSnapshot cluster) {
-    var held = cluster.heldOnlyByFrames();
-    if (held.equals(Tally.ZERO)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        switch (cluster.rule().type()) {
-          case PN, VERSIONED, CUSTOM_COUNTER -> NodeNames.signed(held);
-          case CART ->
-              cartUpdates(cluster, PnOperations.stored(cluster), PnOperations.inFlight(cluster));
-        });
-  }
-
   private static String cartUpdates(ClusterSnapshot cluster, PnCounter safe, PnCounter atRisk) {
     var updates = cluster.cartLedger().between(safe, atRisk);
     return updates.stream()

@@ -1,6 +1,8 @@
 package hearsay.ui.model.editor;
 
+import hearsay.story.Lecture;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What the window knows of a story's file, and of the edits that the file lacks.
@@ -14,11 +16,43 @@ final class StoryDocument {
   /// Whether the file has edits that were never applied, so that the story lacks them.
   boolean isFileAhead;
 
-  /// The edited text that was last applied, unless it has been saved or given up.
-  @Nullable String unsavedText;
+  /// The story's text when it was last opened, saved or given up.
+  private String keptText;
+
+  /// The story as it was last edited or saved, with clicked steps but without unapplied typing.
+  private @Nullable Lecture edited;
+
+  StoryDocument(String opened) {
+    keptText = opened;
+  }
 
   void setSaved(Path where, String text) {
     file = where;
     savedText = text;
+  }
+
+  /// Notes what the editor shows. Without steps or a text of its own, a run is no work.
+  void setEdited(Lecture shown, boolean hasText) {
+    boolean hasSteps = shown.stories().stream().anyMatch(it -> !it.entries().isEmpty());
+    edited = hasSteps || hasText ? shown : null;
+  }
+
+  /// Notes that the story with this text is in the file.
+  void markKept(String text) {
+    keptText = text;
+  }
+
+  void giveUp() {
+    edited().map(Lecture::text).ifPresent(this::markKept);
+    edited = null;
+  }
+
+  Optional<Lecture> edited() {
+    return Optional.ofNullable(edited);
+  }
+
+  /// The edited story, unless it is in a file.
+  Optional<Lecture> unsaved() {
+    return edited().filter(it -> !it.text().equals(keptText) && !it.text().equals(savedText));
   }
 }

@@ -7,8 +7,10 @@ import hearsay.run.RunController;
 import hearsay.story.Lecture;
 import hearsay.story.LectureWriter;
 import hearsay.story.StoryException;
-import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Confirmation;
+import hearsay.ui.model.mode.ModeSwitch;
+import hearsay.ui.model.mode.UnsavedWork;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyIntegerProperty;
@@ -38,7 +41,8 @@ public final class StoryEditor {
 
   private final RunController run;
   private final StoryPlayer player;
-  private final Lessons lessons;
+  private final ModeSwitch modes;
+  private final ShownPresentation presentation;
   private final Confirmation confirmation;
   private final Map<OpenStory, StoryDocument> documents = new WeakHashMap<>();
   private final ReadOnlyBooleanWrapper shown = new ReadOnlyBooleanWrapper();
@@ -52,7 +56,7 @@ public final class StoryEditor {
   private boolean keepsCaret;
 
   /// The story to which the text belongs.
-  private StoryDocument owner = new StoryDocument();
+  private StoryDocument owner = new StoryDocument("");
 
   /// The text without the user's typing.
   private String original = "";
@@ -63,13 +67,16 @@ public final class StoryEditor {
   private List<Object> followed = List.of();
 
   public StoryEditor(
-      RunController run, StoryPlayer player, Lessons lessons, Confirmation confirmation) {
+      RunController run,
+      StoryPlayer player,
+      ModeSwitch modes,
+      ShownPresentation presentation,
+      Confirmation confirmation) {
     this.run = run;
     this.player = player;
-    this.lessons = lessons;
+    this.modes = modes;
+    this.presentation = presentation;
     this.confirmation = confirmation;
-    player.setStartGuard(this::askToDiscard);
-    lessons.setStartGuard(this::askToDiscard);
   }
 
   public ReadOnlyBooleanProperty shownProperty() {
@@ -97,7 +104,7 @@ public final class StoryEditor {
 
   /// Whether the editor may be shown, which a lesson or a practice problem forbids.
   public boolean isAvailable() {
-    return !lessons.isPlaying() && !player.isSecret();
+    return presentation.get().canEditStory();
   }
 
   public void open() {
@@ -110,9 +117,9 @@ public final class StoryEditor {
 
   /// Shows the text of a file that cannot be played. It becomes a new story when it is applied.
   void repair(Path file, String content, StoryException wrong) {
-    askToDiscard(
+    modes.startNew(
         () -> {
-          owner = new StoryDocument();
+          owner = new StoryDocument("");
           owner.setSaved(file, content);
           original = "";
           type(content);
@@ -130,7 +137,7 @@ public final class StoryEditor {
           shown.set(false);
           revert();
         };
-    run.submit(() -> discardIf(hasUnsavedTyping(), "discard.typed", close));
+    modes.protect(new UnsavedWork.Story(/* isTyped= */ true)::equals, close);
   }
 
   /// Takes the whole text after the user has changed it.
@@ -144,33 +151,44 @@ public final class StoryEditor {
     return !text.get().equals(original);
   }
 
-  private boolean hasUnsavedTyping() {
+  boolean hasUnsavedTyping() {
     return isEdited() && !text.get().equals(owner.savedText);
   }
 
-  /// Whether any edited text, applied or not, is in no file. Clicked steps do not count.
-  public boolean hasUnsavedEdits() {
-    return hasUnsavedTyping() || documents.values().stream().anyMatch(it -> it.unsavedText != null);
-  }
-
-  /// Runs a press that leaves the story, once the user has agreed to lose any unsaved edits.
-  public void askToDiscard(Runnable leave) {
-    Runnable discard =
-        () -> {
-          revert();
-          documents.values().forEach(it -> it.unsavedText = null);
-          leave.run();
-        };
-    run.submit(() -> discardIf(hasUnsavedEdits(), "discard.unsaved", discard));
-  }
-
-  private void discardIf(boolean isLoss, String question, Runnable discard) {
-    if (isLoss) {
-      lessons.practice().close(); // it would cover the prompt
-      confirmation.ask(TEXTS.phrase(question), TEXTS.phrase("discard"), () -> run.submit(discard));
-    } else {
-      discard.run();
+  /// Returns the documents with typed or clicked edits that are in no file.
+  List<StoryDocument> unsavedDocuments() {
+    if (isOpen && !run.isStarting()) {
+      update();
     }
+    return Stream.concat(
+            Stream.of(owner).filter(_ -> hasUnsavedTyping()),
+            documents.values().stream().filter(it -> it.unsaved().isPresent()))
+        .distinct()
+        .toList();
+  }
+
+  /// Gives up the typed text, and stops counting the edits so far as unsaved.
+  public void forgetEdits() {
+    revert();
+    documents.values().forEach(StoryDocument::giveUp);
+  }
+
+  /// Runs a move that discards improvised steps. Those that the editor has shown are the user's
+  /// work, and become a part of the story instead. It belongs in a press.
+  public void keepingClicks(Runnable move) {
+    if (isOpen) {
+      update();
+    }
+    var edited = shownDocument().edited().filter(_ -> run.script().outline().isAside());
+    move.run();
+    edited.ifPresent(
+        story ->
+            run.submit(
+                () -> {
+                  if (!run.draft().text().equals(story.text())) {
+                    player.start(story, /* isRevision= */ true, () -> {});
+                  }
+                }));
   }
 
   private void revert() {
@@ -185,7 +203,8 @@ public final class StoryEditor {
   }
 
   StoryDocument shownDocument() {
-    return documents.computeIfAbsent(run.script().story(), _ -> new StoryDocument());
+    return documents.computeIfAbsent(
+        run.script().story(), story -> new StoryDocument(story.text()));
   }
 
   /// Plays the text up to the place shown, or marks its first mistake. Asks first if the run has a
@@ -266,7 +285,7 @@ public final class StoryEditor {
     Runnable done =
         () -> {
           if (!applied.equals(original)) {
-            document.unsavedText = applied.equals(document.savedText) ? null : applied;
+
             document.isFileAhead = false;
           }
           documents.values().remove(document);
@@ -310,6 +329,7 @@ public final class StoryEditor {
       var draft = run.draft();
       owner = shownDocument();
       omissions = draft.omissions();
+      owner.setEdited(draft.lecture(), /* hasText= */ !script.story().text().isEmpty());
       if (isEdited()) {
         merge(draft.text());
       } else {
@@ -341,6 +361,6 @@ public final class StoryEditor {
     } else if (owner.file != null && original.equals(owner.savedText)) {
       return TEXTS.get("status.saved", String.valueOf(owner.file.getFileName()));
     }
-    return TEXTS.get(owner.unsavedText == null ? "status.following" : "status.applied");
+    return TEXTS.get(owner.unsaved().isEmpty() ? "status.following" : "status.applied");
   }
 }

@@ -15,15 +15,18 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.mode.SaveDialogs;
+import hearsay.ui.model.mode.UnsavedWork;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The commands that open and save story files. Application thread only.
@@ -37,10 +40,22 @@ public record StoryFiles(
     Notices notices) {
   private static final Texts TEXTS = Texts.of(StoryFiles.class);
 
-  /// The dialogs that saving may need. They are requested during a frame, and must not block it.
+  /// What to write to a story's file.
   ///
-  /// @param chooseFile passes on a file that the user has agreed to write, unless they cancel
-  public record Dialogs(Consumer<Consumer<Path>> chooseFile, Runnable saveRecording) {}
+  /// @param applied the story's text on the stage, which lacks any typing that was not applied
+  /// @param omission why a part of the run is not in the text, if so
+  private record Content(
+      StoryDocument document,
+      String text,
+      String applied,
+      Function<Path, String> message,
+      Optional<String> omission) {}
+
+  /// A request to save a story in a file.
+  ///
+  /// @param mayReplace whether the user has agreed to overwrite whatever the file holds
+  /// @param then runs once the file has been written
+  private record Request(Path file, boolean mayReplace, SaveDialogs dialogs, Runnable then) {}
 
   /// Reads a story in the background, and plays it. A wrong one is offered for editing.
   public void open(Path file) {
@@ -63,6 +78,7 @@ public record StoryFiles(
     sessions.activity().addRecentFile(file);
     player.play(
         story,
+        () -> {},
         () -> editor.shownDocument().setSaved(file, story.text()),
         wrong -> offerRepair(file, story.text(), wrong));
   }
@@ -92,34 +108,77 @@ public record StoryFiles(
   }
 
   /// Saves the whole story, or the text that is being edited, and asks for a file if it has none.
-  public void save(Dialogs dialogs) {
+  public void save(SaveDialogs dialogs) {
     run.submit(
         () -> {
           if (savesRecording()) {
-            dialogs.saveRecording().run();
-          } else {
-            file()
-                .ifPresentOrElse(
-                    own -> write(own, /* mayReplace= */ false, dialogs), () -> saveAs(dialogs));
+            sessions.save(dialogs);
+          } else if (hasText(dialogs)) {
+            inOwnFile(editor.document(), dialogs, () -> {}, this::write);
           }
         });
   }
 
-  public void saveAs(Dialogs dialogs) {
+  public void saveAs(SaveDialogs dialogs) {
     run.submit(
         () -> {
           if (hasText(dialogs)) {
-            dialogs.chooseFile().accept(file -> replace(file, dialogs));
+            inChosenFile(editor.document(), dialogs, () -> {}, this::write);
           }
         });
   }
 
-  private void replace(Path file, Dialogs dialogs) {
-    run.submit(() -> write(file, /* mayReplace= */ true, dialogs));
+  private void inOwnFile(
+      StoryDocument document, SaveDialogs dialogs, Runnable then, Consumer<Request> write) {
+    if (document.file == null) {
+      inChosenFile(document, dialogs, then, write);
+    } else {
+      write.accept(new Request(document.file, /* mayReplace= */ false, dialogs, then));
+    }
+  }
+
+  private void inChosenFile(
+      StoryDocument document, SaveDialogs dialogs, Runnable then, Consumer<Request> write) {
+    var own = Optional.ofNullable(document.file);
+    own.ifPresent(sessions.activity()::useDirectoryOf);
+    var name =
+        own.map(it -> String.valueOf(it.getFileName()).replaceFirst("\\.[^.]*$", ""))
+            .orElse("demo");
+    dialogs.chooseFile(
+        name + StoryFile.EXTENSION,
+        file ->
+            run.submit(
+                () -> write.accept(new Request(file, /* mayReplace= */ true, dialogs, then))));
+  }
+
+  /// Lists the stories with edits that are in no file.
+  public List<UnsavedWork> unsaved() {
+    return editor.unsavedDocuments().stream().map(this::work).toList();
+  }
+
+  private UnsavedWork work(StoryDocument document) {
+    var file = document.file;
+    return new UnsavedWork(
+        new UnsavedWork.Story(editor.hasUnsavedTyping() && document.equals(editor.document())),
+        file == null ? TEXTS.phrase("unsaved.untitled") : TEXTS.phrase("unsaved.file", name(file)),
+        (dialogs, then) -> inOwnFile(document, dialogs, then, request -> write(document, request)));
+  }
+
+  /// Writes any story. One that the editor is not showing is written as the editor last had it.
+  private void write(StoryDocument document, Request request) {
+    boolean isInEditor = document.equals(editor.document());
+    if (isInEditor && editor.shownProperty().get() && document.equals(editor.shownDocument())) {
+      write(request);
+    } else {
+      var applied = document.unsaved().map(Lecture::text).orElse("");
+      var text = isInEditor && editor.isEdited() ? editor.textProperty().get() : applied;
+      Function<Path, String> message = file -> TEXTS.get("saved.text", name(file));
+      write(new Content(document, text, applied, message, Optional.empty()), request);
+    }
   }
 
   /// Returns whether there is a story to save, and otherwise says why not.
-  private boolean hasText(Dialogs dialogs) {
+  private boolean hasText(SaveDialogs dialogs) {
     if (player.isSecret()) {
       captions.showText(TEXTS.phrase("save.secret"));
       return false;
@@ -133,23 +192,34 @@ public record StoryFiles(
     return false;
   }
 
-  private void offerRecording(Phrase why, Dialogs dialogs) {
-    confirmation.ask(why, TEXTS.phrase("save.recording"), dialogs.saveRecording());
+  private void offerRecording(Phrase why, SaveDialogs dialogs) {
+    confirmation.ask(why, TEXTS.phrase("save.recording"), () -> sessions.save(dialogs));
   }
 
   /// Applies edited text first if nothing speaks against it, so that the stage matches the file.
-  private void write(Path file, boolean mayReplace, Dialogs dialogs) {
-    if (hasText(dialogs)) {
+  private void write(Request request) {
+    if (hasText(request.dialogs)) {
       if (editor.isEdited() && editor.loss().isEmpty()) {
         editor.apply();
       }
       run.submit(
           () -> {
             var draft = run.draft();
+            editor.shownDocument().setEdited(draft.lecture(), /* hasText= */ true);
             adopt(draft);
-            run.submit(() -> writeNow(file, draft, mayReplace, dialogs));
+            run.submit(() -> write(content(draft), request));
           });
     }
+  }
+
+  private Content content(StoryDraft draft) {
+    boolean isEdited = editor.isEdited();
+    return new Content(
+        editor.document(),
+        isEdited ? editor.textProperty().get() : draft.text(),
+        draft.text(),
+        file -> isEdited ? editedMessage(file) : savedMessage(file, draft),
+        draft.omissions().stream().findFirst());
   }
 
   /// Makes saved clicks part of the story. *Return to story* would discard them as improvised, and
@@ -158,51 +228,50 @@ public record StoryFiles(
     if (run.script().story().isExtendedBy(draft)
         && !editor.isEdited()
         && draft.omissions().isEmpty()
-        && !sessions.hasUnsavedBookmarks()) {
+        && sessions.unsavedBookmarks().isEmpty()) {
       player.start(draft.lecture(), /* isRevision= */ true, () -> {});
     }
   }
 
-  private void writeNow(Path file, StoryDraft draft, boolean mayReplace, Dialogs dialogs) {
-    var document = editor.document();
-    boolean isEdited = editor.isEdited();
-    var text = isEdited ? editor.textProperty().get() : draft.text();
-    var message = isEdited ? editedMessage(file) : savedMessage(file, draft);
-    var omission = draft.omissions().stream().findFirst();
-    var applied = document.unsavedText;
-    boolean losesEdits = document.isFileAhead && !isEdited;
+  private void write(Content content, Request request) {
+    var file = request.file;
+    var document = content.document;
+    var message = content.message.apply(file);
+    boolean isTyped = !content.text.equals(content.applied);
+    boolean losesEdits = document.isFileAhead && !isTyped;
     sessions.write(
         file,
         _ -> {
-          if (!mayReplace && Files.exists(file)) {
+          if (!request.mayReplace && Files.exists(file)) {
             if (losesEdits || !holds(file, document.savedText)) {
-              return () -> askToReplace(TEXTS.phrase("save.differs", name(file)), file, dialogs);
-            } else if (omission
-                .isPresent()) { // the file may have that scene from when it was shorter
-              return () ->
-                  askToReplace(
-                      TEXTS.phrase("save.part", name(file), omission.get()), file, dialogs);
+              return () -> askToReplace(TEXTS.phrase("save.differs", name(file)), content, request);
+            }
+            // The file may have that scene from when it was shorter.
+            if (content.omission.isPresent()) {
+              var question = TEXTS.phrase("save.part", name(file), content.omission.get());
+              return () -> askToReplace(question, content, request);
             }
           }
-          StoryFile.write(file, text);
-          document.savedText = text; // a second save may follow before the next frame
+          StoryFile.write(file, content.text);
+          document.savedText = content.text; // a second save may follow before the next frame
           return () -> {
             document.file = file;
-            document.isFileAhead = isEdited && editor.isEdited();
-            if (Objects.equals(applied, document.unsavedText)) {
-              document.unsavedText = null;
-            }
+            document.isFileAhead = isTyped && editor.isEdited();
+            document.markKept(content.applied);
             sessions.activity().addRecentFile(file);
             confirmation.dismiss(); // it may be about unsaved edits
             captions.offer(message, new Caption.ShowFile(file));
-            omission.ifPresent(
-                why -> offerRecording(TEXTS.phrase("saved.part", name(file), why), dialogs));
+            content.omission.ifPresent(
+                why ->
+                    offerRecording(TEXTS.phrase("saved.part", name(file), why), request.dialogs));
+            request.then.run();
           };
         });
   }
 
-  private void askToReplace(Phrase question, Path file, Dialogs dialogs) {
-    confirmation.ask(question, TEXTS.phrase("save.replace"), () -> replace(file, dialogs));
+  private void askToReplace(Phrase question, Content content, Request request) {
+    var agreed = new Request(request.file, /* mayReplace= */ true, request.dialogs, request.then);
+    confirmation.ask(question, TEXTS.phrase("save.replace"), () -> write(content, agreed));
   }
 
   private String editedMessage(Path file) {
@@ -218,7 +287,7 @@ public record StoryFiles(
     if (draft.dependsOnTiming()) {
       parts.add(Texts.of(StoryPlayer.class).get("story.timing"));
     }
-    if (sessions.hasUnsavedBookmarks()) {
+    if (!sessions.unsavedBookmarks().isEmpty()) {
       parts.add(TEXTS.get("saved.bookmarks"));
     }
     return parts.toString();

@@ -9,8 +9,8 @@ import hearsay.run.Run;
 import hearsay.run.Scene;
 import hearsay.run.Script;
 import hearsay.ui.model.command.LinkCommands;
-import hearsay.ui.model.lesson.OpenQuestion;
-import hearsay.ui.model.lesson.OpenQuestion.Suspense;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.setup.Comparison;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class GossipViewModel {
   private final PaneChoice panes;
   private final Comparison twin;
-  private final OpenQuestion question;
+  private final ShownPresentation presentation;
   private final LinkCommands links;
   private final SimulatedMeans means;
   private final CurveHistory history = new CurveHistory();
@@ -38,12 +38,12 @@ public final class GossipViewModel {
   public GossipViewModel(
       PaneChoice panes,
       Comparison twin,
-      OpenQuestion question,
+      ShownPresentation presentation,
       LinkCommands links,
       Executor executor) {
     this.panes = panes;
     this.twin = twin;
-    this.question = question;
+    this.presentation = presentation;
     this.links = links;
     means = new SimulatedMeans(executor);
   }
@@ -62,10 +62,10 @@ public final class GossipViewModel {
     shown = snapshot;
     awaitsMeans = false;
     int before = series;
-    series = history.follow(script, snapshot, question.isLessonPlaying());
+    series = history.follow(script, snapshot, presentation.get().lesson().isPresent());
     boolean hasRounds = snapshot.rounds().isOn() || hasRoundsLater(run);
     // A lesson and two clusters leave no room for the panel.
-    boolean isCrowded = question.isLessonPlaying() && twin.snapshot().isPresent();
+    boolean isCrowded = presentation.get().lesson().isPresent() && twin.snapshot().isPresent();
     if (series != before
         || (hasRounds && !hadRounds)
         || (entersStoryScene && !hasRounds)
@@ -84,7 +84,7 @@ public final class GossipViewModel {
 
   /// Returns the curves to draw, oldest first. In a comparison, they are the latest of each side.
   public List<ShownCurve> curves() {
-    if (!shown.rounds().isOn() || question.lessonHidesStatus()) {
+    if (!shown.rounds().isOn() || presentation.hides(Concealed.TRAFFIC)) {
       return List.of();
     }
     return twin.snapshot().map(this::curvesBeside).orElseGet(history::curves);
@@ -107,9 +107,9 @@ public final class GossipViewModel {
   /// question.
   public Optional<SimulatedMeans.Result> means() {
     if (!shown.rounds().isOn()
-        || question.isLessonPlaying()
-        || question.isStatusHidden()
-        || question.isAtLeast(Suspense.QUESTION_AHEAD)
+        || presentation.get().lesson().isPresent()
+        || presentation.hides(Concealed.STATUS)
+        || presentation.hides(Concealed.PREDICTIONS)
         || !isHealthyMesh()) {
       return Optional.empty();
     }

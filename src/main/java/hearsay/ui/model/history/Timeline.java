@@ -15,6 +15,7 @@ import hearsay.ui.model.pulse.JournalReader;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Executor;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -28,7 +29,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The view model that navigates the displayed run. The view is either live, stopped at a past
 /// position, or replaying. The cluster keeps running while history is shown. Seeking is cheap,
-/// because the snapshot is not computed until the next [#onFrame]. Application thread only.
+/// because the snapshot is not computed until the next [#onFrame].
+///
+/// The [Script] owns the place shown. A command here is a press that moves the script, and the
+/// properties then [#follow] it. Only while *Next* plays a step does the picture lag behind the
+/// script, which is already at the step's end. Application thread only.
 public final class Timeline {
   private static final Texts TEXTS = Texts.of(Timeline.class);
 
@@ -39,6 +44,7 @@ public final class Timeline {
   public static final int MAX_FADE_ENTRIES = 2_000;
 
   private final Script script;
+  private final Executor presses;
   private final Captions captions;
   private final ReadOnlyBooleanWrapper live = new ReadOnlyBooleanWrapper(true);
   private final ReadOnlyBooleanWrapper playing = new ReadOnlyBooleanWrapper();
@@ -75,7 +81,9 @@ public final class Timeline {
 
   private long lastRealNanos;
 
-  public Timeline(Script script, Captions captions) {
+  /// @param presses runs a command in its turn
+  public Timeline(Script script, Executor presses, Captions captions) {
+    this.presses = presses;
     this.script = script;
     this.captions = captions;
     bookmarkModel = new Bookmarks(captions);
@@ -106,18 +114,43 @@ public final class Timeline {
     return script;
   }
 
-  /// Tells the script where scrubbing or playback has led.
-  private void moveScript() {
-    script.moveTo(run(), live.get() ? Script.END : step == null ? position.get() : step.target());
-  }
-
   /// Shows the place to which the script has moved.
   public void follow() {
-    if (script.isLive()) {
-      showNow();
-    } else {
-      show(script.place());
+    var place = script.place();
+    pausedStep = null;
+    step = null;
+    playing.set(false);
+    if (!place.run().equals(run())) {
+      var marks = place.run().bookmarks();
+      storyBookmarks = place.run().storyBookmarks();
+      run.set(place.run());
+      bookmarkModel.setAll(marks);
     }
+    if (live.get() && !script.isLive()) {
+      captions.clear(); // the caption describes the live state
+    }
+    live.set(script.isLive());
+    position.set(Math.max(place.position(), journal().begin()));
+    isJumping = true;
+  }
+
+  /// Like [#follow], for a moment between two steps.
+  public void followToStep() {
+    follow();
+    if (!live.get()) {
+      journal().find(position.get()).ifPresent(next -> playback.setSeekTime(next.wallMillis()));
+      isStill = true;
+    }
+  }
+
+  private void moveTo(Run in, long to) {
+    script.moveTo(in, Math.clamp(to, in.journal().begin(), in.journal().end()));
+    follow();
+  }
+
+  private void moveTo(Run.Place place) {
+    script.moveTo(place.run(), place.position());
+    followToStep();
   }
 
   /// Returns the displayed run's journal, which is empty if there is no cluster and no recording.
@@ -138,7 +171,7 @@ public final class Timeline {
   }
 
   /// Whether the open recording is that of a story.
-  public boolean isStory() {
+  public boolean isRecordedStory() {
     return !storyBookmarks.isEmpty();
   }
 
@@ -202,15 +235,17 @@ public final class Timeline {
   /// Shows the cluster's state just before journal position `to`. The position is clamped to the
   /// retained history.
   public void seek(long to) {
-    var source = journal();
-    if (live.get()) {
-      captions.clear(); // the caption describes the live state
-    }
-    stopPlaying();
-    live.set(false);
-    position.set(Math.clamp(to, source.begin(), source.end()));
-    isJumping = true;
-    moveScript();
+    seek(run(), to);
+  }
+
+  /// Like [#seek(long)], in any run. Nothing happens if an earlier press discards that run.
+  public void seek(Run in, long to) {
+    presses.execute(
+        () -> {
+          if (script.runs().contains(in)) {
+            moveTo(in, to);
+          }
+        });
   }
 
   public Playback playback() {
@@ -221,52 +256,35 @@ public final class Timeline {
     seek(entry.position() + 1);
   }
 
-  /// Shows a moment between two steps.
+  /// Shows a moment between two steps, or with [Script#END] the end of a run.
   public void show(Run.Place place) {
-    switchTo(place.run());
-    seek(place.position());
-    journal().find(place.position()).ifPresent(next -> playback.setSeekTime(next.wallMillis()));
-    isStill = true;
+    presses.execute(() -> moveTo(place));
   }
 
   /// Shows a run before its first step.
   public void showStart(Run other) {
-    switchTo(other);
-    if (other.steps().isEmpty()) {
-      toEnd();
-    } else {
-      show(new Run.Place(other, other.steps().getFirst().begin()));
-    }
-  }
-
-  private void switchTo(Run other) {
-    if (!other.equals(run())) {
-      var marks = other.bookmarks();
-      storyBookmarks = other.storyBookmarks();
-      script.moveTo(other, Script.END);
-      run.set(other);
-      bookmarkModel.setAll(marks);
-    }
+    var steps = other.steps();
+    show(new Run.Place(other, steps.isEmpty() ? Script.END : steps.getFirst().begin()));
   }
 
   /// Plays one of the run's steps at its recorded pace, until its consequences are over. The moment
   /// before the next step follows, or else the end.
   public void playStep(int index) {
     var steps = run().steps();
-    show(new Run.Place(run(), steps.get(index).begin()));
-    long target = index + 1 < steps.size() ? steps.get(index + 1).begin() : Long.MAX_VALUE;
+    moveTo(new Run.Place(run(), steps.get(index).begin()));
+    long target = index + 1 < steps.size() ? steps.get(index + 1).begin() : Script.END;
     play(new StepPlayback(steps.get(index).end(), target));
   }
 
   /// Plays the consequences of the last step from the moment shown.
   public void playRest() {
-    play(new StepPlayback(position.get(), Long.MAX_VALUE));
+    play(new StepPlayback(position.get(), Script.END));
   }
 
   private void play(StepPlayback next) {
     step = next;
     pausedStep = null;
-    moveScript();
+    script.moveTo(run(), next.target());
     playing.set(true);
   }
 
@@ -291,13 +309,8 @@ public final class Timeline {
 
   /// Skips to where the step that is being played leads.
   public void finishStep() {
-    if (step == null) {
-      return;
-    }
-    if (step.target() == Long.MAX_VALUE) {
-      toEnd();
-    } else {
-      show(place());
+    if (step != null) {
+      followToStep();
     }
   }
 
@@ -307,22 +320,26 @@ public final class Timeline {
 
   /// Shows the end of the displayed run, which for the running cluster is the live view.
   public void toEnd() {
-    if (!run().equals(liveRun())) {
-      show(new Run.Place(run(), journal().end()));
-    } else if (!live.get()) {
-      lastViewedPosition = position.get();
-      showNow();
-    }
+    presses.execute(
+        () -> {
+          if (!live.get()) {
+            lastViewedPosition = run().equals(liveRun()) ? position.get() : lastViewedPosition;
+            moveTo(new Run.Place(run(), Script.END));
+          }
+        });
   }
 
   /// Moves to the next or the previous change of a node, for scrubbing by keyboard.
   public void nudge(boolean isForward) {
-    if (isForward && !live.get()) {
-      seek(StepSize.STATE.after(journal(), position.get()));
-    } else if (!isForward) {
-      long start = Math.min(position.get(), run().start());
-      seek(Math.max(start, StepSize.STATE.before(journal(), position.get())));
-    }
+    presses.execute(
+        () -> {
+          if (isForward && !live.get()) {
+            moveTo(run(), StepSize.STATE.after(journal(), position.get()));
+          } else if (!isForward) {
+            long start = Math.min(position.get(), run().start());
+            moveTo(run(), Math.max(start, StepSize.STATE.before(journal(), position.get())));
+          }
+        });
   }
 
   public long positionAt(long wallMillis) {
@@ -331,19 +348,22 @@ public final class Timeline {
 
   /// Starts playback, rewinding first if the journal's end is shown. Does nothing in the live view.
   public void play() {
-    if (live.get()) {
-      return;
-    }
-    if (position.get() >= journal().end()) {
-      toStart();
-    }
-    playing.set(true);
+    presses.execute(
+        () -> {
+          if (!live.get() && position.get() >= journal().end()) {
+            moveTo(run(), run().start());
+          }
+          playing.set(!live.get());
+        });
   }
 
+  /// Stops where the picture is, which may be in the middle of a step.
   public void stopPlaying() {
+    if (step != null) {
+      script.moveTo(run(), position.get());
+    }
     pausedStep = null;
     step = null;
-    moveScript();
     playing.set(false);
   }
 
@@ -359,15 +379,18 @@ public final class Timeline {
 
   /// Returns to the live view, or jumps to the end of a recording.
   public void backToLive() {
-    if (isRecording() || run().equals(liveRun())) {
-      toEnd();
-    } else {
-      showNow();
-    }
+    presses.execute(
+        () -> {
+          if (isRecording() || run().equals(liveRun())) {
+            toEnd();
+          } else {
+            showNow();
+          }
+        });
   }
 
   public void toStart() {
-    seek(run().start());
+    presses.execute(() -> moveTo(run(), run().start()));
   }
 
   public void toBookmark(boolean isNext) {
@@ -395,31 +418,24 @@ public final class Timeline {
     }
   }
 
-  /// Shows a recording while the cluster keeps running in the background.
-  public void open(Run recording) {
-    switchTo(recording);
-    if (!isStory() && bookmarkModel.at(journal().end()).isPresent()) {
+  /// Shows a recording that the script has just opened, at its start.
+  public void onOpened() {
+    follow();
+    if (!isRecordedStory() && bookmarkModel.at(journal().end()).isPresent()) {
       toEnd(); // a bookmark at the end is meant to be seen first
-    } else {
-      toStart();
     }
   }
 
   /// Shows the run of a cluster that has just started.
   public void clusterChanged() {
     lastViewedPosition = 0;
-    showNow();
+    follow();
     isStill = true;
   }
 
   /// Shows the running cluster's present.
   public void showNow() {
-    switchTo(liveRun());
-    stopPlaying();
-    live.set(journal().end() > 0);
-    position.set(journal().end());
-    moveScript();
-    isJumping = true;
+    presses.execute(() -> moveTo(new Run.Place(liveRun(), Script.END)));
   }
 
   /// Computes the state to display in this frame. `wallNow` is in nanoseconds since the epoch.
@@ -441,7 +457,7 @@ public final class Timeline {
     lastRealNanos = realNanos;
     position.set(shown.position());
     if (!live.get() && step == null) {
-      moveScript();
+      script.moveTo(run(), shown.position()); // playback or compaction may have moved on
       run().remember(shown);
     }
     bookmarkModel.onFrame(
@@ -487,7 +503,7 @@ public final class Timeline {
       double rate = speed.get() == Playback.ONE_BY_ONE ? 1 : speed.get();
       return step.advance(playback, journal(), elapsedNanos * rate);
     }
-    return isStory() && speed.get() != Playback.ONE_BY_ONE
+    return isRecordedStory() && speed.get() != Playback.ONE_BY_ONE
         ? playback.advance(journal(), elapsedNanos * speed.get(), Playback.ONE_BY_ONE)
         : playback.advance(journal(), elapsedNanos, speed.get());
   }

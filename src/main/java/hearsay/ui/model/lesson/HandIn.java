@@ -1,9 +1,12 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.teach.lesson.play.Progress;
+import hearsay.ui.model.mode.SaveDialogs;
+import hearsay.ui.model.mode.UnsavedWork;
 import hearsay.ui.model.session.Sessions;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -18,6 +21,8 @@ import javafx.beans.property.StringProperty;
 /// View model of *Save my answers*. It keeps the answers of a lesson that has been left until they
 /// are saved or discarded. Application thread only.
 public final class HandIn {
+  private static final Texts TEXTS = Texts.of(HandIn.class);
+
   /// An attempt that can be continued.
   ///
   /// @param journals the cluster's journal for each completed page
@@ -64,13 +69,48 @@ public final class HandIn {
 
   /// Returns the task that writes the answers. They count as saved only if it succeeds.
   public Sessions.ExportTask saver(Lessons.View.Playing playing, Path file) {
-    var answers = answers(playing);
-    var unnamed = SavedAnswers.of("", playing.lesson(), seed, playing.progress().visits());
+    return saver(new Kept(playing.lesson(), seed, playing.progress(), List.of()), file);
+  }
+
+  private Sessions.ExportTask saver(Kept attempt, Path file) {
+    var visits = attempt.progress.visits();
+    var answers = SavedAnswers.of(student.get(), attempt.lesson, attempt.seed, visits);
+    var unnamed = SavedAnswers.of("", attempt.lesson, attempt.seed, visits);
     return _ -> {
       answers.save(file, typedSeed);
       saved.add(unnamed);
       return "";
     };
+  }
+
+  public static String fileName(Lesson lesson) {
+    return lesson.id() + "-answers.txt";
+  }
+
+  /// Describes an attempt for the question about unsaved work.
+  UnsavedWork work(Kept attempt, Sessions sessions) {
+    return new UnsavedWork(
+        new UnsavedWork.Answers(attempt.lesson.id()),
+        TEXTS.phrase("unsaved.answers", attempt.lesson.title().in(Lessons.language())),
+        (dialogs, then) ->
+            withName(
+                dialogs,
+                () ->
+                    dialogs.chooseFile(
+                        fileName(attempt.lesson),
+                        file -> sessions.export(file, saver(attempt, file), then))));
+  }
+
+  private void withName(SaveDialogs dialogs, Runnable then) {
+    if (student.get().isBlank()) {
+      dialogs.askStudentName(
+          name -> {
+            student.set(name);
+            then.run();
+          });
+    } else {
+      then.run();
+    }
   }
 
   /// Whether an attempt holds work of the student's own that is in no file.
@@ -89,9 +129,9 @@ public final class HandIn {
     return Optional.ofNullable(kept.get(id));
   }
 
-  List<Lesson> keptLessons() {
+  List<Kept> keptAttempts() {
     forgetSaved();
-    return kept.values().stream().map(Kept::lesson).toList();
+    return List.copyOf(kept.values());
   }
 
   void forget(String id) {

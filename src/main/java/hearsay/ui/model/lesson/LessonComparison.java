@@ -133,23 +133,20 @@ public final class LessonComparison {
   /// Shows the live cluster or, for an earlier page, the state at the end of that page.
   void follow(Progress progress) {
     leave();
-    if (timeline.isRecording()) {
-      timeline.showNow();
-    }
-    var pages = journals(progress, timeline.journal());
+    var pages = journals(progress, timeline.liveRun().journal());
     if (progress.isPast()) {
       showAgain(
           pages.get(progress.shownPage()), progress.visits().get(progress.shownPage()).leftAt());
     } else if (!timeline.isLive()) {
-      timeline.backToLive();
+      timeline.showNow();
     }
   }
 
   /// Shows the cluster state of an earlier lesson page. If that page's cluster has since been
   /// replaced, the old cluster's journal is opened as a recording.
   private void showAgain(Journal journal, long position) {
-    if (journal.equals(timeline.journal())) {
-      timeline.seek(position);
+    if (journal.equals(timeline.liveRun().journal())) {
+      timeline.seek(timeline.liveRun(), position);
     } else {
       sessions.showEnd(
           () -> TEXTS.get("world.earlier"), journal.recordedUntil(position), List.of());

@@ -48,6 +48,12 @@ final class LessonLoader {
     usedSeeds.put(lesson.id(), seed);
   }
 
+  /// Loads a built-in lesson as a press, so that later presses see what `found` has done.
+  void loadBuiltIn(String id, Consumer<Lesson> found) {
+    loadBuiltIn(List.of(id), lessons -> lessons.forEach(found));
+    reading.keepOrder(run);
+  }
+
   /// Loads the built-in lessons with the given IDs, and passes them to `found` on a later frame.
   void loadBuiltIn(List<String> ids, Consumer<List<Lesson>> found) {
     long seed = seeds.getAsLong();

@@ -21,6 +21,11 @@ import hearsay.teach.lesson.vote.VoteOptions;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.mode.ModeSwitch;
+import hearsay.ui.model.mode.UnsavedWork;
+import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.LabSettings.LessonScore;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
@@ -38,7 +43,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /// View model of the lesson pane: the list of lessons and the progress of the current one.
@@ -77,7 +81,7 @@ public final class Lessons {
   private final Confirmation confirmation;
   private final HandIn handIn = new HandIn();
   private final LessonStage stage;
-  private final PreviousSetup previous;
+  private final ModeSwitch modes;
   private final Practice practice;
   private final LessonBoxes boxes;
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
@@ -89,11 +93,9 @@ public final class Lessons {
   private final LessonReloader reloader = new LessonReloader();
   private final LessonAnswer answer = new LessonAnswer(this);
   private @Nullable LessonPlayer player;
-  private Consumer<Runnable> startGuard;
-  private boolean isHidden;
 
-  /// Whether practice has the stage. A lesson is then hidden, waits, and conceals nothing.
-  private boolean isAside;
+  /// The lessons of the open list, which are empty while it is loading; null if it is closed.
+  private @Nullable List<Lesson> list;
 
   /// The page to which the draft answer belongs; -1 for none.
   private int draftPage = -1;
@@ -103,10 +105,12 @@ public final class Lessons {
   /// The time of the last frame before the current question, task or answer appeared.
   private long unheldNanos;
 
+  /// The lesson that is starting or being played, which is null once it has been left.
   private @Nullable Lesson lesson;
 
   public Lessons(
       RunController run,
+      ModeSwitch modes,
       ClusterChoice choice,
       LessonComparison comparison,
       Captions captions,
@@ -114,21 +118,32 @@ public final class Lessons {
       UserActivity activity) {
     this.activity = activity;
     this.run = run;
-    startGuard = run::submit;
+    this.modes = modes;
     this.comparison = comparison;
     this.captions = captions;
     loader = new LessonLoader(run, notices::add);
     confirmation = choice.confirmation();
     stage = new LessonStage(run, this::onReset);
     this.choice = choice;
-    previous = new PreviousSetup(run, choice, captions);
-    practice = new Practice(activity);
+
+    practice = new Practice(activity, modes);
     boxes = new LessonBoxes(stage::journal, this::commit);
+    modes.modeProperty().subscribe(this::follow);
   }
 
-  /// Sets what submits the press that starts a lesson. It may ask the user first.
-  public void setStartGuard(Consumer<Runnable> guard) {
-    startGuard = guard;
+  /// A lesson ends when the mode no longer includes it, and waits while it is covered.
+  private void follow(WindowMode before, WindowMode now) {
+    if (now.lesson().isEmpty()) {
+      if (lesson != null) {
+        leave();
+      }
+    } else if (isCovered() && !now.isSolving()) {
+      comparison.leave();
+      boxes.hide();
+    } else if (before instanceof WindowMode.Viewing && player != null) {
+      comparison.follow(player.progress());
+    }
+    show();
   }
 
   public ReadOnlyObjectProperty<View> viewProperty() {
@@ -179,9 +194,7 @@ public final class Lessons {
   /// Returns the ID of the lesson after the current one on the student's path. Outside a lesson,
   /// returns the first that has not been played to the end.
   public Optional<String> nextLesson() {
-    return player != null
-        ? after(requireNonNull(lesson))
-        : Course.firstOpen(completed()::contains);
+    return player != null ? after(requireNonNull(lesson)) : Course.firstOpen(completed()::contains);
   }
 
   public Optional<String> after(Lesson shown) {
@@ -195,7 +208,7 @@ public final class Lessons {
 
   /// Loads and starts a lesson of the [Course].
   public void startBuiltIn(String id) {
-    loader.loadBuiltIn(List.of(id), found -> found.forEach(this::start));
+    loader.loadBuiltIn(id, this::start);
   }
 
   /// Whether the engine supports lessons. Lessons require an adjustable message delay.
@@ -233,28 +246,41 @@ public final class Lessons {
 
   /// Whether a lesson is visible and running. If so, a presentation remote controls the lesson.
   public boolean isPlaying() {
-    return player != null && !isHidden;
+    return player != null && modes.get().showsLesson();
   }
 
-  /// Whether the current lesson asks the user to find a fault and has not been answered yet. If so,
-  /// views must hide the fault.
-  public boolean isHunt() {
-    return new ShownPage(unhiddenView()).isHunt();
+  /// Whether a lesson owns the cluster, even if its pane is not shown.
+  public boolean isOpen() {
+    return modes.get().lesson().isPresent();
   }
 
-  /// Returns what the pane shows, or would show if the user had not hidden it.
-  View unhiddenView() {
-    return isHidden && !isAside
-        ? new View.Playing(requireNonNull(lesson), requireNonNull(player).progress())
-        : view.get();
+  /// Whether a lesson waits behind Practice or a recording.
+  private boolean isCovered() {
+    return isOpen() && !(modes.get() instanceof WindowMode.InLesson);
+  }
+
+  /// Returns the page of the open lesson, even if its pane is not shown.
+  public View openView() {
+    if (lesson == null) {
+      return new View.Closed();
+    }
+    return player == null ? new View.Starting(lesson) : new View.Playing(lesson, player.progress());
   }
 
   /// Returns the lessons with answers that are not saved, the current one first.
   public List<Lesson> unsaved() {
-    var all = new ArrayList<>(handIn.keptLessons());
-    if (player != null
-        && handIn.isUnsaved(requireNonNull(lesson), handIn.seed(), player.progress())) {
-      all.addFirst(lesson);
+    return unsavedAttempts().stream().map(HandIn.Kept::lesson).toList();
+  }
+
+  public List<UnsavedWork> unsavedAnswers(Sessions sessions) {
+    return unsavedAttempts().stream().map(it -> handIn.work(it, sessions)).toList();
+  }
+
+  private List<HandIn.Kept> unsavedAttempts() {
+    var all = new ArrayList<>(handIn.keptAttempts());
+    if (openView() instanceof View.Playing(var open, var progress)
+        && handIn.isUnsaved(open, handIn.seed(), progress)) {
+      all.addFirst(new HandIn.Kept(open, handIn.seed(), progress, List.of()));
     }
     return all;
   }
@@ -282,104 +308,109 @@ public final class Lessons {
 
   /// Starts a lesson on its first page. Nothing else discards answers while the window is open.
   private void startAfresh(Lesson wanted, long seed, Runnable then) {
-    Runnable discard =
+    request(
+        wanted,
+        /* isAfresh= */ true,
         () -> {
           begin(wanted);
           handIn.forget(wanted.id());
           handIn.setSeed(seed);
           then.run();
-        };
-    if (unsaved(wanted.id()).isEmpty()) {
-      startGuard.accept(discard);
-    } else {
-      practice.close(); // it would cover the prompt
-      confirmation.ask(
-          TEXTS.phrase("lesson.discard"),
-          TEXTS.phrase("lesson.again.yes"),
-          () -> startGuard.accept(discard));
-    }
+        });
   }
 
-  /// Clears the stage for practice, and returns what brings the pane back as it was.
-  public Subscription setAside() {
-    var before = view.get();
-    if (before instanceof View.Starting) {
-      return Subscription.EMPTY;
-    }
-    boolean wasHidden = isHidden;
-    isAside = true;
-    isHidden = player != null;
-    comparison.leave();
-    boxes.hide();
-    view.set(new View.Closed());
-    return () -> {
-      if (isAside) { // otherwise the lesson has been left meanwhile
-        isAside = false;
-        isHidden = wasHidden;
-        if (before instanceof View.Playing playing) {
-          boxes.follow(playing);
-        }
-        view.set(before);
-        if (before instanceof View.Choice(var known) && known.isEmpty()) {
-          choose(); // the list was still loading
-        }
-      }
-    };
+  /// A lesson ends the runner of a custom rule, and only the user may start one. So a built-in rule
+  /// takes its place in the setup to return to.
+  private void request(Lesson wanted, boolean isAfresh, Runnable start) {
+    modes.startLesson(wanted.id(), () -> choice.builtIn().withManual(false), isAfresh, start);
   }
 
   /// Shows or hides the lesson pane. Hiding the pane ends a lesson only if no tasks remain.
   public void toggle() {
-    if (isAside) {
-      practice.close();
-      if (view.get() instanceof View.Closed) {
-        toggle();
-      }
-    } else if (view.get() instanceof View.Playing(var playing, var progress)
-        && progress.hasTaskLeft(playing)) {
-      isHidden = true;
-      stage.markUnwatched();
-      view.set(new View.Closed());
-      captions.showText(TEXTS.phrase("lesson.hidden"));
-    } else if (!(view.get() instanceof View.Closed)) {
+    run.submitStep(
+        () -> {
+          switch (modes.get()) {
+            case WindowMode.Practising _ -> uncover(modes::leavePractice);
+            case WindowMode.Viewing(var behind) when behind != null ->
+                uncover(modes::closeRecording);
+            case WindowMode.InLesson it -> toggleLesson(it.isHidden());
+            case WindowMode.Lab _, WindowMode.Presenting _, WindowMode.Viewing _ -> {
+              if (list == null) {
+                choose();
+              } else {
+                closeList();
+              }
+            }
+          }
+        });
+  }
+
+  private void uncover(Runnable leave) {
+    var covering = modes.get();
+    leave.run();
+    run.submitStep(
+        () -> {
+          if (!modes.get().equals(covering) && view.get() instanceof View.Closed) {
+            toggle();
+          }
+        });
+  }
+
+  private void toggleLesson(boolean isHidden) {
+    if (!(openView() instanceof View.Playing(var open, var progress))) {
       close();
-    } else if (player == null) {
-      choose();
-    } else if (stage.isInvalidatedFor(requireNonNull(lesson), player.progress())) {
-      start(lesson, handIn.seed());
+    } else if (isHidden && stage.isInvalidatedFor(open, progress)) {
+      start(open, handIn.seed());
       run.submit(() -> captions.showText(TEXTS.phrase("lesson.meddled")));
+    } else if (isHidden) {
+      modes.setLessonHidden(false);
+    } else if (progress.hasTaskLeft(open)) {
+      stage.markUnwatched();
+      modes.setLessonHidden(true);
+      captions.showText(TEXTS.phrase("lesson.hidden"));
     } else {
-      isHidden = false;
-      show(player);
+      close();
     }
   }
 
-  /// Ends the current lesson and shows the lesson chooser.
+  /// Ends the current lesson and shows the list of lessons.
   public void choose() {
     if (!areOffered()) {
       captions.showText(TEXTS.phrase("lessons.elsewhere", run.abilities().name()));
       return;
     }
-    leave(new View.Choice(List.of()));
-    previous.restore();
+    close(() -> showList(List.of()));
     loader.loadBuiltIn(
         Course.LESSONS,
-        lessons -> {
-          if (view.get() instanceof View.Choice) {
-            view.set(new View.Choice(lessons));
-          }
-        });
+        lessons ->
+            run.submitStep(
+                () -> {
+                  if (list != null) {
+                    showList(lessons);
+                  }
+                }));
+  }
+
+  private void showList(@Nullable List<Lesson> lessons) {
+    list = lessons;
+    show();
+  }
+
+  public void closeList() {
+    showList(null);
   }
 
   /// Closes the lesson pane, ends the lesson and restores the earlier cluster settings.
   public void close() {
-    leave(new View.Closed());
-    previous.restore();
+    close(this::closeList);
   }
 
-  /// Like [#close], for a caller that chooses the next cluster itself.
-  public void abandon() {
-    previous.forget();
-    leave(new View.Closed());
+  private void close(Runnable showPane) {
+    run.submitStep(
+        () -> {
+          modes.leaveLesson();
+          showPane.run();
+        });
   }
 
   /// Returns the journal position from which the student's moves on the open task can be taken
@@ -388,27 +419,20 @@ public final class Lessons {
     return player == null ? OptionalLong.empty() : player.takeBackFrom();
   }
 
-  /// Whether the user has hidden the pane during an unfinished lesson.
-  public boolean isHidden() {
-    return isHidden;
-  }
-
   /// Every way out of a lesson ends here, and keeps its unsaved answers for [#start].
-  private void leave(View next) {
+  private void leave() {
     if (player != null) {
       var progress = player.checkpoint();
       var journals = comparison.journals(progress, player.snapshots().journal());
       handIn.keep(requireNonNull(lesson), progress, journals);
     }
-    isAside = false;
     draftPage = -1;
     player = null;
-    isHidden = false;
+    lesson = null;
     comparison.reset();
     missing.set("");
     votes.reset();
     boxes.reset();
-    view.set(next);
   }
 
   /// Sets the random seed that selects the variant of every lesson opened from now on.
@@ -424,7 +448,9 @@ public final class Lessons {
           var same =
               unsaved(found.id()).filter(it -> LessonHash.of(it).equals(LessonHash.of(found)));
           if (same.isPresent()) {
-            startGuard.accept(
+            request(
+                found,
+                /* isAfresh= */ false,
                 () -> {
                   begin(found);
                   reloader.follow(watch, found);
@@ -443,7 +469,9 @@ public final class Lessons {
 
   /// Like [#start(Lesson)], for a variant that the caller has loaded with `seed`.
   public void start(Lesson wanted, long seed) {
-    startGuard.accept(
+    request(
+        wanted,
+        /* isAfresh= */ false,
         () -> {
           begin(unsaved(wanted.id()).orElse(wanted));
           handIn.setSeed(seed);
@@ -451,20 +479,14 @@ public final class Lessons {
   }
 
   private void begin(Lesson wanted) {
-    practice.close();
-    previous.save();
-    leave(new View.Starting(wanted));
+    leave();
+    lesson = wanted;
+    show();
+    long seed = modes.get().lesson().orElseThrow().previous().seed();
     choice.start(
         Scene.Kind.LESSON,
-        wanted
-            .setup()
-            .withSeed(wanted.clusterSeed(previous.seed()))
-            .withManual(wanted.startsManual()),
-        () -> {
-          if (view.get() instanceof View.Starting) { // otherwise the user has closed the pane
-            play(wanted);
-          }
-        });
+        wanted.setup().withSeed(wanted.clusterSeed(seed)).withManual(wanted.startsManual()),
+        () -> playNow(wanted));
   }
 
   private void onReset() {
@@ -474,8 +496,15 @@ public final class Lessons {
 
   /// Starts a lesson on the running cluster, which must already have the lesson's setup.
   public void play(Lesson wanted) {
+    modes.startLesson(
+        wanted.id(),
+        () -> LabSettings.DEFAULT.start().cluster().withSeed(run.settings().seed()),
+        /* isAfresh= */ false,
+        () -> playNow(wanted));
+  }
+
+  private void playNow(Lesson wanted) {
     lesson = wanted;
-    previous.saveDefaultIfAbsent();
     stage.markUnwatched();
     var kept = handIn.find(wanted.id()).orElse(null);
     if (kept != null) {
@@ -485,14 +514,7 @@ public final class Lessons {
       captions.showText(TEXTS.phrase("lesson.continued"));
     }
     player = new LessonPlayer(wanted, stage, pulseNanos, kept == null ? null : kept.progress());
-    show(player);
-  }
-
-  /// Ends a running lesson, unless it has asked for the new cluster.
-  public void clusterChanged() {
-    if (player != null && run.script().live().scene().kind() != Scene.Kind.LESSON) {
-      abandon(); // the user has chosen another setup
-    }
+    show();
   }
 
   public void onFrame(long realNanos) {
@@ -500,7 +522,7 @@ public final class Lessons {
     votes.onFrame();
     practice.onFrame();
     pulseNanos = realNanos;
-    if (isAside) {
+    if (isCovered()) {
       return;
     }
     var present = player;
@@ -515,7 +537,7 @@ public final class Lessons {
         captions.withdraw(TEXTS.get("lesson.skipping"));
         comparison.follow(present.progress());
       }
-      show(present);
+      show();
     }
     reloader.onFrame(realNanos, view.get()).ifPresent(this::revise);
   }
@@ -529,10 +551,25 @@ public final class Lessons {
     withPlayer(present -> present.revise(next));
   }
 
-  private void show(LessonPlayer present) {
-    if (isHidden) {
+  /// Updates the pane.
+  private void show() {
+    var mode = modes.get();
+    if (player != null && mode.showsLesson()) {
+      showPage(player);
       return;
     }
+    var next =
+        mode.showsLesson()
+            ? openView()
+            : list == null || mode instanceof WindowMode.Practising
+                ? new View.Closed()
+                : new View.Choice(list);
+    if (!next.equals(view.get())) {
+      view.set(next);
+    }
+  }
+
+  private void showPage(LessonPlayer present) {
     missing.set(present.explainUnmet(language()));
     offersRound.set(present.offersRound());
     mistake.set(present.mistake().map(this::text).orElse(""));
@@ -670,12 +707,12 @@ public final class Lessons {
 
   private void withPlayer(Consumer<LessonPlayer> action) {
     var present = player;
-    if (present == null || isAside) {
+    if (present == null || isCovered()) {
       return;
     }
     action.accept(present);
     comparison.follow(present.progress());
-    show(present);
+    show();
   }
 
   public String text(LocalizedText text) {

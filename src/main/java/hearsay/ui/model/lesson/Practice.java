@@ -6,6 +6,7 @@ import hearsay.teach.practice.Handout;
 import hearsay.teach.practice.Marking;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
+import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.settings.SavedProblem;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.task.BackgroundWork;
@@ -24,19 +25,13 @@ import org.jspecify.annotations.Nullable;
 /// View model of practice: the open problem, what has been typed, and how many problems have been
 /// solved. The answers to generated problems are saved with the settings. Application thread only.
 public final class Practice {
-  public enum Mode {
-    CLOSED,
-    SOLVING,
-    /// The window plays the problem's story.
-    WATCHING
-  }
 
   /// A problem with the student's boxes.
   public record Attempt(Handout handout, TypedBoxes boxes) {}
 
   private final UserActivity activity;
+  private final ModeSwitch modes;
   private final BackgroundWork work = new BackgroundWork();
-  private final ReadOnlyObjectWrapper<Mode> mode = new ReadOnlyObjectWrapper<>(Mode.CLOSED);
   private final ReadOnlyObjectWrapper<@Nullable Attempt> attempt = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyObjectWrapper<@Nullable Marking> marking = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyStringWrapper failure = new ReadOnlyStringWrapper("");
@@ -52,12 +47,9 @@ public final class Practice {
   /// Counts the requests for a problem, of which only the latest is shown.
   private int requests;
 
-  Practice(UserActivity activity) {
+  Practice(UserActivity activity, ModeSwitch modes) {
+    this.modes = modes;
     this.activity = activity;
-  }
-
-  public ReadOnlyObjectProperty<Mode> modeProperty() {
-    return mode.getReadOnlyProperty();
   }
 
   /// The open problem; null while it is being prepared.
@@ -100,7 +92,7 @@ public final class Practice {
               .flatMap(it -> Topic.parse(it.topic()))
               .orElse(topic));
     }
-    mode.set(Mode.SOLVING);
+    modes.practise(null);
   }
 
   /// Shows the last problem of a topic again or, if that is solved, a new one as difficult.
@@ -125,7 +117,7 @@ public final class Practice {
           .filter(it -> !it.isSolved())
           .ifPresentOrElse(it -> open(wanted, size, it.seed(), 1), this::another);
     }
-    mode.set(Mode.SOLVING);
+    modes.practise(null);
   }
 
   private Stream<SavedProblem> recent(Topic wanted) {
@@ -138,7 +130,7 @@ public final class Practice {
     difficulty = size;
     series = Problem.series(topic, difficulty, seed, count).iterator();
     another();
-    mode.set(Mode.SOLVING);
+    modes.practise(null);
   }
 
   /// Opens a teacher's story.
@@ -146,7 +138,7 @@ public final class Practice {
     topic = handout.exercise().topic().orElse(topic);
     requests++;
     show(attemptAt(handout));
-    mode.set(Mode.SOLVING);
+    modes.practise(null);
   }
 
   public void another() {
@@ -244,15 +236,16 @@ public final class Practice {
   }
 
   public void watch() {
-    if (attempt.get() != null) {
+    var open = attempt.get();
+    if (open != null) {
       isHelped = true;
       save();
-      mode.set(Mode.WATCHING);
+      modes.practise(open.handout);
     }
   }
 
   public void close() {
-    mode.set(Mode.CLOSED);
+    modes.leavePractice();
   }
 
   public boolean isLoading() {

@@ -26,6 +26,16 @@ public record ShownPage(View view) {
         : Optional.empty();
   }
 
+  /// The lesson, once it has started.
+  public Optional<Lesson> lesson() {
+    return view instanceof View.Playing(var lesson, _) ? Optional.of(lesson) : Optional.empty();
+  }
+
+  /// The number of options of the [#question]; 0 if there are none.
+  public int optionCount() {
+    return question().map(it -> it.options().size()).orElse(0);
+  }
+
   /// Whether the furthest page has a question that is unanswered or still being set up.
   public boolean awaitsAnswer() {
     return view instanceof View.Playing(var lesson, var progress)
@@ -34,7 +44,7 @@ public record ShownPage(View view) {
   }
 
   /// The number of choices of a question whose page is still being set up; otherwise 0.
-  int upcomingChoices() {
+  public int upcomingChoices() {
     var task =
         switch (view) {
           case View.Starting(var lesson) -> lesson.pages().getFirst().task();
@@ -46,7 +56,7 @@ public record ShownPage(View view) {
   }
 
   /// Whether the furthest page hides the status for the sake of a later question.
-  boolean hidesStatus() {
+  public boolean hidesStatus() {
     return view instanceof View.Playing(var lesson, var progress)
         && progress.hasTaskLeft(lesson)
         && lesson.pages().get(progress.visits().size() - 1).hidesStatus();
@@ -105,11 +115,16 @@ public record ShownPage(View view) {
         : Optional.empty();
   }
 
-  /// Whether the lesson asks the user to find a fault and has not been answered yet.
-  public boolean isHunt() {
-    return view instanceof View.Playing(var playing, var progress)
-        && playing.kind() == Lesson.Kind.HUNT
-        && progress.visits().stream()
-            .noneMatch(visit -> visit.answer() != null || visit.outcome() != null);
+  /// Whether the lesson asks the user to find a fault, and has not been answered yet.
+  public boolean hidesSetup() {
+    return switch (view) {
+      case View.Starting(var lesson) -> lesson.kind() == Lesson.Kind.HUNT;
+      case View.Playing(var lesson, var progress) ->
+          lesson.kind() == Lesson.Kind.HUNT
+              && progress.hasTaskLeft(lesson)
+              && progress.visits().stream()
+                  .noneMatch(visit -> visit.answer() != null || visit.outcome() != null);
+      case View.Closed _, View.Choice _ -> false;
+    };
   }
 }

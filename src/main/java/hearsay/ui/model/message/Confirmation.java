@@ -70,13 +70,6 @@ public final class Confirmation {
     chosen.run();
   }
 
-  /// Dismisses the prompt if it has this text.
-  public void dismiss(String prompt) {
-    if (questionProperty().get().equals(prompt)) {
-      dismiss();
-    }
-  }
-
   public void dismiss() {
     onConfirm = () -> {};
     onAlternative = () -> {};

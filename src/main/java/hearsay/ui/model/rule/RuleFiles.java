@@ -90,17 +90,17 @@ public final class RuleFiles implements AutoCloseable {
     python = interpreter;
   }
 
-  /// Starts over with the rule in a file. Asks first if the run has updates or cut links.
+  /// Starts over with the rule in a file. Asks first if that disconnects external nodes.
   public void askToOpen(Path file) {
     run.submit(
         () -> {
           if (choice.gossip().allows(Rule.CUSTOM_COUNTER)) {
-            askToEndRun(() -> load(RuleSource.ofFile(file, python), this::startFresh));
+            load(RuleSource.ofFile(file, python), this::startFresh);
           }
         });
   }
 
-  /// Starts over with the saved version of the open file. Like *Start over*, it does not ask.
+  /// Starts over with the saved version of the open file.
   public void restart() {
     var current = open;
     if (current != null) {
@@ -108,8 +108,7 @@ public final class RuleFiles implements AutoCloseable {
     }
   }
 
-  /// Opens the story of the verdict on a new cluster of the version that was checked. It asks like
-  /// [#askToOpen].
+  /// Opens the story of the verdict on a new cluster of the version that was checked.
   public void askToPlay() {
     var current = open;
     if (current != null) {
@@ -118,23 +117,13 @@ public final class RuleFiles implements AutoCloseable {
       finding
           .verdict()
           .story()
-          .ifPresent(
-              story ->
-                  askToEndRun(
-                      () -> load(source, loaded -> startStory(loaded, finding.version(), story))));
-    }
-  }
-
-  private void askToEndRun(Runnable replace) {
-    if (player.ownsRun()) {
-      replace.run();
-    } else {
-      choice.askToEndRun(replace);
+          .ifPresent(story -> load(source, loaded -> startStory(loaded, finding.version(), story)));
     }
   }
 
   private void load(RuleSource source, Consumer<LoadedRule> then) {
-    choice.ifReplaceable(() -> loadNow(source, then));
+    choice.ifReplaceable(
+        () -> choice.askIfDisconnecting(Rule.CUSTOM_COUNTER, () -> loadNow(source, then)));
   }
 
   private void loadNow(RuleSource source, Consumer<LoadedRule> then) {
@@ -286,7 +275,7 @@ public final class RuleFiles implements AutoCloseable {
         new Notice(
             String.valueOf(reason),
             TEXTS.phrase("again"),
-            () -> askToEndRun(() -> load(failed.source(), failed.then()))));
+            () -> load(failed.source(), failed.then())));
   }
 
   private @Nullable RuleStatus currentStatus() {

@@ -10,6 +10,7 @@ import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
 import hearsay.run.Run;
 import hearsay.run.RunController;
+import hearsay.run.Script;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.lesson.record.LessonRecorder;
@@ -19,12 +20,17 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.mode.ModeSwitch;
+import hearsay.ui.model.mode.SaveDialogs;
+import hearsay.ui.model.mode.UnsavedWork;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.Comparison;
 import hearsay.ui.model.task.BackgroundWork;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,6 +50,7 @@ public final class Sessions {
 
   private final Timeline timeline;
   private final RunController controller;
+  private final ModeSwitch modes;
   private final Confirmation confirmation;
   private final Comparison twin;
   private final Captions captions;
@@ -60,6 +67,7 @@ public final class Sessions {
   public Sessions(
       Timeline timeline,
       RunController controller,
+      ModeSwitch modes,
       Confirmation confirmation,
       Comparison twin,
       ShownSession shown,
@@ -70,6 +78,7 @@ public final class Sessions {
     this.timeline = timeline;
     this.controller = controller;
     this.confirmation = confirmation;
+    this.modes = modes;
     this.twin = twin;
     this.shown = shown;
     this.captions = captions;
@@ -132,13 +141,28 @@ public final class Sessions {
 
   /// Saves the displayed journal, and passes the file to `then` on success.
   public void save(Path file, Consumer<Path> then) {
+    save(timeline.run(), file, then);
+  }
+
+  /// Asks for a file, and saves the displayed journal.
+  public void save(SaveDialogs dialogs) {
+    save(timeline.run(), dialogs, () -> {});
+  }
+
+  private void save(Run run, SaveDialogs dialogs, Runnable then) {
+    Consumer<Path> remember = activity::addRecentFile;
+    dialogs.chooseFile(
+        "session" + SessionFile.EXTENSION,
+        file -> save(run, file, remember.andThen(_ -> then.run())));
+  }
+
+  private void save(Run run, Path file, Consumer<Path> then) {
     var target = withExtension(file, SessionFile.EXTENSION);
-    var session = current();
-    var run = timeline.run();
+    var session = shown.of(run);
     var end = session.journal().end();
     var isWhole = session.journal().begin() == 0;
     var labelled =
-        seedLabel.isEmpty() || timeline.isRecording()
+        seedLabel.isEmpty() || run.title().isPresent()
             ? session
             : StudentSeed.label(session, seedLabel);
     write(
@@ -148,7 +172,7 @@ public final class Sessions {
           return () -> {
             savedFile.set(target, session.journal(), end);
             run.markSaved(session.bookmarks());
-            confirmation.dismiss(TEXTS.get("quit"));
+            confirmation.dismiss(); // it may be about these bookmarks
             var key = isWhole ? "session.saved" : "session.saved.last";
             saved(TEXTS.get(key, count, name(target)), target);
             then.accept(target);
@@ -229,42 +253,34 @@ public final class Sessions {
 
   public void show(Session session, String name) {
     Supplier<String> title = () -> ShownSession.title(name, session.savedMillis());
-    controller.open(Run.of(session, title));
+    modes.view(Run.of(session, title));
     controller.submit(shown::ensureTimelineVisible);
     if (!session.warnings().isEmpty()) {
       notices.add(Notice.info(session.warnings(), ""));
     }
   }
 
-  /// Closes the recording and returns to the running cluster, starting one if necessary. Asks first
-  /// if that would lose bookmarks.
+  /// See [ModeSwitch#closeRecording].
   public void close() {
-    controller.submit(
-        () -> {
-          if (closing().stream().anyMatch(Run::hasUnsavedBookmarks)) {
-            confirmation.ask(
-                TEXTS.phrase("session.unkept"), TEXTS.phrase("session.unkept.yes"), this::closeNow);
-          } else {
-            closeNow();
-          }
-        });
+    modes.closeRecording();
   }
 
-  private void closeNow() {
-    confirmation.dismiss();
-    var givenUp = closing();
-    reachable = reachable.stream().filter(it -> !givenUp.contains(it)).toList();
-    controller.closeRecordings();
-  }
-
-  private List<Run> closing() {
-    return timeline.script().openRecordings();
-  }
-
-  /// Whether quitting now would lose bookmarks.
-  public boolean hasUnsavedBookmarks() {
-    return timeline.bookmarkModel().editingProperty().get() >= 0
-        || reachableRuns().anyMatch(Run::hasUnsavedBookmarks);
+  /// Lists the runs with bookmarks that are in no file. A run that continues another has copies of
+  /// its bookmarks, which count once.
+  public List<UnsavedWork> unsavedBookmarks() {
+    var seen = new HashSet<Bookmark>();
+    var found = new ArrayList<UnsavedWork>();
+    boolean isEditing = timeline.bookmarkModel().editingProperty().get() >= 0;
+    for (var run : Stream.concat(Stream.of(timeline.run()), reachableRuns()).distinct().toList()) {
+      if (seen.addAll(run.unsavedBookmarks()) || (isEditing && run.equals(timeline.run()))) {
+        found.add(
+            new UnsavedWork(
+                new UnsavedWork.Bookmarks(run),
+                TEXTS.phrase("unsaved.bookmarks"),
+                (dialogs, then) -> save(run, dialogs, then)));
+      }
+    }
+    return found;
   }
 
   public interface RecordingTask {
@@ -287,8 +303,8 @@ public final class Sessions {
   /// Opens a recording at its end, keeping the current layout.
   public void showEnd(Supplier<String> title, Journal journal, List<Bookmark> marks) {
     var layout = shown.layout();
-    timeline.open(Run.of(new Session(journal, marks, layout, System.currentTimeMillis()), title));
-    timeline.backToLive();
+    var run = Run.of(new Session(journal, marks, layout, System.currentTimeMillis()), title);
+    timeline.show(new Run.Place(run, Script.END));
   }
 
   public void export(TextFormat format, Path file) {
@@ -310,12 +326,20 @@ public final class Sessions {
   }
 
   public void export(Path target, ExportTask task) {
+    export(target, task, () -> {});
+  }
+
+  /// Runs `then` once the file has been written.
+  public void export(Path target, ExportTask task, Runnable then) {
     write(
         TEXTS.get("session.exporting", name(target)),
         progress -> {
           var remark = task.write(progress);
           var end = remark.isEmpty() ? "" : " · " + remark;
-          return () -> saved(TEXTS.get("session.exported", name(target)) + end, target);
+          return () -> {
+            saved(TEXTS.get("session.exported", name(target)) + end, target);
+            then.run();
+          };
         },
         TEXTS.get("session.unwritten", name(target)),
         TEXTS.get("session.unsaved.remedy"));

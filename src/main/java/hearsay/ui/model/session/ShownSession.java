@@ -9,7 +9,6 @@ import hearsay.ui.model.format.LocalizedProperty;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.settings.StageView;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -19,7 +18,6 @@ import java.util.Map;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.collections.ObservableMap;
-import javafx.util.Subscription;
 
 /// The window state that a recording stores: journal, bookmarks, node positions and row order.
 /// Closing a recording restores the running cluster's window state. Application thread only.
@@ -31,7 +29,6 @@ public final class ShownSession {
   private final ObservableMap<String, double[]> positions;
   private final ObjectProperty<RowOrder> rowOrder;
   private final LocalizedProperty recording = new LocalizedProperty();
-  private Subscription traceView = Subscription.EMPTY;
 
   public ShownSession(
       Timeline timeline,
@@ -58,6 +55,18 @@ public final class ShownSession {
         System.currentTimeMillis());
   }
 
+  /// Returns the session of any run, as it was last shown.
+  Session of(Run run) {
+    return run.equals(timeline.run())
+        ? current()
+        : new Session(
+            run.journal(),
+            run.bookmarks(),
+            run.layout().equals(timeline.run().layout()) ? layout() : run.layout().places,
+            run.rows(),
+            System.currentTimeMillis());
+  }
+
   Map<String, Session.Position> layout() {
     return places(positions);
   }
@@ -79,11 +88,6 @@ public final class ShownSession {
     }
     rowOrder.set(now.rows());
     now.title().ifPresentOrElse(recording::set, recording::clear);
-    // An imported trace is opened for its diagram.
-    traceView.unsubscribe();
-    var stage = appearance.stageProperty();
-    var needsDiagram = now.journal().latest().isTraced() && !stage.get().hasDiagram();
-    traceView = needsDiagram ? StageView.DIAGRAM.override(stage) : Subscription.EMPTY;
   }
 
   /// Switches to the Explore detail level if the current level is Lecture, which has no timeline. A
@@ -91,7 +95,7 @@ public final class ShownSession {
   /// ending. An imported trace has no ending to give away.
   void ensureTimelineVisible() {
     var isPresented =
-        timeline.isStory()
+        timeline.isRecordedStory()
             || (timeline.isStoppedAtStart() && !timeline.journal().latest().isTraced());
     if (appearance.levelProperty().get() == DetailLevel.LECTURE && !isPresented) {
       appearance.levelProperty().set(DetailLevel.EXPLORE);

@@ -36,6 +36,8 @@ public final class Appearance {
   private final ObjectProperty<DetailLevel> level = new SimpleObjectProperty<>();
   private final ObjectProperty<StageView> stage = new SimpleObjectProperty<>(StageView.GRAPH);
   private final BooleanProperty allMessages = new SimpleBooleanProperty();
+  private final Preference<StageView> stagePreference = new Preference<>(stage);
+  private final Preference<Boolean> allMessagesPreference = new Preference<>(allMessages);
   private final SystemPreference dark = new SystemPreference();
   private final BooleanProperty projector = new SimpleBooleanProperty();
   private final SystemPreference reducedMotion = new SystemPreference();
@@ -67,7 +69,7 @@ public final class Appearance {
 
   private void load(LabSettings settings) {
     level.set(settings.start().level());
-    stage.set(settings.start().stage());
+    stagePreference.choose(settings.start().stage());
     dark.chosen.set(settings.start().isDark());
     projector.set(settings.start().isProjector());
     viewport.set(settings.start().sight());
@@ -91,7 +93,7 @@ public final class Appearance {
     load(LabSettings.DEFAULT);
     setKeys(KeyChoice.DEFAULT);
     hidden.set(Set.of());
-    allMessages.set(false);
+    allMessagesPreference.choose(false);
   }
 
   public ObjectProperty<DetailLevel> levelProperty() {
@@ -100,6 +102,14 @@ public final class Appearance {
 
   public ObjectProperty<StageView> stageProperty() {
     return stage;
+  }
+
+  public Preference<StageView> stagePreference() {
+    return stagePreference;
+  }
+
+  public Preference<Boolean> allMessagesPreference() {
+    return allMessagesPreference;
   }
 
   /// Whether the graph and the diagram also draw the messages that change nothing.
@@ -182,7 +192,7 @@ public final class Appearance {
 
   public void show(WindowPreset preset) {
     level.set(preset.start().level());
-    stage.set(preset.start().stage());
+    stagePreference.choose(preset.start().stage());
     dark.chosen.set(preset.start().isDark());
     projector.set(preset.start().isProjector());
     hidden.set(preset.hidden());

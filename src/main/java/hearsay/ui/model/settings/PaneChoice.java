@@ -32,6 +32,7 @@ public final class PaneChoice {
   private final IntegerProperty bottomTab = new SimpleIntegerProperty();
   private final ObjectProperty<EventLabels> diagramLabels =
       new SimpleObjectProperty<>(EventLabels.NONE);
+  private final Preference<EventLabels> labelsPreference = new Preference<>(diagramLabels);
   private final Map<String, String> filters;
 
   /// Whether the right pane is shown although the window is too narrow for it.
@@ -107,7 +108,7 @@ public final class PaneChoice {
     remember(LabSettings.Panes.DEFAULT);
     rightTab.set(0);
     gossip.set(false);
-    diagramLabels.set(EventLabels.NONE);
+    labelsPreference.choose(EventLabels.NONE);
   }
 
   /// Whether the inspector pane is enabled; ignored at the Lecture detail level.
@@ -152,6 +153,10 @@ public final class PaneChoice {
   /// The labels of the space–time diagram's events. The choice is not saved between launches.
   public ObjectProperty<EventLabels> diagramLabelsProperty() {
     return diagramLabels;
+  }
+
+  public Preference<EventLabels> labelsPreference() {
+    return labelsPreference;
   }
 
   /// The search texts that the settings file holds for the event list, by name.

@@ -1,7 +1,6 @@
 package hearsay.ui.model.settings;
 
-import javafx.beans.property.Property;
-import javafx.util.Subscription;
+import hearsay.story.Cue;
 
 /// What the stage shows: the graph, the space–time diagram, or both.
 public enum StageView {
@@ -17,15 +16,19 @@ public enum StageView {
     return this != GRAPH;
   }
 
-  /// Shows this view for a lesson or a trace. Cancelling the result brings back the user's view,
-  /// unless the user has chosen another in the meantime.
-  public Subscription override(Property<StageView> stage) {
-    var users = stage.getValue();
-    stage.setValue(this);
-    return () -> {
-      if (stage.getValue() == this) {
-        stage.setValue(users);
-      }
+  public static StageView of(Cue.Stage stage) {
+    return switch (stage) {
+      case GRAPH -> GRAPH;
+      case BOTH -> BOTH;
+      case DIAGRAM -> DIAGRAM;
+    };
+  }
+
+  public Cue.Stage toCue() {
+    return switch (this) {
+      case GRAPH -> Cue.Stage.GRAPH;
+      case BOTH -> Cue.Stage.BOTH;
+      case DIAGRAM -> Cue.Stage.DIAGRAM;
     };
   }
 }

@@ -6,6 +6,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
@@ -34,7 +35,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /// to the earlier run. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
-  private static final Texts COMMANDS = Texts.of(CommandGate.class, "commands");
 
   /// The most characters of a rule's name. A longer one would shrink the whole toolbar.
   private static final int MAX_NAME_LENGTH = 22;
@@ -181,43 +181,36 @@ public final class ClusterChoice {
         });
   }
 
-  /// Asks first if the change has an effect that *Back* cannot take back.
+  /// Asks first if the change ends a comparison or disconnects external nodes.
   private void change(ClusterSettings wanted) {
-    var hasExternalNodes =
-        run.latest().nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
     if (wanted.equals(run.setup())) {
       return;
     }
     if (run.endsComparison(wanted)) {
       confirmation()
           .ask(TEXTS.phrase("choice.alone"), TEXTS.phrase("choice.switch"), () -> begin(wanted));
-    } else if (hasExternalNodes && !wanted.rule().supportsExternalNodes()) {
-      confirmation()
-          .ask(TEXTS.phrase("choice.external"), TEXTS.phrase("choice.switch"), () -> begin(wanted));
     } else {
-      begin(wanted);
+      askIfDisconnecting(wanted.rule(), () -> begin(wanted));
+    }
+  }
+
+  /// Runs a press that starts a cluster under a rule. Asks first if the rule does not support the
+  /// external nodes that are connected.
+  public void askIfDisconnecting(Rule wanted, Runnable start) {
+    if (!wanted.supportsExternalNodes()
+        && run.latest().nodes().values().stream().anyMatch(NodeSnapshot::isExternal)) {
+      confirmation()
+          .ask(
+              TEXTS.phrase("choice.external"),
+              TEXTS.phrase("choice.switch"),
+              () -> gate.press(start));
+    } else {
+      start.run();
     }
   }
 
   private void begin(ClusterSettings setup) {
     gate.press(() -> run.begin(Scene.of(setup), Callback.of(_ -> {}, notices::failedToStart)));
-  }
-
-  /// Runs a command that replaces the cluster in a way that *Back* cannot take back. Asks first,
-  /// unless the cluster is empty.
-  public void askToEndRun(Runnable replace) {
-    gate.press(
-        () -> {
-          if (gate.snapshots().stream().allMatch(RunContents::isEmpty)) {
-            replace.run();
-          } else {
-            confirmation()
-                .ask(
-                    () -> COMMANDS.get("run.end"),
-                    () -> COMMANDS.get("run.end.yes"),
-                    () -> gate.press(replace));
-          }
-        });
   }
 
   /// Ends the comparison. Asks for confirmation first if a running cluster's history would be lost.
@@ -306,15 +299,33 @@ public final class ClusterChoice {
     gate.press(() -> start(Scene.Kind.USER, wanted.withSeed(run.settings().seed()), () -> {}));
   }
 
+  /// Begins a scene with an earlier setup, unless the cluster has that setup and no faults.
+  public void returnTo(ClusterSettings earlier) {
+    gate.press(
+        () -> {
+          var now = run.latest();
+          boolean isSame =
+              prepare(earlier).withHopNanos(earlier.hopNanos()).equals(setup())
+                  && !now.isPaused()
+                  && !now.waitsForUser()
+                  && now.down().isEmpty()
+                  && now.links().values().stream()
+                      .allMatch(it -> it.faults().equals(LinkFaults.NONE));
+          if (!isSame) {
+            start(
+                Scene.Kind.USER, earlier, () -> captions.showText(TEXTS.phrase("lesson.restored")));
+          }
+        });
+  }
+
   /// Begins a scene with the message delay and the seed of its setup, without a comparison.
   public void start(Scene.Kind kind, ClusterSettings wanted, Runnable done) {
     gate.press(
         () -> {
           dismissConfirmation();
-          run.endComparison();
           pace.change(wanted.hopNanos());
           var scene = new Scene(kind, wanted, List.of());
-          run.begin(scene, Callback.of(_ -> done.run(), notices::failedToStart));
+          run.beginAlone(scene, Callback.of(_ -> done.run(), notices::failedToStart));
         });
   }
 

@@ -27,17 +27,16 @@ public final class EngineChoice {
 
   private final RunController run;
   private final @Nullable Engine otherSide;
-  private final ClusterChoice choice;
+
   private final Notices notices;
   private final ReadOnlyObjectWrapper<Capabilities> abilities;
 
   /// Creates the model of the main view, or of the comparison cluster `otherSide`.
-  public EngineChoice(
-      RunController run, @Nullable Engine otherSide, ClusterChoice choice, Notices notices) {
+  public EngineChoice(RunController run, @Nullable Engine otherSide, Notices notices) {
     this.otherSide = otherSide;
     this.notices = notices;
     this.run = run;
-    this.choice = choice;
+
     abilities = new ReadOnlyObjectWrapper<>(currentAbilities());
   }
 
@@ -82,7 +81,7 @@ public final class EngineChoice {
                         TEXTS.phrase("engine.failed", reason), TEXTS.phrase("engine.remedy")))));
   }
 
-  /// Asks whether to start over with the engine option `tuning` set to `value`.
+  /// Starts over with the engine option `tuning` set to `value`.
   public void askFor(EngineOption tuning, String value) {
     askFor(Map.of(tuning.key(), value));
   }
@@ -93,7 +92,7 @@ public final class EngineChoice {
     askFor(usual);
   }
 
-  /// Asks whether to start over with the settings that spread updates fastest.
+  /// Starts over with the settings that spread updates fastest.
   public void askForFastest() {
     var fastest = new LinkedHashMap<String, String>();
     abilities.get().options().forEach(each -> fastest.put(each.key(), each.fastest()));
@@ -101,7 +100,7 @@ public final class EngineChoice {
   }
 
   private void askFor(Map<String, String> chosen) {
-    choice.askToEndRun(
+    run.submit(
         () ->
             run.begin(
                 Scene.of(run.setup()),

@@ -13,7 +13,6 @@ import hearsay.run.RunController;
 import hearsay.run.Script;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.UpdatesAtRisk;
 import hearsay.ui.model.message.Captions;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -94,21 +93,14 @@ public final class GossipChoice {
     return allows(rule, InjectedBug.NONE);
   }
 
-  /// Restarts the nodes with other settings of the tree, keeping their state. A restart drops
-  /// in-flight messages, so it is refused while an update exists only in such messages.
+  /// Restarts the nodes with other settings of the tree, keeping their state and their messages.
   public void changeTree(UnaryOperator<GossipSettings> change) {
-    gate.press(() -> restartIfSafe(change.apply(run.setup().gossip())));
-  }
-
-  private void restartIfSafe(GossipSettings wanted) {
-    if (treeGate.isOpenNow()) {
-      gate.snapshots().stream()
-          .flatMap(now -> UpdatesAtRisk.inFlight(now).stream())
-          .findFirst()
-          .ifPresentOrElse(
-              held -> captions.showText(TEXTS.phrase("choice.gossip.wait", held)),
-              () -> restart(wanted));
-    }
+    gate.press(
+        () -> {
+          if (treeGate.isOpenNow()) {
+            restart(change.apply(run.setup().gossip()));
+          }
+        });
   }
 
   private void restart(GossipSettings wanted) {

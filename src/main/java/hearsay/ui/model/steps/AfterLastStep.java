@@ -17,7 +17,7 @@ import hearsay.ui.model.message.Captions;
 import java.util.Objects;
 
 /// Decides what *Next* does when no step, words or scene follow. Application thread only.
-record AfterLastStep(
+public record AfterLastStep(
     Timeline timeline, CommandGate gate, PaceControl pace, StoryPlayer player, Captions captions) {
   private static final Texts TEXTS = Texts.of(AfterLastStep.class);
 
@@ -36,10 +36,10 @@ record AfterLastStep(
   /// Returns what comes next by itself, or a move that says why nothing does.
   Move move() {
     var outline = timeline.script().outline();
-    boolean isAside = outline.isAside() && !timeline.run().isProblem();
+
     var now = timeline.run().journal().latest();
     var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
-    if (!isAside && outline.press().isPresent() && SceneList.of(outline).hasWords()) {
+    if (outline.press().isPresent() && SceneList.of(outline, false).hasWords()) {
       return say("next.end");
     } else if (now.rounds().isManual()) {
       return new Move(TEXTS.phrase("notes.round"), pace::playRound);
@@ -49,16 +49,16 @@ record AfterLastStep(
           () -> new MessageCommands(gate, captions).deliver(oldest.get()));
     } else if (!now.waiting().isEmpty()) {
       return say("next.blocked");
-    } else if (now.isManual() && !isAside && timeline.isLive() && player.ownsRun()) {
+    } else if (now.isManual() && timeline.isLive() && player.ownsRun()) {
       return new Move(TEXTS.phrase("next.end"), this::offerGossip);
     } else if (now.isManual()) {
-      return say(isAside ? "next.story" : "next.manual");
+      return say("next.manual");
     } else if (now.isPaused() && (timeline.isLive() || !Settling.isSettled(now))) {
       return new Move(TEXTS.phrase("notes.change"), pace::step);
     } else if (now.rounds().isOn() && !Settling.isSettled(now)) {
       return say("next.rounds");
     }
-    return say(isAside ? "next.story" : "next.none");
+    return say("next.none");
   }
 
   private Move say(String key) {

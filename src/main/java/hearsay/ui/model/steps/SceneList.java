@@ -10,18 +10,19 @@ import java.util.List;
 /// What the list of scenes shows.
 ///
 /// @param index the scene shown, or the one from which a detour began
-/// @param isAside whether the user has left a story to which they can return
-public record SceneList(List<Scene> scenes, int index, boolean isAside) {
+/// @param isAside whether the user has left an unfinished story
+/// @param canReturn whether *Return to story* would change anything
+public record SceneList(List<Scene> scenes, int index, boolean isAside, boolean canReturn) {
   private static final Texts TEXTS = Texts.of(SceneList.class);
 
-  static final SceneList NONE = new SceneList(List.of(), 0, false);
+  static final SceneList NONE = new SceneList(List.of(), 0, false, false);
 
   public SceneList {
     scenes = List.copyOf(scenes);
   }
 
-  static SceneList of(Outline outline) {
-    return new SceneList(outline.scenes(), outline.index(), outline.isAside());
+  static SceneList of(Outline outline, boolean canReturn) {
+    return new SceneList(outline.scenes(), outline.index(), outline.isAside(), canReturn);
   }
 
   /// Whether there is a title to show or another scene to choose.

@@ -9,16 +9,20 @@ import hearsay.run.RunController;
 import hearsay.story.Press;
 import hearsay.story.Story;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.mode.ModeSwitch;
+import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +37,9 @@ public final class Steps {
   private final Timeline timeline;
   private final CommandGate gate;
   private final AfterLastStep afterLast;
-  private final StoryPlayer player;
+  private final ModeSwitch modes;
+  private final ShownPresentation presentation;
+  private final Consumer<Runnable> keepingEdits;
   private final Lessons lessons;
   private final Captions captions;
   private final ReadOnlyObjectWrapper<StepList> list =
@@ -41,26 +47,27 @@ public final class Steps {
   private final ReadOnlyObjectWrapper<SceneList> scenes =
       new ReadOnlyObjectWrapper<>(SceneList.NONE);
 
-  private boolean isSecret;
-
   /// What [#list] was made from, so that an idle frame need not make it again.
   private List<Object> listed = List.of();
 
+  /// @param keepingEdits runs a move that discards improvised steps, but keeps those of the editor
   public Steps(
       RunController run,
-      Timeline timeline,
-      CommandGate gate,
-      PaceControl pace,
-      StoryPlayer player,
+      ModeSwitch modes,
+      ShownPresentation presentation,
+      AfterLastStep afterLast,
       Lessons lessons,
-      Captions captions) {
+      Consumer<Runnable> keepingEdits) {
+    this.modes = modes;
+    this.presentation = presentation;
+    this.keepingEdits = keepingEdits;
     this.run = run;
-    this.timeline = timeline;
-    this.gate = gate;
-    this.afterLast = new AfterLastStep(timeline, gate, pace, player, captions);
-    this.player = player;
+    timeline = afterLast.timeline();
+    gate = afterLast.gate();
+    this.afterLast = afterLast;
+
     this.lessons = lessons;
-    this.captions = captions;
+    captions = afterLast.captions();
   }
 
   public ReadOnlyObjectProperty<StepList> listProperty() {
@@ -82,14 +89,26 @@ public final class Steps {
   }
 
   private void backNow() {
-    if (lessons.isPlaying()) {
-      backInLesson();
-    } else if (isSecret) {
-      captions.showText(TEXTS.phrase("back.secret"));
-    } else {
-      captions.clear();
-      run.back();
+    switch (modes.get()) {
+      case WindowMode.InLesson it when !it.isHidden() -> backInLesson();
+      case WindowMode.Practising it when !it.isWatching() -> {}
+      case WindowMode.Lab _,
+          WindowMode.Presenting _,
+          WindowMode.InLesson _,
+          WindowMode.Practising _,
+          WindowMode.Viewing _ -> {
+        if (isSecret()) {
+          captions.showText(TEXTS.phrase("back.secret"));
+        } else {
+          captions.clear();
+          run.back();
+        }
+      }
     }
+  }
+
+  private boolean isSecret() {
+    return presentation.hides(Concealed.SETUP);
   }
 
   private void backInLesson() {
@@ -112,11 +131,17 @@ public final class Steps {
   }
 
   private void nextNow() {
-    if (lessons.isPlaying()) {
-      lessons.next();
-    } else {
-      leaveMoment();
-      run.next(afterLast::play);
+    switch (modes.get()) {
+      case WindowMode.InLesson it when !it.isHidden() -> lessons.next();
+      case WindowMode.Practising it when !it.isWatching() -> {}
+      case WindowMode.Lab _,
+          WindowMode.Presenting _,
+          WindowMode.InLesson _,
+          WindowMode.Practising _,
+          WindowMode.Viewing _ -> {
+        leaveMoment();
+        keepingEdits.accept(() -> run.next(afterLast::play));
+      }
     }
   }
 
@@ -163,13 +188,13 @@ public final class Steps {
         () -> {
           if (canJump()) {
             leaveMoment();
-            move.run();
+            keepingEdits.accept(move);
           }
         });
   }
 
   private boolean canJump() {
-    return !isSecret && !lessons.isPlaying() && !timeline.run().isProblem();
+    return presentation.get().canEditStory();
   }
 
   /// Returns the presenter's notes for this frame; empty outside a story and its detours.
@@ -192,7 +217,11 @@ public final class Steps {
     int taken = list.get().taken();
 
     var next = outline.nextPress().orElse(null);
-    if (next == null) {
+    if (outline.resumesAtNext()) {
+      return TEXTS.get("notes.resume");
+    } else if (outline.refusal().isPresent()) {
+      return TEXTS.get("notes.skip");
+    } else if (next == null) {
       return taken < timeline.script().steps().size() || !timeline.script().upcoming().isEmpty()
           ? list.get().label(taken)
           : afterLast.move().description().toString();
@@ -213,12 +242,10 @@ public final class Steps {
     };
   }
 
-  /// Updates the lists. `isSecret` empties them, because a lesson asks what has been done.
-  public void onFrame(ShownMoment showing, boolean isSecret) {
-    this.isSecret = isSecret;
-    player.setSecret(isSecret);
+  /// Updates the lists. They are empty while a lesson asks what has been done.
+  public void onFrame(ShownMoment showing) {
     var outline = timeline.script().outline();
-    var sceneList = canJump() ? SceneList.of(outline) : SceneList.NONE;
+    var sceneList = canJump() ? SceneList.of(outline, run.canReturnToStory()) : SceneList.NONE;
     if (!sceneList.equals(scenes.get())) {
       scenes.set(sceneList);
     }
@@ -245,7 +272,7 @@ public final class Steps {
             press,
             now.isManual(),
             isAside,
-            isSecret,
+            isSecret(),
             canJump());
     if (inputs.equals(listed)) {
       return;
@@ -259,7 +286,7 @@ public final class Steps {
     var chips = ChipRow.of(shown, press, isAside, steps.size(), done.size(), taken);
     var rounds = RoundNumbers.of(done, planEnd(shown, upcoming), upcoming);
     list.set(
-        isSecret
+        isSecret()
             ? StepList.empty(now.isManual())
             : new StepList(
                 steps, chips, notes(done), rounds, now.names(), taken, now.isManual(), canJump()));

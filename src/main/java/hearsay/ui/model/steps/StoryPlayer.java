@@ -14,6 +14,10 @@ import hearsay.story.StoryWriter;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.mode.ModeSwitch;
+import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +31,8 @@ public final class StoryPlayer {
   private static final Texts TEXTS = Texts.of(StoryPlayer.class);
 
   private final RunController run;
+  private final ModeSwitch modes;
+  private final ShownPresentation presentation;
   private final Timeline timeline;
   private final ClusterChoice choice;
   private final Notices notices;
@@ -35,25 +41,21 @@ public final class StoryPlayer {
   /// The window's seed when each story began, which a scene's own seed may since have replaced.
   private final Map<OpenStory, Long> seeds = new WeakHashMap<>();
 
-  private Consumer<Runnable> startGuard = Runnable::run;
-  private boolean isSecret;
-
   public StoryPlayer(
       RunController run,
+      ModeSwitch modes,
+      ShownPresentation presentation,
       Timeline timeline,
       ClusterChoice choice,
       Notices notices,
       Captions captions) {
     this.run = run;
+    this.modes = modes;
+    this.presentation = presentation;
     this.timeline = timeline;
     this.choice = choice;
     this.notices = notices;
     this.captions = captions;
-  }
-
-  /// Sets what may hold back the press that opens another story, in order to ask the user.
-  public void setStartGuard(Consumer<Runnable> guard) {
-    startGuard = guard;
   }
 
   /// Checks that each scene suits the rule on which [#start] would play it.
@@ -72,20 +74,33 @@ public final class StoryPlayer {
   /// The setup whose rule applies if a story names none. A revision starts as its story did.
   private ClusterSettings inherited(boolean isRevision) {
     var first = run.script().outline().scenes().getFirst();
-    return isRevision && first.isStory() ? first.setup() : run.setup();
+    if (isRevision) {
+      return first.isStory() ? first.setup() : run.setup();
+    }
+    return modes.get().lesson().map(WindowMode.InLesson::previous).orElseGet(run::setup);
   }
 
   /// Opens a story with the rule that it names, or else with the rule in use, which it must suit.
   public void play(Lecture story) {
-    play(story, () -> {}, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
+    play(story, () -> {});
   }
 
-  public void play(Lecture story, Runnable opened, Consumer<StoryException> unsuited) {
-    choice.ifReplaceable(
+  /// @param prepare runs once the user has agreed to leave what the window was doing
+  public void play(Lecture story, Runnable prepare) {
+    play(story, prepare, () -> {}, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
+  }
+
+  public void play(
+      Lecture story, Runnable prepare, Runnable opened, Consumer<StoryException> unsuited) {
+    run.submit(
         () -> {
           try {
             check(story, /* isRevision= */ false);
-            startGuard.accept(() -> start(story, /* isRevision= */ false, opened));
+            modes.startNew(
+                () -> {
+                  prepare.run();
+                  start(story, /* isRevision= */ false, opened);
+                });
           } catch (StoryException wrong) {
             unsuited.accept(wrong);
           }
@@ -185,18 +200,13 @@ public final class StoryPlayer {
     return remarks.toString();
   }
 
-  /// Refuses to write a story while a lesson asks what has been done.
-  void setSecret(boolean isSecret) {
-    this.isSecret = isSecret;
-  }
-
   /// Whether a lesson or a practice problem forbids showing the whole story.
   public boolean isSecret() {
-    return isSecret || timeline.run().isProblem();
+    return presentation.hides(Concealed.STORY);
   }
 
   private Optional<StoryWriter.Text> written() {
-    if (isSecret) {
+    if (presentation.hides(Concealed.SETUP)) {
       captions.showText(TEXTS.phrase("back.secret"));
       return Optional.empty();
     }

@@ -14,7 +14,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.ui.model.gossip.SimulatedMeans;
-import hearsay.ui.model.lesson.OpenQuestion.Suspense;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.Appearance;
 import java.util.List;
 import javafx.geometry.Pos;
@@ -80,7 +80,8 @@ public final class GossipPane extends StackPane {
 
   private void refresh() {
     var shown = lab.snapshotProperty().get();
-    var isLocked = lab.nodes().isLocked(Control.GOSSIP) || lab.question().isSetupHidden();
+    var isLocked =
+        lab.nodes().isLocked(Control.GOSSIP) || lab.presentation().hides(Concealed.SETUP);
     double fitting =
         Math.floor(
             getWidth() / (lab.nodes().isLocked(Control.EVERYTHING) ? CHART_EMS : CONTROLS_EMS));
@@ -105,9 +106,10 @@ public final class GossipPane extends StackPane {
   private String hint(GossipRounds rounds, List<ShownCurve> curves, boolean isLocked) {
     if (!rounds.isOn()) {
       return isLocked ? TEXTS.get("about.tree") : "";
-    } else if (lab.question().lessonHidesStatus()) {
+    } else if (lab.presentation().hides(Concealed.TRAFFIC)) {
       return TEXTS.get("hint.hidden");
-    } else if (lab.question().isLessonPlaying() || lab.question().isAtLeast(Suspense.LECTURE)) {
+    } else if (lab.presentation().get().lesson().isPresent()
+        || lab.presentation().hides(Concealed.FUTURE)) {
       return "";
     } else if (curves.stream().anyMatch(it -> it.rounds() > 0)) {
       // Start over would only repeat the race, because it keeps the seed.

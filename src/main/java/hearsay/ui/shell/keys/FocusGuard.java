@@ -39,7 +39,8 @@ public final class FocusGuard {
   }
 
   /// Focuses the graph when JavaFX moves the focus by itself, which happens at startup and when the
-  /// focused control is disabled or hidden. A question lies above every overlay, and always keeps the focus.
+  /// focused control is disabled or hidden. A question lies above every overlay, and always keeps
+  /// the focus.
   private void moved(@Nullable Node before, @Nullable Node now) {
     if (now != null
         && !isWithin(now, scene.lookup("#question"))

@@ -5,6 +5,7 @@ import hearsay.teach.lesson.Page.Form;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
@@ -81,7 +82,7 @@ public final class LabKeys {
     this.strip = strip;
     this.stage = stage;
     timeline = viewModel.timeline();
-    practice = new PracticeKeys(viewModel.lessons().practice(), actions, stage);
+    practice = new PracticeKeys(viewModel.modes(), viewModel.lessons().practice(), actions, stage);
     question = new QuestionKeys(viewModel.gate().confirmation());
   }
 
@@ -194,8 +195,7 @@ public final class LabKeys {
                   && (!code.isArrowKey() || field.getLength() == 0)));
     }
     return !code.isArrowKey()
-        || !(panels.partitionShownProperty().get()
-            || panels.helpShownProperty().get());
+        || !(panels.partitionShownProperty().get() || panels.helpShownProperty().get());
   }
 
   private void runForRemote(KeyEvent event, KeyCode code, KeyCommand command) {
@@ -357,7 +357,7 @@ public final class LabKeys {
   }
 
   private Optional<Runnable> action(Scene scene, KeyEvent event, KeyCode code) {
-    if (isLetterOf(code, viewModel.question().upcomingChoices())) {
+    if (isLetterOf(code, lessonPage().upcomingChoices())) {
       return Optional.of(() -> {}); // an early answer must not run the letter's command
     }
     var option = option(event, code);
@@ -384,8 +384,12 @@ public final class LabKeys {
     var isChoice =
         !Modifiers.isShortcut(event)
             && viewModel.lessons().answer().isAskedFor(Form.CHOICE)
-            && isLetterOf(code, viewModel.question().optionCount());
+            && isLetterOf(code, lessonPage().optionCount());
     return isChoice ? code.getCode() - KeyCode.A.getCode() + 1 : 0;
+  }
+
+  private ShownPage lessonPage() {
+    return new ShownPage(viewModel.lessons().viewProperty().get());
   }
 
   private static boolean isLetterOf(KeyCode code, int choices) {

@@ -1,6 +1,7 @@
 package hearsay.ui.shell.keys;
 
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.Modifiers;
@@ -14,12 +15,12 @@ import javafx.stage.Stage;
 
 /// The keys that still work while the practice screen hides the cluster: those for the window
 /// itself, including a remote's start and blank buttons.
-record PracticeKeys(Practice practice, ActionList actions, Stage stage) {
+record PracticeKeys(ModeSwitch modes, Practice practice, ActionList actions, Stage stage) {
   private static final Set<String> FOR_WINDOW =
       Set.of("command.full_screen", "file.quit", "text.larger", "text.smaller");
 
   boolean isActive() {
-    return practice.modeProperty().get() == Practice.Mode.SOLVING;
+    return modes.get().isSolving();
   }
 
   /// Returns what a key does, or empty if it is left to the practice screen and the system.

@@ -11,6 +11,7 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.ConsistencyText;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
@@ -115,7 +116,7 @@ public final class BarController {
             lab.appearance().hiddenProperty(),
             lab.appearance().projectorProperty(),
             lab.lessons().viewProperty(),
-            lab.question().setupHiddenProperty(),
+            lab.presentation().hiding(Concealed.SETUP),
             lab.setupProperty(),
             areMenusWanted)
         .forEach(input -> input.subscribe(this::showParts));
@@ -210,7 +211,7 @@ public final class BarController {
 
   private void bindRule() {
     var setup = lab.setupProperty();
-    var isHidden = lab.question().setupHiddenProperty();
+    var isHidden = lab.presentation().hiding(Concealed.SETUP);
     LocalizedBindings.bind(
         rule.textProperty(),
         () ->
@@ -233,7 +234,7 @@ public final class BarController {
   private void bindConsistency() {
     var level = lab.snapshotProperty().map(ClusterSnapshot::consistency);
     var setup = lab.setupProperty();
-    var isHidden = lab.question().setupHiddenProperty();
+    var isHidden = lab.presentation().hiding(Concealed.SETUP);
     Runnable update =
         () ->
             consistency.setText(

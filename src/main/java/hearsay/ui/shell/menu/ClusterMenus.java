@@ -15,6 +15,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.command.NodeCommands;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.setup.TwinVariant;
@@ -214,7 +215,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   /// Whether the rule would reveal the answer to a lesson's question.
   private boolean isSetupHidden() {
-    return lab.question().setupHiddenProperty().get();
+    return lab.presentation().hides(Concealed.SETUP);
   }
 
   private static boolean isDown(NodeSnapshot node) {

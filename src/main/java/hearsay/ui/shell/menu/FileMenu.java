@@ -19,8 +19,11 @@ import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.model.MomentLinks;
 import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.lesson.HandIn;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.mode.SaveDialogs;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
@@ -29,6 +32,7 @@ import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.spacetime.layout.Labelling;
 import java.io.File;
 import java.nio.file.Path;
@@ -64,7 +68,7 @@ public final class FileMenu {
   private final Sessions sessions;
   private final StoryFiles stories;
   private final Lessons lessons;
-  private final OpenQuestion question;
+  private final ShownPresentation presentation;
   private final Timeline timeline;
   private final Appearance appearance;
   private final MomentLinks links;
@@ -75,14 +79,14 @@ public final class FileMenu {
       Sessions sessions,
       StoryFiles stories,
       Lessons lessons,
-      OpenQuestion question,
+      ShownPresentation presentation,
       Timeline timeline,
       Appearance appearance,
       MomentLinks links) {
     this.sessions = sessions;
     this.stories = stories;
     this.lessons = lessons;
-    this.question = question;
+    this.presentation = presentation;
     this.timeline = timeline;
     this.appearance = appearance;
     this.links = links;
@@ -95,7 +99,7 @@ public final class FileMenu {
   /// Whether exports that show more than the window are allowed. They would reveal the answer to a
   /// lesson's open question.
   boolean canExportRun() {
-    return !question.isLessonAsking();
+    return !presentation.hides(Concealed.RESULTS);
   }
 
   ActionGroup menu(Window owner, Action openRule) {
@@ -110,7 +114,7 @@ public final class FileMenu {
         Action.of("file.save_story", () -> saveStory(owner))
             .withText(this::saveText)
             .withKeys(saveKey),
-        Action.of("file.save_story_as", () -> stories.saveAs(storyDialogs(owner))),
+        Action.of("file.save_story_as", () -> stories.saveAs(saveDialogs(owner))),
         Action.of("file.save", () -> save(owner)).withKeys(saveKey.withShift(true)),
         ActionGroup.dynamic("export", () -> exports(owner)),
         SEPARATOR,
@@ -266,7 +270,7 @@ public final class FileMenu {
   }
 
   public void saveStory(Window owner) {
-    stories.save(storyDialogs(owner));
+    stories.save(saveDialogs(owner));
   }
 
   private String saveText() {
@@ -275,21 +279,36 @@ public final class FileMenu {
         : TEXTS.get("file.save_story") + (stories.file().isPresent() ? "" : "…");
   }
 
-  private StoryFiles.Dialogs storyDialogs(Window owner) {
-    return new StoryFiles.Dialogs(
-        then -> Platform.runLater(() -> chooseStoryFile(owner).ifPresent(then)),
-        () -> Platform.runLater(() -> save(owner)));
+  public SaveDialogs saveDialogs(Window owner) {
+    return new SaveDialogs() {
+      @Override
+      public void chooseFile(String suggestedName, Consumer<Path> then) {
+        Platform.runLater(
+            () -> chooseSaveFile(dialogFor(suggestedName), suggestedName, owner).ifPresent(then));
+      }
+
+      @Override
+      public void askStudentName(Consumer<String> then) {
+        CommandPalette.ask(
+            owner.getScene(),
+            TEXTS.get("save_answers.name"),
+            name -> {
+              if (!name.isBlank()) {
+                then.accept(name);
+              }
+              return !name.isBlank();
+            });
+      }
+    };
   }
 
-  private Optional<Path> chooseStoryFile(Window owner) {
-    stories.file().ifPresent(sessions.activity()::useDirectoryOf);
-    var name =
-        stories
-            .file()
-            .map(it -> it.getFileName().toString().replaceFirst("\\.[^.]*$", ""))
-            .orElse("demo");
-    return chooseSaveFile(
-        dialog(TEXTS.get("save_story.title"), storyFiles()), name + StoryFile.EXTENSION, owner);
+  private FileChooser dialogFor(String name) {
+    if (name.endsWith(StoryFile.EXTENSION)) {
+      return dialog(TEXTS.get("save_story.title"), storyFiles());
+    }
+    return name.endsWith(SessionFile.EXTENSION)
+        ? dialog(TEXTS.get("save.title"), sessionFiles())
+        : dialog(TEXTS.get("export"));
   }
 
   private void saveAsLesson(@Nullable Window owner) {
@@ -321,7 +340,7 @@ public final class FileMenu {
     if (lessons.viewProperty().get() instanceof Lessons.View.Playing playing) {
       chooseExportFile(
           owner,
-          playing.lesson().id() + "-answers.txt",
+          HandIn.fileName(playing.lesson()),
           file -> sessions.export(file, lessons.handIn().saver(playing, file)));
     }
   }

@@ -4,7 +4,6 @@ import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.teach.practice.Topic;
 import hearsay.ui.control.Clipboards;
-import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.settings.KeyCommand;
@@ -32,8 +31,7 @@ public final class MainMenu {
   private final Dialogs dialogs;
   private final ActionList actions;
 
-  public MainMenu(
-      ClusterMenus cluster, FileMenu files, GraphView graph, Overlays overlays, TeacherPen pen) {
+  public MainMenu(ClusterMenus cluster, FileMenu files, Overlays overlays, TeacherPen pen) {
     lab = cluster.lab();
     stage = cluster.stage();
     dialogs = new Dialogs(stage, lab.appearance(), lab.start());
@@ -54,10 +52,10 @@ public final class MainMenu {
                         .followedBy(SEPARATOR, panes.addBookmark(), files.copyLinkAction(stage))),
                 lessons(),
                 help(overlays)));
-    graph.setBackgroundMenu(this::backgroundItems);
   }
 
-  private List<MenuItem> backgroundItems() {
+  /// Returns the items of the graph's context menu.
+  public List<MenuItem> backgroundItems() {
     return Stream.of("nodes.more", "name.concurrent", "name.healAll", "view.tree", "help.title")
         .map(actions::get)
         .map(ActionMenus::item)
@@ -95,7 +93,7 @@ public final class MainMenu {
     return ActionGroup.of(
             "menu.lessons",
             new LectureMenu(lab).menu(),
-            Action.of("lessons.next", this::startNextLesson).enabledIf(lessons::areOffered),
+            Action.of("lessons.next", lessons::startNextLesson).enabledIf(lessons::areOffered),
             restart,
             practice(),
             SEPARATOR,
@@ -121,14 +119,6 @@ public final class MainMenu {
   private void editStory() {
     lab.editor().open();
     Optional.ofNullable(stage.getScene().lookup("#storyText")).ifPresent(Node::requestFocus);
-  }
-
-  private void startNextLesson() {
-    if (lab.lessons().isPlaying()) {
-      lab.lessons().startNextLesson();
-    } else {
-      lab.choice().askToEndRun(lab.lessons()::startNextLesson);
-    }
   }
 
   private void toggleLessons() {

@@ -11,6 +11,7 @@ import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.command.PartitionOffer;
 import hearsay.ui.model.format.PaceScale;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
@@ -125,7 +126,7 @@ record NetworkMenu(
   /// Lists the cut or the intact links, starting with those of the selected node. The list is empty
   /// while a lesson asks the user to find a faulty link.
   private List<Action> linkActions(boolean isCut, boolean isDirected, Consumer<Link> handler) {
-    if (lab.lessons().isHunt()) {
+    if (lab.presentation().hides(Concealed.SETUP)) {
       return List.of();
     }
     var selected = cluster.selectedNode();

@@ -4,6 +4,7 @@ import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.cluster.settings.Capability;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.shell.action.Action;
@@ -47,7 +48,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
   /// hides the setup, and [#openPanes] then tells the user so.
   private Runnable inHistory(Runnable handler) {
     return () -> {
-      if (!lab.question().setupHiddenProperty().get() || openPanes()) {
+      if (!lab.presentation().hides(Concealed.SETUP) || openPanes()) {
         handler.run();
       }
     };

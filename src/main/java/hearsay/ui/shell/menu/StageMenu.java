@@ -3,6 +3,7 @@ package hearsay.ui.shell.menu;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.action.Action;
@@ -44,6 +45,6 @@ record StageMenu(LabViewModel lab) {
 
   /// The diagram would give away the fault that a lesson asks the user to find.
   private boolean allowsDiagram() {
-    return !lab.question().setupHiddenProperty().get();
+    return !lab.presentation().hides(Concealed.SETUP);
   }
 }

@@ -14,6 +14,7 @@ import hearsay.ui.faults.FaultsPane;
 import hearsay.ui.faults.FaultsViewModel;
 import hearsay.ui.inspector.view.InspectorPane;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.shell.gossip.GossipPane;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.timeline.EventList;
@@ -41,8 +42,8 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     var twin = model.twin();
     frame.twinnedProperty().bind(twin.shownProperty().isNotNull().and(twin.visibleProperty()));
     frame.projectorProperty().bind(model.appearance().projectorProperty());
-    frame.predictingProperty().bind(model.question().openProperty());
-    frame.presentingProperty().bind(model.press().presentingProperty());
+    frame.predictingProperty().bind(model.presentation().hiding(Concealed.CONCLUSIONS));
+    frame.presentingProperty().bind(model.presentation().pressShown());
     return frame;
   }
 
@@ -100,7 +101,7 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     // Let the tabs wrap in a narrow pane.
     var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
     header.getStyleClass().setAll(tabs.header().getStyleClass());
-    var isPredicting = model.question().openProperty();
+    var isPredicting = model.presentation().hiding(Concealed.CONCLUSIONS);
     var placeholder = new Label();
     placeholder.getStyleClass().addAll("quiet", "pane-hidden");
     LocalizedBindings.bind(placeholder.textProperty(), () -> TEXTS.get("pane.hidden"));

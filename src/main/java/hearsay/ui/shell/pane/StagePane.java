@@ -3,6 +3,7 @@ package hearsay.ui.shell.pane;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.spacetime.SpaceTimeView;
 import javafx.scene.control.Label;
@@ -57,13 +58,13 @@ public final class StagePane extends Region {
             model.pulses(),
             model.appearance(),
             model.diagram(),
-            model.question(),
+            model.presentation(),
             model.lessons().boxes().openProperty());
     // The diagram keeps its place during a question, so that the cards do not move.
     var placeholder = new Label();
     placeholder.setId("diagramHiddenByQuestion");
     LocalizedBindings.bind(placeholder.textProperty(), () -> TEXTS.get("pane.hidden"));
-    placeholder.visibleProperty().bind(model.question().diagramHiddenProperty());
+    placeholder.visibleProperty().bind(model.presentation().hiding(Concealed.DIAGRAM));
     view.visibleProperty().bind(placeholder.visibleProperty().not());
     diagramArea.getChildren().addAll(view, placeholder);
     return view;

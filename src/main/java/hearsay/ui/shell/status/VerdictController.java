@@ -15,6 +15,7 @@ import hearsay.ui.model.narration.Headline;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.spread.CostText;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.timeline.BookmarkEditor;
 import java.util.Locale;
@@ -112,7 +113,7 @@ public final class VerdictController {
             viewModel.appearance().hiddenProperty(),
             viewModel.verdict().hiddenProperty(),
             viewModel.verdict().coveredProperty(),
-            viewModel.press().presentingProperty(),
+            viewModel.presentation().property(),
             bookmarks.shownProperty(),
             bookmarks.editingProperty())
         .forEach(cause -> cause.subscribe((_, _) -> showLine()));
@@ -123,7 +124,7 @@ public final class VerdictController {
 
   private void bindStatus() {
     var verdict = viewModel.verdict().verdictProperty();
-    cost.textProperty().bind(viewModel.story().costProperty().map(CostText::text));
+    cost.textProperty().bind(viewModel.status().costProperty().map(CostText::text));
     var covered = viewModel.verdict().coveredProperty();
     pill.accessibleTextProperty()
         .bind(covered.flatMap(isCovered -> verdict.map(it -> isCovered ? "" : it.spoken())));
@@ -206,7 +207,7 @@ public final class VerdictController {
   /// Whether routine feedback would crowd a story's words, or distract its audience.
   private boolean isForClass() {
     return viewModel.verdict().coveredProperty().get()
-        || (viewModel.press().presentingProperty().get()
+        || (viewModel.presentation().pressShown().get()
             && viewModel.appearance().projectorProperty().get());
   }
 
@@ -255,8 +256,12 @@ public final class VerdictController {
     why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROGRESS);
   }
 
-  /// A hint needs the graph and the whole toolbar, and is not meant for a class or beside a lesson.
+  /// A presenter is always told the way back to the story. A hint for new users needs the graph and
+  /// the whole toolbar, and is not meant for a class or beside a lesson.
   private String hintText() {
+    if (viewModel.presentation().get().next() == Presentation.Next.RESUMES) {
+      return TEXTS.get("hint.resume");
+    }
     var appearance = viewModel.appearance();
     var isWanted =
         appearance.stageProperty().get().hasGraph()

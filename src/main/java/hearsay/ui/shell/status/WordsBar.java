@@ -2,7 +2,8 @@ package hearsay.ui.shell.status;
 
 import hearsay.story.Press;
 import hearsay.ui.control.LineBreaks;
-import hearsay.ui.model.ShownPress;
+import hearsay.ui.model.presentation.Presentation;
+import hearsay.ui.model.presentation.ShownPresentation;
 import java.text.Bidi;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.css.PseudoClass;
@@ -31,15 +32,16 @@ public final class WordsBar extends Region {
   private boolean isLeftToRight;
   private double largestEm;
 
-  public WordsBar(ShownPress press, ObservableDoubleValue em) {
+  public WordsBar(ShownPresentation presentation, ObservableDoubleValue em) {
     this.em = em;
     getStyleClass().add("words-bar");
     text.setId("storyWords");
     text.getStyleClass().add("story-words");
     text.setManaged(false);
     getChildren().add(text);
-    press
-        .wordsProperty()
+    presentation
+        .property()
+        .map(Presentation::words)
         .subscribe(
             words -> {
               setVisible(words.isPresent());
@@ -47,7 +49,7 @@ public final class WordsBar extends Region {
             });
   }
 
-  private void show(ShownPress.Words words) {
+  private void show(Presentation.Words words) {
     written = words.text();
     text.setAccessibleText(written);
     var bidi = new Bidi(written, Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT);

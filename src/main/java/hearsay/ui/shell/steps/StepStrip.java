@@ -139,7 +139,7 @@ public final class StepStrip {
     int total = list.steps().size();
     shareWidth();
     var sceneList = steps.scenesProperty().get();
-    Visibility.set(returnToStory, sceneList.isAside());
+    Visibility.set(returnToStory, sceneList.canReturn());
     // The count could answer a question, or be taken for that of the scenes.
     Visibility.set(
         count,
@@ -159,7 +159,7 @@ public final class StepStrip {
   private void shareWidth() {
     var sceneList = steps.scenesProperty().get();
     double titleWidth = sceneList.isShown() ? TITLE_SHARE * strip.getWidth() : 0;
-    scenes.limitTitle(sceneList.isAside() ? titleWidth / 2 : titleWidth);
+    scenes.limitTitle(sceneList.canReturn() ? titleWidth / 2 : titleWidth);
     boolean hasRoom =
         strip.getWidth() - titleWidth >= WIDTH_FOR_COPY_EM * count.getFont().getSize();
     boolean hasSteps = !steps.listProperty().get().steps().isEmpty();

@@ -18,9 +18,10 @@ import hearsay.story.StoryFile;
 import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
-import hearsay.ui.model.ShownPress;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.ui.model.narration.claim.Kind;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,10 +160,10 @@ class LecturePageTest {
 
   private static Shown shown(LabViewModel model) {
     var now = model.snapshotProperty().get();
-    var words = model.press().wordsProperty().get().map(ShownPress.Words::text).orElse("");
+    var words = model.presentation().get().words().map(Presentation.Words::text).orElse("");
 
     var nodes = NodeNames.sorted(now.nodes().keySet());
-    var lag = model.question().isStatusHidden() ? Lag.NONE : Lag.of(now);
+    var lag = model.presentation().hides(Concealed.STATUS) ? Lag.NONE : Lag.of(now);
     return new Shown(
         words,
         words.isEmpty() ? status(model) : List.of(),

@@ -8,6 +8,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.TypedStory;
 import java.io.IOException;
@@ -60,13 +61,7 @@ final class Author implements AutoCloseable {
 
   /// Presses Ctrl+S, and chooses `file` if asked.
   void save(Path file) {
-    var answers =
-        new StoryFiles.Dialogs(
-            then -> {
-              dialogs.add("story");
-              then.accept(file);
-            },
-            () -> dialogs.add("recording"));
+    var answers = Prompts.choosingStory(file, dialogs);
     act(() -> model.storyFiles().save(answers));
   }
 
@@ -77,6 +72,11 @@ final class Author implements AutoCloseable {
   void confirm() {
     assertThat(question()).isNotEmpty();
     act(model.gate().confirmation()::confirm);
+  }
+
+  void discard() {
+    assertThat(question()).isNotEmpty();
+    act(model.gate().confirmation()::chooseAlternative);
   }
 
   boolean mayQuit() {

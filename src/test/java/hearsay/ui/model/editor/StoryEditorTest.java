@@ -156,7 +156,7 @@ class StoryEditorTest {
 
     user.act(editor::close);
 
-    user.confirm();
+    user.discard();
     user.act(editor::open);
     assertThat(user.text()).contains("How?");
   }
@@ -178,9 +178,9 @@ class StoryEditorTest {
       default -> user.act(user.model.run()::resetAll);
     }
 
-    user.lab.until(() -> user.question().equals(TEXTS.get("discard.unsaved")));
+    user.lab.until(() -> user.question().contains(TEXTS.get("unsaved.untitled")));
     assertThat(user.model.cluster()).isSameAs(cluster);
-    user.confirm();
+    user.discard();
     assertThat(user.model.cluster()).isNotSameAs(cluster);
     assertThat(user.mayQuit()).isTrue();
   }
@@ -188,12 +188,12 @@ class StoryEditorTest {
   @Test
   void presentingNeedsNoQuestionAndResetBeginsANewStory() {
     user.play(STORY);
-    user.act(editor::open);
     user.next();
     user.increment("n3");
     assertThat(user.mayQuit()).isTrue();
 
     user.act(user.model.run()::resetAll);
+    user.act(editor::open);
 
     assertThat(user.text()).contains("nodes 5").doesNotContain("scene:");
   }

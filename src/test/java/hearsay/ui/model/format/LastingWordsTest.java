@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
 import java.util.List;
@@ -22,8 +23,8 @@ class LastingWordsTest {
     try (var lab = new PulsedLab()) {
       lab.model().verdict().whyShownProperty().set(true);
       lab.model().operations().operate("n1", 1);
-      lab.until(() -> !lab.model().story().costProperty().get().text().isEmpty());
-      lab.model().choice().askToEndRun(() -> {});
+      lab.until(() -> !lab.model().status().costProperty().get().text().isEmpty());
+      Prompts.ask(lab.model(), () -> {});
 
       assertThat(words(lab.model())).noneMatch(LastingWordsTest::isPseudo);
 
@@ -42,8 +43,8 @@ class LastingWordsTest {
     return List.of(
         model.verdict().verdictProperty().get().detail(),
         model.verdict().whyProperty().get().lines().getFirst(),
-        model.story().textProperty().get().text(),
-        model.story().costProperty().get().text(),
+        model.status().textProperty().get().text(),
+        model.status().costProperty().get().text(),
         model.pace().textProperty().get(),
         model.gate().confirmation().questionProperty().get(),
         model.gate().confirmation().answerProperty().get());

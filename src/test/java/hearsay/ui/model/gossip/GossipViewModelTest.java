@@ -16,6 +16,7 @@ import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import java.util.List;
@@ -145,7 +146,7 @@ class GossipViewModelTest {
     assertThat(lab.now().rounds().mode().stops()).isTrue();
     assertThat(styles()).containsExactly(GossipStyle.PUSH);
 
-    turnPagesUntil(model.question()::isOpen);
+    turnPagesUntil(() -> model.presentation().hides(Concealed.CONCLUSIONS));
     assertThat(styles()).isEmpty();
 
     lessons.reveal();

@@ -16,6 +16,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
 import hearsay.run.Run;
 import hearsay.run.RunController;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.pulse.ShownMoment;
@@ -172,7 +173,7 @@ class TimelineTest {
   @Test
   void aMomentThatIsForgottenInTheMiddleOfAPulseGivesWayToo() {
     var journal = forgetful();
-    timeline.open(Run.of(journal));
+    lab.model().modes().view(Run.of(journal));
     timeline.seek(5);
     duringNextPulse(journal);
 
@@ -185,7 +186,7 @@ class TimelineTest {
   @Test
   void playingNeverFoldsAcrossWhatWasForgottenInTheMiddleOfAPulse() {
     var journal = forgetful();
-    timeline.open(Run.of(journal));
+    lab.model().modes().view(Run.of(journal));
     timeline.seek(5);
     lab.pulse();
     timeline.speedProperty().set(1e9);
@@ -361,14 +362,14 @@ class TimelineTest {
     var question = lab.model().gate().confirmation().questionProperty();
     lab.model().operations().operate("n1", 1);
     lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
-    lab.model().choice().askToEndRun(() -> {});
+    Prompts.ask(lab.model(), () -> {});
     assertThat(question.get()).isNotEmpty();
 
     lab.model().operations().arm("n2", 1);
     assertThat(question.get()).isEmpty();
 
-    timeline.open(Run.of(forgetful()));
-    lab.model().choice().askToEndRun(() -> {});
+    lab.model().modes().view(Run.of(forgetful()));
+    Prompts.ask(lab.model(), () -> {});
     lab.model().sessions().close();
     assertThat(question.get()).isEmpty();
   }

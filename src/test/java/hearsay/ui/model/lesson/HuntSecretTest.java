@@ -7,9 +7,10 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.LessonDriver;
-import hearsay.ui.model.editor.StoryFiles;
+import hearsay.ui.model.Prompts;
 import hearsay.ui.model.steps.Steps;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ class HuntSecretTest {
 
       user.lessons.toggle();
       user.lab.pulse();
-      assertThat(user.lessons.isHidden()).isTrue();
+      assertThat(user.lessons.isOpen() && !user.lessons.isPlaying()).isTrue();
       assertThat(listed(user)).isEmpty();
 
       user.model.steps().back();
@@ -71,7 +72,7 @@ class HuntSecretTest {
       assertThat(clipboard).isEmpty();
       assertThat(user.lab.caption().text()).isEqualTo(SECRET);
       var asked = new ArrayList<String>();
-      var dialogs = new StoryFiles.Dialogs(_ -> asked.add("story"), () -> asked.add("recording"));
+      var dialogs = Prompts.choosingStory(Path.of("unused.story"), asked);
       user.model.lessons().toggle();
       user.model.editor().open();
       user.model.storyFiles().saveAs(dialogs);

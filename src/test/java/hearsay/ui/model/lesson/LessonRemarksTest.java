@@ -2,6 +2,7 @@ package hearsay.ui.model.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
@@ -9,7 +10,9 @@ import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.LessonDriver;
 import hearsay.ui.model.SmallLesson;
+import hearsay.ui.model.presentation.Concealed;
 import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,14 +28,13 @@ class LessonRemarksTest {
   void harmIsNamedAtTheEndButNotWhenRewoundToTheFirstPage(String id) throws IOException {
     try (var driver = new LessonDriver(id)) {
       var lesson = driver.view().lesson();
-      var question = driver.model.question();
       driver.skipTo(0);
       var early = driver.lessons.cluster();
 
       driver.skipTo(lesson.pages().size());
 
-      assertThat(question.harm(driver.lessons.cluster())).contains(harm(lesson, 0));
-      assertThat(question.harm(early)).isEmpty();
+      assertThat(harmIn(driver, driver.lessons.cluster())).contains(harm(lesson, 0));
+      assertThat(harmIn(driver, early)).isEmpty();
     }
   }
 
@@ -58,24 +60,30 @@ class LessonRemarksTest {
   @Tag("long")
   void statusIsHiddenUntilTheAnswerAndTheHarmFollowsTheRun() throws IOException {
     try (var driver = new LessonDriver(TIMEOUT)) {
-      var question = driver.model.question();
+      var question = driver.model.presentation();
       driver.skipTo(1);
-      assertThat(question.isStatusHidden()).isTrue();
-      assertThat(question.isOpen()).isFalse();
+      assertThat(question.hides(Concealed.STATUS)).isTrue();
+      assertThat(question.hides(Concealed.CONCLUSIONS)).isFalse();
       driver.model.operations().operate("n2", 1);
       driver.model.operations().operate("n4", 1);
       driver.until(Phase.READY);
 
       driver.lessons.next();
-      assertThat(question.isOpen()).as("while the question is set up").isTrue();
+      assertThat(question.hides(Concealed.CONCLUSIONS)).as("while the question is set up").isTrue();
       driver.until(Phase.ASKING);
       driver.lessons.reveal();
       driver.until(Phase.REVEALED);
 
       assertThat(driver.holds(Expression.parse("value(every) = 3"))).isTrue();
-      assertThat(question.isStatusHidden()).isFalse();
-      assertThat(question.harm(driver.lessons.cluster())).contains(harm(driver.view().lesson(), 1));
+      assertThat(question.hides(Concealed.STATUS)).isFalse();
+      assertThat(harmIn(driver, driver.lessons.cluster()))
+          .contains(harm(driver.view().lesson(), 1));
     }
+  }
+
+  private static Optional<String> harmIn(LessonDriver driver, ClusterSnapshot shown) {
+    var lesson = driver.model.presentation().get().lesson().orElseThrow();
+    return lesson.harmIn(shown).map(driver.lessons::text);
   }
 
   @ParameterizedTest

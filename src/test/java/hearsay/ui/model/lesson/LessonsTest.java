@@ -179,7 +179,7 @@ class LessonsTest {
         Files.writeString(
             directory.resolve("small.yaml"), LESSON.replace("kind: lesson", "kind: hunt")));
     played.until(Phase.TURN);
-    assertThat(lessons.isHunt()).isTrue();
+    assertThat(new ShownPage(lessons.openView()).hidesSetup()).isTrue();
 
     lessons.solve();
     played.until(Phase.READY);
@@ -188,7 +188,7 @@ class LessonsTest {
     lessons.answer().press(1);
     lessons.commit();
 
-    assertThat(lessons.isHunt()).isFalse();
+    assertThat(new ShownPage(lessons.openView()).hidesSetup()).isFalse();
   }
 
   @Test
@@ -214,14 +214,15 @@ class LessonsTest {
   }
 
   @Test
-  void anAnswerIsGivenInSightAlthoughARecordingWasShown() throws IOException {
+  void lessonWaitsBehindARecording() throws IOException {
     playToItsQuestion();
     lab.model().sessions().show(lab.model().sessions().current(), "talk");
     lab.until(lab.model().timeline()::isRecording);
 
-    lessons.answer().press(2);
-    lessons.commit();
+    assertThat(lessons.answer().press(2)).isFalse();
+    lessons.toggle();
 
+    assertThat(played.phase()).isEqualTo(Phase.ASKING);
     assertThat(lab.model().timeline().isLive()).isTrue();
   }
 

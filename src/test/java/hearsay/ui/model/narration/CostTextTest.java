@@ -76,7 +76,7 @@ class CostTextTest {
 
       lab.model().operations().operate("n1", 1);
 
-      var cost = lab.model().story().costProperty();
+      var cost = lab.model().status().costProperty();
       lab.until(() -> !cost.get().text().isEmpty());
       assertThat(cost.get().text())
           .matches(

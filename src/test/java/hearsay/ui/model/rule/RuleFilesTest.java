@@ -93,8 +93,7 @@ class RuleFilesTest {
     assertThat(incrementN1()).isEqualTo(1);
 
     model.rules().askToPlay();
-    assertThat(question()).as("the user's update would be lost").isNotEmpty();
-    model.gate().confirmation().confirm();
+
     awaitEndOfStory();
     assertThat(lab.value("n1")).isEqualTo(100);
     assertThat(status().running()).isEqualTo(Running.SAVED_VERSION);

@@ -154,7 +154,7 @@ class SessionsTest {
     open(file);
     timeline.bookmarkModel().put(9, "nine");
     sessions.close();
-    assertThat(confirmation.questionProperty().get()).isEqualTo(LAB.text("session.unkept"));
+    assertThat(confirmation.questionProperty().get()).contains(LAB.text("unsaved.bookmarks"));
     confirmation.dismiss();
     assertThat(timeline.bookmarkModel().at(9)).isPresent();
 
@@ -166,16 +166,16 @@ class SessionsTest {
   }
 
   @Test
-  void confirmingClosesARecordingAndDropsItsUnsavedBookmarks() {
+  void discardClosesARecordingAndDropsItsUnsavedBookmarks() {
     open(save());
     lab.model().timeline().bookmarkModel().put(9, "nine");
     lab.model().sessions().close();
 
-    lab.model().gate().confirmation().confirm();
+    lab.model().gate().confirmation().chooseAlternative();
     lab.pulse();
 
     assertThat(lab.model().timeline().isLive()).isTrue();
-    assertThat(lab.model().sessions().hasUnsavedBookmarks()).isFalse();
+    assertThat(lab.model().sessions().unsavedBookmarks()).isEmpty();
     assertThat(lab.model().notices().shown()).isEmpty();
   }
 
@@ -184,7 +184,7 @@ class SessionsTest {
     lab.model().timeline().bookmarkModel().put(9, "nine");
     var notices = lab.model().notices().shown();
     for (int run = 0; run < 10 && notices.isEmpty(); run++) {
-      assertThat(lab.model().sessions().hasUnsavedBookmarks()).isTrue();
+      assertThat(lab.model().sessions().unsavedBookmarks()).isNotEmpty();
       startOver();
       lab.model().links().isolate("n1");
       lab.pulse();
@@ -195,7 +195,7 @@ class SessionsTest {
     lab.pulse();
 
     assertThat(lab.model().timeline().bookmarks()).containsExactly(new Bookmark(9, "nine"));
-    assertThat(lab.model().sessions().hasUnsavedBookmarks()).isTrue();
+    assertThat(lab.model().sessions().unsavedBookmarks()).isNotEmpty();
   }
 
   @Test
@@ -298,7 +298,7 @@ class SessionsTest {
 
     startOver();
     assertThat(lab.model().timeline().bookmarks()).isEmpty();
-    assertThat(lab.model().sessions().hasUnsavedBookmarks()).isTrue();
+    assertThat(lab.model().sessions().unsavedBookmarks()).isNotEmpty();
     back();
 
     assertThat(lab.value("n3")).isEqualTo(1);

@@ -3,50 +3,16 @@ package hearsay.ui.model.setup;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.model.PulsedLab;
-import hearsay.ui.model.command.CommandGate;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ResetPromptTest {
-  @Test
-  void emptyClusterIsReplacedWithoutAPrompt() throws IOException {
-    try (var lab = new PulsedLab()) {
-      lab.model().choice().askToEndRun(() -> lab.model().choice().startOver(Rule.LWW));
-
-      assertThat(question(lab)).isEmpty();
-      lab.until(() -> lab.now().rule().equals(Rule.LWW));
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"update", "cut", "crash"})
-  void clusterWithSomethingToLoseIsReplacedOnlyAfterAPrompt(String change) throws IOException {
-    try (var lab = new PulsedLab()) {
-      var model = lab.model();
-      switch (change) {
-        case "update" -> model.operations().operate("n1", 1);
-        case "cut" -> model.links().isolate("n1");
-        default -> model.nodes().crash("n1");
-      }
-      settle(lab);
-      lab.until(() -> !RunContents.isEmpty(lab.now()));
-
-      model.choice().askToEndRun(() -> model.choice().startOver(Rule.VERSIONED));
-
-      settle(lab);
-      assertThat(question(lab)).isEqualTo(Texts.of(CommandGate.class, "commands").get("run.end"));
-      assertThat(lab.now().rule()).isEqualTo(Rule.PN);
-    }
-  }
 
   @Test
   void comparisonStartsWithoutAPromptAndBackReturnsToTheRunBeforeIt() throws IOException {

@@ -166,7 +166,7 @@ class BackAndNextTest {
   }
 
   @Test
-  void theCaptionsLeadIntoAStoryAndBackToIt() {
+  void aCaptionLeadsIntoAStoryAndNextBackToIt() {
     user.open("nodes 3; manual off; n1+1; n2+1");
     assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("story.opened"));
     user.next();
@@ -174,7 +174,7 @@ class BackAndNextTest {
 
     user.next();
 
-    assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("next.story"));
+    assertThat(user.taken()).containsExactly("add 1 at n1", "add 1 at n2");
   }
 
   @Test

@@ -9,10 +9,14 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.Session;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.text.GossipText;
 import hearsay.run.Run;
 import hearsay.run.Scene;
+import hearsay.story.Story;
+import hearsay.teach.practice.Handout;
 import hearsay.ui.model.lesson.TeacherNotes;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -75,7 +79,7 @@ class LectureStepsTest {
     user.next();
     assertThat(row()).isEqualTo("n1+1 ASK |");
     user.increment("n2");
-    user.next();
+    user.act(it -> it.pace().playRound());
     assertThat(row()).isEqualTo("n1+1 ASK (n2+1) (r1) |");
     user.act(it -> it.steps().returnToStory());
     user.next();
@@ -87,11 +91,9 @@ class LectureStepsTest {
     open(LECTURE, 2);
     user.act(it -> it.gate().take(new Step.SetManual(false)));
     user.increment("n3");
-    user.next();
 
     assertThat(row()).startsWith("n1+1 SAY (").endsWith("(n3+1) | SAY n2+1 n3+1");
-    assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("next.story"));
-    assertThat(page().next()).isEqualTo(TEXTS.get("next.story"));
+    assertThat(page().next()).isEqualTo(TEXTS.get("notes.resume"));
     click(2);
     assertThat(row()).endsWith(") | (n3+1) SAY n2+1 n3+1");
     assertThat(page().next()).isEqualTo("n3+1");
@@ -102,15 +104,27 @@ class LectureStepsTest {
   }
 
   @Test
-  void nextDeliversImprovisedMessagesAndThenNamesTheWayBack() {
+  void nextDiscardsAnImprovisationAndGoesOnWithTheStory() {
     open(LECTURE, 2);
     user.increment("n3");
-    assertThat(page().next()).isEqualTo(TEXTS.get("notes.deliver"));
+    assertThat(user.model.presentation().get().next()).isEqualTo(Presentation.Next.RESUMES);
 
-    pressQuickly(10, Steps::next);
+    user.next();
 
-    assertThat(user.values()).containsExactly(2L, 1L, 1L);
-    assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("next.story"));
+    assertThat(user.values()).containsExactly(1L, 0L, 0L);
+    assertThat(page().words()).isEqualTo("Two more follow");
+  }
+
+  @Test
+  void nextSkipsARefusedStepAsTheBarSays() {
+    open("nodes 3; crash n2; n2+1; \nsay: After\nn1+1", 2);
+    assertThat(user.model.presentation().get().words().orElseThrow().text())
+        .matches(Texts.of(Presentation.class, "question").get("step.refused", ".*n2.*"));
+    assertThat(page().next()).isEqualTo(TEXTS.get("notes.skip"));
+
+    user.next();
+
+    assertThat(page().words()).startsWith("After");
   }
 
   @Test
@@ -140,7 +154,7 @@ class LectureStepsTest {
   }
 
   @Test
-  void jumpsInAPlainRunAndInARecordingButNotInAProblem() {
+  void jumpsInAPlainRunAndInARecordingButNotInAProblem() throws Exception {
     List.of("n1", "n2", "n3").forEach(user::increment);
     click(0);
     assertThat(row()).isEqualTo("n1+1 | n2+1 n3+1");
@@ -152,7 +166,10 @@ class LectureStepsTest {
     click(1);
     assertThat(user.values()).containsOnly(2L);
 
-    user.act(it -> it.timeline().showStart(Run.ofProblem(session, () -> "problem")));
+    var story = Story.parse("rule pn; n1+1; n1>n2; n2+1");
+    var practice = user.model.lessons().practice();
+    practice.open(Handout.of("problem", story, EventLabels.LAMPORT));
+    user.act(_ -> practice.watch());
     click(1);
     assertThat(user.values()).containsOnly(0L);
   }

@@ -66,7 +66,7 @@ class ScenesTest {
     next(4);
 
     assertThat(user.lab.value("n1")).isEqualTo(1);
-    assertThat(user.list().steps()).hasSize(3);
+    assertThat(user.list().steps()).as("the refused step is skipped").hasSize(2);
     assertThat(user.list().taken()).isEqualTo(2);
   }
 
@@ -128,8 +128,7 @@ class ScenesTest {
     user.open("nodes 2; manual off; n1+1; n1+2; start over with versioned; n1+4");
     user.next();
     user.act(it -> it.choice().askFor(Rule.OR_SET));
-    user.next();
-    assertThat(user.lab.caption().content()).isEqualTo(Texts.of(Steps.class).phrase("next.story"));
+    assertThat(user.model.steps().scenesProperty().get().isAside()).isTrue();
 
     user.back();
     next(3);
@@ -262,7 +261,7 @@ class ScenesTest {
     user.act(it -> it.choice().askFor(TwinVariant.of(Topology.STAR)));
 
     assertThat(user.list().taken()).isEqualTo(1);
-    assertThat(user.lab.caption().text())
+    assertThat(user.model.presentation().get().words().orElseThrow().text())
         .contains(Texts.of(StepTargets.class).get("sides.link", "n2–n3"));
   }
 

@@ -8,7 +8,7 @@ import hearsay.story.BundledLecture;
 import hearsay.story.StoryException;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.settings.StageView;
 import hearsay.verify.rule.check.PythonRules;
 import java.io.File;
@@ -56,7 +56,7 @@ class LectureMenuTest {
       var expected = lecture.stories().getFirst().setup(model.choice().setup());
       use(use, lab);
 
-      new LectureMenu(model).open(BundledLecture.REPLICAS);
+      model.run().open(BundledLecture.REPLICAS);
       lab.until(
           () -> model.timeline().run().scene().steps().equals(lecture.scenes().getFirst().steps()));
 
@@ -65,7 +65,7 @@ class LectureMenuTest {
           .isEqualTo(expected);
       assertThat(model.twin().engine()).isEmpty();
       assertThat(model.lessons().viewProperty().get()).isInstanceOf(Lessons.View.Closed.class);
-      assertThat(model.lessons().practice().modeProperty().get()).isEqualTo(Practice.Mode.CLOSED);
+      assertThat(model.modes().get()).isEqualTo(new WindowMode.Presenting());
       assertThat(model.appearance().stageProperty().get()).isEqualTo(StageView.GRAPH);
       lab.until(
           () -> {

@@ -8,7 +8,7 @@ import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.Spread;
-import hearsay.ui.model.lesson.OpenQuestion;
+import hearsay.ui.model.presentation.Presentation;
 import java.util.List;
 
 /// A claim about nodes, links or requests, which does not depend on the data type.
@@ -89,7 +89,7 @@ public sealed interface ClusterClaim extends Claim {
     var texts = Texts.of(ClusterClaim.class);
     var requests = Texts.of(ClusterClaim.class, "requests");
     return switch (this) {
-      case Withheld() -> OpenQuestion.message("status.hidden").toString();
+      case Withheld() -> Presentation.placeholder("status.hidden").toString();
       case LessonHarm(var message) -> message;
       case NoUpdates() -> texts.get("status.idle");
       case NoQuorum(var nodes, var isEveryNode, var isWrite, _, var isPartitioned) -> {

@@ -7,9 +7,9 @@ import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonBoxes;
-import hearsay.ui.model.lesson.OpenQuestion;
-import hearsay.ui.model.lesson.OpenQuestion.Suspense;
 import hearsay.ui.model.narration.claim.LabelledEvent;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.PaneChoice;
@@ -28,7 +28,7 @@ public final class ShownDiagram {
   private final Timeline timeline;
   private final LessonBoxes boxes;
   private final Appearance appearance;
-  private final OpenQuestion question;
+  private final ShownPresentation presentation;
   private final ObjectProperty<EventLabels> chosen;
   private final ObservableValue<EventLabels> labels;
   private final BooleanProperty blank = new SimpleBooleanProperty();
@@ -40,15 +40,20 @@ public final class ShownDiagram {
       Timeline timeline,
       Appearance appearance,
       PaneChoice panes,
-      OpenQuestion question,
+      ShownPresentation presentation,
       LessonBoxes boxes) {
     this.timeline = timeline;
     this.boxes = boxes;
     this.appearance = appearance;
-    this.question = question;
+    this.presentation = presentation;
     chosen = panes.diagramLabelsProperty();
-    var fixed = question.labelsProperty();
-    labels = Bindings.createObjectBinding(() -> fixed.get().orElse(chosen.get()), fixed, chosen);
+
+    var fixed =
+        presentation
+            .property()
+            .map(it -> it.stage().labels().filter(_ -> it.hides(Concealed.RESULTS)));
+    labels =
+        Bindings.createObjectBinding(() -> fixed.getValue().orElse(chosen.get()), fixed, chosen);
     // A lesson that chooses the labels also decides whether they are blank.
     Stream.of(labels, fixed.map(Optional::isPresent), boxes.openProperty())
         .forEach(
@@ -84,7 +89,7 @@ public final class ShownDiagram {
     if (reader == null) {
       reader = new DiagramReader();
     }
-    var hidesFuture = timeline.run().isProblem() || question.isAtLeast(Suspense.LECTURE);
+    var hidesFuture = presentation.hides(Concealed.FUTURE);
     var end = showing.isLive() || hidesFuture ? showing.snapshot().position() : Long.MAX_VALUE;
     if (hidesFuture) {
       reader.forgetFrom(end);
@@ -101,7 +106,7 @@ public final class ShownDiagram {
 
   private boolean isShown(int nodes) {
     return appearance.stageProperty().get().hasDiagram()
-        && !question.diagramHiddenProperty().get()
+        && !presentation.hides(Concealed.DIAGRAM)
         && nodes <= DiagramClocks.MAX_NODES;
   }
 

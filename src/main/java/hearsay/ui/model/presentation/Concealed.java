@@ -1,0 +1,27 @@
+package hearsay.ui.model.presentation;
+
+/// What views must hide because it could answer a question. Values, links and messages stay.
+public enum Concealed {
+  /// The events after the moment shown, in a lecture or a practice problem.
+  FUTURE,
+  /// Expected curves and means, while a story has a question still to come.
+  PREDICTIONS,
+  /// Conclusions, such as the order of two events, while any question is open.
+  CONCLUSIONS,
+  /// The message bar's status, and the verdicts on a partition's sides.
+  STATUS,
+  /// Whether a result is right or wrong, while a story's question is open.
+  VERDICTS,
+  /// The curves and routine messages that would tell a status which a lesson hides.
+  TRAFFIC,
+  /// Some results of earlier steps, exports and other labels, while a lesson's question is open.
+  RESULTS,
+  /// The whole space–time diagram.
+  DIAGRAM,
+  /// The entries and vectors on cards and messages, which count the updates in a node's past.
+  STATE,
+  /// The rule, the link faults and the steps, while a lesson asks the user to find a fault.
+  SETUP,
+  /// The text of the whole story.
+  STORY
+}

@@ -1,0 +1,67 @@
+package hearsay.ui.model.presentation;
+
+import hearsay.run.Script;
+import hearsay.story.Press;
+import hearsay.ui.model.lesson.Lessons;
+import java.util.List;
+import java.util.Optional;
+
+/// All that a [Presentation] needs to know of the place shown.
+///
+/// @param lesson the page of the open lesson, even if its pane is hidden
+/// @param isWhatIf whether a lesson shows a what-if scenario beside the cluster
+/// @param isTrace whether the run is another program's log
+public record Place(InStory story, Lessons.View lesson, boolean isWhatIf, boolean isTrace) {
+
+  /// A place in a story.
+  ///
+  /// @param presses the press that is shown, or after which the user improvised, and the rest of
+  ///   its scene; empty if the scene is no story's
+  /// @param isImprovised whether the user's own steps follow that press
+  /// @param hasCues whether the scene has words, notes or `show` lines
+  /// @param hasLaterQuestion whether a later scene asks a question
+  /// @param next what *Next* will do
+  /// @param refusal why the next step has been refused, if it has
+  public record InStory(
+      List<Press> presses,
+      boolean isImprovised,
+      boolean hasCues,
+      boolean hasLaterQuestion,
+      Presentation.Next next,
+      Optional<String> refusal) {
+
+    public InStory {
+      presses = List.copyOf(presses);
+    }
+
+    public static InStory of(Script script) {
+      var run = script.place().run();
+      var outline = script.outline();
+      var all = run.presses();
+      return new InStory(
+          run.scene().isStory() ? all.subList(outline.pressIndex(), all.size()) : List.of(),
+          outline.press().isEmpty(),
+          !run.scene().cues().isEmpty(),
+          outline.hasLaterQuestion(),
+          outline.resumesAtNext()
+              ? Presentation.Next.RESUMES
+              : outline.nextPress().isPresent()
+                  ? Presentation.Next.CONTINUES
+                  : Presentation.Next.UNPLANNED,
+          outline.refusal());
+    }
+  }
+
+  /// Returns the place at one press of a scene that is played by itself, as on a web page.
+  public static Place of(List<Press> scene, int press) {
+    var story =
+        new InStory(
+            scene.subList(press, scene.size()),
+            false,
+            scene.stream().anyMatch(Press::hasWords),
+            false,
+            press + 1 < scene.size() ? Presentation.Next.CONTINUES : Presentation.Next.UNPLANNED,
+            Optional.empty());
+    return new Place(story, new Lessons.View.Closed(), false, false);
+  }
+}

@@ -1,0 +1,238 @@
+package hearsay.ui.model.presentation;
+
+import static hearsay.ui.model.presentation.Concealed.CONCLUSIONS;
+import static hearsay.ui.model.presentation.Concealed.DIAGRAM;
+import static hearsay.ui.model.presentation.Concealed.FUTURE;
+import static hearsay.ui.model.presentation.Concealed.PREDICTIONS;
+import static hearsay.ui.model.presentation.Concealed.RESULTS;
+import static hearsay.ui.model.presentation.Concealed.SETUP;
+import static hearsay.ui.model.presentation.Concealed.STATE;
+import static hearsay.ui.model.presentation.Concealed.STATUS;
+import static hearsay.ui.model.presentation.Concealed.STORY;
+import static hearsay.ui.model.presentation.Concealed.TRAFFIC;
+import static hearsay.ui.model.presentation.Concealed.VERDICTS;
+
+import hearsay.base.text.Phrase;
+import hearsay.base.text.Texts;
+import hearsay.journal.spacetime.EventLabels;
+import hearsay.story.Press;
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.Lesson.Figure;
+import hearsay.teach.lesson.Page.Control;
+import hearsay.teach.practice.Handout;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.ShownPage;
+import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.settings.StageView;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What is shown in a mode at a place. It depends on nothing else, and so not on how the user got
+/// there.
+///
+/// @param press the story's press; empty outside a story, and after an improvised step
+/// @param words what takes the place of the message bar
+/// @param lesson the lesson whose pane is shown
+/// @param controls those that the user may use on the cluster
+/// @param canEditStory whether the user may edit the story, and jump between its steps and scenes
+public record Presentation(
+    Optional<Press> press,
+    Optional<Words> words,
+    Next next,
+    Optional<Lesson> lesson,
+    Set<Concealed> concealed,
+    Stage stage,
+    Set<Control> controls,
+    boolean canEditStory) {
+  private static final Texts TEXTS = Texts.of(Presentation.class, "question");
+  private static final Set<Control> ALL_CONTROLS = Set.of(Control.values());
+
+  /// The presentation of the first screen.
+  public static final Presentation PLAIN = withoutStory(Set.of(), Stage.ANY, ALL_CONTROLS, true);
+
+  /// A story's words as written, or a text that stands in for the status.
+  public record Words(String text, Press.Kind kind) {}
+
+  /// What *Next* will do in a story.
+  public enum Next {
+    CONTINUES,
+    /// It discards what the user has improvised, and then continues.
+    RESUMES,
+    UNPLANNED
+  }
+
+  /// What the stage must show. The user's preferences decide the rest.
+  ///
+  /// @param views the suitable ones, the best first; empty if all are
+  /// @param labels those of the diagram's events
+  /// @param allMessages whether the messages that change nothing must be drawn
+  public record Stage(List<StageView> views, Optional<EventLabels> labels, boolean allMessages) {
+    static final Stage ANY = of();
+
+    static Stage of(StageView... views) {
+      return new Stage(List.of(views), Optional.empty(), false);
+    }
+
+    static Stage of(StageView view, EventLabels labels) {
+      return new Stage(List.of(view), Optional.of(labels), false);
+    }
+  }
+
+  public Presentation {
+    concealed = Set.copyOf(concealed);
+    controls = Set.copyOf(controls);
+  }
+
+  public static Presentation of(WindowMode mode, Place place) {
+    return switch (mode) {
+      case WindowMode.Lab _, WindowMode.Presenting _ -> ofStory(place.story());
+      case WindowMode.InLesson it when !it.isHidden() -> ofLesson(place);
+      case WindowMode.InLesson _ -> besideLesson(place.lesson(), List.of());
+      case WindowMode.Viewing _ ->
+          besideLesson(
+              place.lesson(),
+              place.isTrace() ? List.of(StageView.DIAGRAM, StageView.BOTH) : List.of());
+      case WindowMode.Practising it ->
+          withoutStory(
+              Set.of(FUTURE, STORY),
+              Optional.ofNullable(it.watched()).map(Presentation::stageOf).orElse(Stage.ANY),
+              Set.of(),
+              false);
+    };
+  }
+
+  private static Presentation withoutStory(
+      Set<Concealed> concealed, Stage stage, Set<Control> controls, boolean canEditStory) {
+    return new Presentation(
+        Optional.empty(),
+        Optional.empty(),
+        Next.UNPLANNED,
+        Optional.empty(),
+        concealed,
+        stage,
+        controls,
+        canEditStory);
+  }
+
+  private static Presentation ofStory(Place.InStory story) {
+    var last = story.presses().stream().findFirst();
+    var press = last.filter(_ -> !story.isImprovised());
+    var concealed = EnumSet.noneOf(Concealed.class);
+    if (press.filter(Press::isConcealed).isPresent()) {
+      concealed.addAll(Set.of(FUTURE, PREDICTIONS, CONCLUSIONS, STATUS, VERDICTS));
+    } else if (story.presses().stream().skip(1).anyMatch(Press::isConcealed)
+        || (last.isPresent() && story.hasLaterQuestion())) {
+      concealed.addAll(Set.of(FUTURE, PREDICTIONS));
+    } else if (story.hasCues()) {
+      concealed.add(FUTURE);
+    }
+    return new Presentation(
+        press,
+        story
+            .refusal()
+            .map(why -> new Words(TEXTS.get("step.refused", why), Press.Kind.STEP))
+            .or(() -> press.flatMap(Presentation::wordsOf)),
+        story.next(),
+        Optional.empty(),
+        concealed,
+        last.map(Press::show)
+            .map(it -> Stage.of(StageView.of(it.stage()), it.labels()))
+            .orElse(Stage.ANY),
+        ALL_CONTROLS,
+        true);
+  }
+
+  private static Optional<Words> wordsOf(Press press) {
+    if (!press.text().isEmpty()) {
+      return Optional.of(new Words(press.text(), press.kind()));
+    }
+    return press.isConcealed()
+        ? Optional.of(new Words(TEXTS.get("question.follows"), Press.Kind.STEP))
+        : Optional.empty();
+  }
+
+  private static Presentation ofLesson(Place place) {
+    var page = new ShownPage(place.lesson());
+    var lesson = page.lesson();
+    var concealed = concealedBy(place.lesson());
+    // A what-if scenario is about the values on the cards of both clusters.
+    var figure = lesson.map(it -> place.isWhatIf() ? Figure.GRAPH : it.figure());
+    List<StageView> views =
+        figure.isEmpty()
+            ? List.of()
+            : figure.get() == Figure.SPACE_TIME
+                ? List.of(StageView.DIAGRAM)
+                : concealed.contains(SETUP)
+                    ? List.of(StageView.GRAPH)
+                    : List.of(StageView.GRAPH, StageView.BOTH);
+    var stage =
+        new Stage(
+            views,
+            concealed.contains(RESULTS) ? lockedLabels(page) : page.labels(),
+            lesson.filter(it -> it.figure() == Figure.ALL_MESSAGES).isPresent());
+    return new Presentation(
+        Optional.empty(),
+        Optional.empty(),
+        Next.UNPLANNED,
+        lesson,
+        concealed,
+        stage,
+        page.unlocked(),
+        false);
+  }
+
+  /// A lesson that is hidden, or waits behind a recording, frees the controls but reveals nothing.
+  private static Presentation besideLesson(Lessons.View lesson, List<StageView> views) {
+    var concealed = concealedBy(lesson);
+    var labels =
+        concealed.contains(RESULTS)
+            ? lockedLabels(new ShownPage(lesson))
+            : Optional.<EventLabels>empty();
+    return withoutStory(
+        concealed, new Stage(views, labels, false), ALL_CONTROLS, !concealed.contains(STORY));
+  }
+
+  private static Optional<EventLabels> lockedLabels(ShownPage page) {
+    return Optional.of(page.labels().orElse(EventLabels.NONE));
+  }
+
+  private static Set<Concealed> concealedBy(Lessons.View view) {
+    var page = new ShownPage(view);
+    var concealed = EnumSet.noneOf(Concealed.class);
+    if (page.hidesSetup()) {
+      concealed.addAll(Set.of(SETUP, STORY, DIAGRAM, STATE));
+    } else if (page.awaitsAnswer()) {
+      boolean needsDiagram = page.lesson().orElseThrow().figure() == Figure.SPACE_TIME;
+      concealed.add(needsDiagram ? STATE : DIAGRAM);
+    }
+    if (!concealed.isEmpty()) {
+      concealed.addAll(Set.of(CONCLUSIONS, RESULTS));
+    }
+    if (!concealed.isEmpty() || page.hidesStatus()) {
+      concealed.addAll(Set.of(STATUS, TRAFFIC));
+    }
+    return concealed;
+  }
+
+  /// Cards do not show logical clocks.
+  private static Stage stageOf(Handout problem) {
+    var labels = problem.exercise().labels();
+    return Stage.of(labels.isClock() ? StageView.DIAGRAM : StageView.BOTH, labels);
+  }
+
+  public boolean hides(Concealed part) {
+    return concealed.contains(part);
+  }
+
+  /// Whether a story has planned what *Next* will do.
+  public boolean hasNext() {
+    return next != Next.UNPLANNED;
+  }
+
+  /// Returns a text that takes the place of something concealed.
+  public static Phrase placeholder(String key) {
+    return TEXTS.phrase(key);
+  }
+}

@@ -1,0 +1,41 @@
+package hearsay.ui.model;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.model.mode.SaveDialogs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Questions and dialogs for tests.
+public final class Prompts {
+  private Prompts() {}
+
+  /// Asks one of the window's longer questions.
+  public static void ask(LabViewModel lab, Runnable whenYes) {
+    var texts = Texts.of(LabViewModel.class);
+    lab.gate()
+        .confirmation()
+        .ask(texts.phrase("choice.external"), texts.phrase("choice.switch"), whenYes);
+  }
+
+  /// Returns dialogs that choose `file` for a story, and are cancelled for anything else.
+  ///
+  /// @param opened receives "story" or "recording" for each dialog
+  public static SaveDialogs choosingStory(Path file, List<String> opened) {
+    return new SaveDialogs() {
+      @Override
+      public void chooseFile(String suggestedName, Consumer<Path> then) {
+        boolean isStory = suggestedName.endsWith(".story");
+        opened.add(isStory ? "story" : "recording");
+        if (isStory) {
+          then.accept(file);
+        }
+      }
+
+      @Override
+      public void askStudentName(Consumer<String> then) {
+        throw new AssertionError("no answers are being saved");
+      }
+    };
+  }
+}

@@ -1,0 +1,82 @@
+package hearsay.ui.model.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.MemoryHost;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.ui.model.setup.TwinVariant;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What is shown once a comparison has ended.
+class ComparisonEndTest {
+  private final Presenter user = new Presenter(ClusterSettings.of(3).withHost(new MemoryHost()));
+
+  ComparisonEndTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    user.close();
+  }
+
+  private void compareWithVersionedCounter() {
+    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    assertThat(user.sides()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void storyGoesOnAtTheSamePressWithItsOwnSteps(boolean isByReturn) {
+    user.open(
+        """
+        nodes 3; manual off
+        n1+1
+        say: Now with quorums
+        consistency majority
+        n2+1
+        say: Confirmed
+        n3+1
+        """);
+    for (int press = 0; press < 5; press++) {
+      user.next();
+    }
+    var before = user.pictures();
+    var press = user.model.presentation().get().press();
+    compareWithVersionedCounter();
+    assertThat(user.lab.now().consistency().isEventual()).isTrue();
+    assertThat(user.model.steps().scenesProperty().get().canReturn()).isTrue();
+
+    user.act(isByReturn ? it -> it.steps().returnToStory() : it -> it.twin().end());
+
+    assertThat(user.pictures()).isEqualTo(before);
+    assertThat(user.model.presentation().get().press()).isEqualTo(press);
+  }
+
+  @Test
+  void returnToStoryKeepsAComparisonThatWasBegunBeforeTheStory() {
+    compareWithVersionedCounter();
+    user.open("manual off; n1+1; n2+1");
+    user.increment("n3");
+
+    user.act(it -> it.steps().returnToStory());
+
+    assertThat(user.sides()).hasSize(2);
+  }
+
+  @Test
+  void backAfterResetAllShowsBothSidesAgain() {
+    compareWithVersionedCounter();
+    user.increment("n1");
+    var before = user.pictures();
+    user.act(it -> it.run().resetAll());
+    assertThat(user.sides()).hasSize(1);
+
+    user.back();
+
+    assertThat(user.pictures()).isEqualTo(before);
+  }
+}
