@@ -1,0 +1,199 @@
+package hearsay.ui.shell.mode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.run.Scene;
+import hearsay.story.Lecture;
+import hearsay.story.StoryException;
+import hearsay.ui.model.LabViewModel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Presses commands in a window, and checks what the user sees after each.
+final class Invariants {
+  /// What a new window shows: at first, and at each press of a lecture that is given straight
+  /// through.
+  record Reference(Screen first, Map<List<Object>, Screen> presses) {
+    static Reference of(Presses user, List<String> lectures) {
+      var lab = user.window().lab;
+      var reference = new Reference(Screen.of(lab), new HashMap<>());
+      for (var press : lectures) {
+        do {
+          user.find(press).orElseThrow().run();
+          user.window().settle();
+          press = Presses.NEXT;
+        } while (reference.presses.putIfAbsent(pressShown(lab).orElseThrow(), Screen.of(lab))
+            == null);
+      }
+      return reference;
+    }
+  }
+
+  private static final String[] OF_LECTURE = {
+    "words", "concealed", "setup", "notes", "faults", "lesson"
+  };
+
+  /// The presses that may remove steps from the editor's text, because they undo or replace them.
+  private static final Set<String> KEEPING_TEXT =
+      Set.of(Presses.NEXT, Presses.END_COMPARISON, "return", "editor apply", "editor save");
+
+  private final Presses user;
+  private final TestWindow window;
+  private final LabViewModel lab;
+  private final Reference reference;
+
+  /// The press that has asked the open question.
+  private String asking = "";
+
+  /// What Practice or a recording covers; null if neither is open, or the user has changed it.
+  private Screen covered;
+
+  /// The text that the user has typed or clicked into a story, and has neither saved nor discarded.
+  private String unsaved = "";
+
+  Invariants(Presses user, Reference reference) {
+    this.user = user;
+    this.reference = reference;
+    window = user.window();
+    lab = window.lab;
+  }
+
+  /// Identifies the press of a lecture whose run is on the stage.
+  private static Optional<List<Object>> pressShown(LabViewModel lab) {
+    var outline = lab.timeline().script().outline();
+    var scenes = outline.scenes().stream().map(Scene::source).toList();
+    return outline.press().map(press -> List.of(scenes, outline.index(), press));
+  }
+
+  void press(String name) {
+    var action = user.find(name).orElse(null);
+    if (action == null) {
+      return; // a shorter sequence may not get there
+    }
+    var before = Screen.of(lab);
+    var pressBefore = pressShown(lab);
+    var storyBefore = lab.timeline().script().story();
+    var questionBefore = window.question();
+    boolean hadMoreToShow = lab.presentation().get().hasNext();
+    action.run();
+    window.settle();
+    var after = Screen.of(lab);
+    boolean isAsking = !window.question().isEmpty();
+    boolean isNewQuestion = isAsking && questionBefore.isEmpty();
+    boolean isAgreed = name.equals("answer yes") || name.equals("answer discard");
+    var done = isAgreed ? asking : name;
+    asking = isAsking && !isAgreed && !window.question().equals(questionBefore) ? name : asking;
+    if (name.equals("answer cancel") || (isNewQuestion && !name.equals("editor save"))) {
+      assertThat(after.parts())
+          .as("a question or Cancel changes nothing")
+          .isEqualTo(before.parts());
+    }
+    if (!isAsking) {
+      checkResult(done, after);
+      checkUnsavedWork(name, before, after);
+    }
+    checkLecture(after);
+    checkCover(isAsking ? name : done, before, after);
+    if (name.equals(Presses.NEXT)
+        && hadMoreToShow
+        && storyBefore.equals(lab.timeline().script().story())) {
+      assertThat(pressShown(lab))
+          .as("Next goes on with the lecture")
+          .isPresent()
+          .isNotEqualTo(pressBefore);
+    }
+  }
+
+  private void checkResult(String press, Screen now) {
+    if (press.equals(Presses.RESET)) {
+      assertThat(now.parts()).as("the first screen").isEqualTo(reference.first().parts());
+      assertThat(lab.timeline().script().outline().nextPress()).isEmpty();
+    } else if (press.equals("open lecture") || press.startsWith("menu.lessons/lectures/")) {
+      assertThat(now.only("practice", "lesson", "recording"))
+          .as("the lecture has the stage")
+          .isEqualTo(reference.first().only("practice", "lesson", "recording"));
+      assertThat(now.has("comparison")).as("the lecture has one cluster").isFalse();
+      assertThat(pressShown(lab)).hasValueSatisfying(it -> assertThat(it.get(1)).isEqualTo(0));
+    } else if (press.equals("return")) {
+      assertThat(lab.steps().scenesProperty().get().canReturn()).as("back in the story").isFalse();
+    }
+    if (now.get("practice").equals("watching")) {
+      assertThat(now.get("recording"))
+          .as("the run under the practice banner")
+          .isEqualTo(lab.lessons().practice().attemptProperty().get().handout().title());
+    }
+  }
+
+  private void checkLecture(Screen now) {
+    boolean hasStage = !now.has("practice") && !now.has("comparison") && !lab.lessons().isOpen();
+    var expected = pressShown(lab).map(reference.presses()::get).filter(_ -> hasStage);
+    // The user may have stopped history in the middle of a step.
+    var place = lab.timeline().place();
+    boolean isInStep =
+        place.run().steps().stream()
+            .anyMatch(it -> it.begin() < place.position() && place.position() < it.end());
+    if (expected.isPresent() && !isInStep) {
+      var parts = now.get("lesson").equals("list") ? new String[] {"words"} : OF_LECTURE;
+      assertThat(now.only(parts)).as("a lecture's press").isEqualTo(expected.get().only(parts));
+    }
+  }
+
+  private void checkCover(String press, Screen before, Screen after) {
+    boolean isLeaving = press.equals("practice close") || press.equals(Presses.CLOSE_RECORDING);
+    if (!isCovering(before) && isCovering(after)) {
+      covered = press.startsWith("practice") || press.startsWith("open ") ? before : null;
+    } else if (isLeaving && !isCovering(after) && covered != null) {
+      // The list of lessons is a panel, which opening a file closes.
+      var changed = new ArrayList<>(List.of("editor", "next"));
+      if (covered.get("lesson").equals("list") || after.get("lesson").equals("list")) {
+        changed.add("lesson");
+      }
+      changed.addAll(Screen.PREFERENCES);
+      assertThat(after.without(changed)).as("what was behind").isEqualTo(covered.without(changed));
+    }
+    if (!isCovering(after) || press.equals(Presses.END_COMPARISON)) {
+      covered = null;
+    }
+  }
+
+  private static boolean isCovering(Screen screen) {
+    return screen.has("practice") || screen.has("recording");
+  }
+
+  private void checkUnsavedWork(String press, Screen before, Screen after) {
+    var earlier = (String) before.get("editor");
+    var text = (String) after.get("editor");
+    boolean isForward = KEEPING_TEXT.contains(press) || press.startsWith("scene ");
+    if (isForward && !text.isEmpty() && before.get("recording").equals(after.get("recording"))) {
+      assertThat(size(text))
+          .as("the editor's steps and words")
+          .isGreaterThanOrEqualTo(size(earlier));
+    }
+    if (press.equals("type") || press.startsWith("menu.cluster/updates/node.increment/")) {
+      unsaved = !earlier.isEmpty() && size(text) > size(earlier) ? text : unsaved;
+    } else if (press.startsWith("answer ")
+        ? !press.equals("answer cancel")
+        : press.equals("editor save") || (!text.isEmpty() && size(text) < size(earlier))) {
+      unsaved = "";
+    }
+    if (!unsaved.isEmpty() || !lab.lessons().unsaved().isEmpty()) {
+      assertThat(lab.run().mayQuit(() -> {})).as("quits without a question").isFalse();
+      lab.gate().confirmation().dismiss();
+    }
+  }
+
+  /// Counts the steps and words of a text.
+  private static int size(String text) {
+    try {
+      return Lecture.parse(text).scenes().stream()
+          .mapToInt(it -> it.steps().size() + it.cues().size())
+          .sum();
+    } catch (StoryException _) {
+      return 0;
+    }
+  }
+}

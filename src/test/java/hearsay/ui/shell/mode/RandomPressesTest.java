@@ -1,0 +1,193 @@
+package hearsay.ui.shell.mode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.MemoryHost;
+import hearsay.cluster.settings.Host;
+import hearsay.journal.spacetime.EventLabels;
+import hearsay.story.BundledLecture;
+import hearsay.story.Story;
+import hearsay.teach.practice.Handout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.testfx.api.FxToolkit;
+import org.testfx.util.WaitForAsyncUtils;
+
+/// Presses the window's commands at random, across all its features, and checks the [Invariants]. A
+/// failure is shrunk to a few presses, which can be added to [#knownSequences].
+///
+/// `-Dsequences=1000` runs more sequences in memory, and `-DfirstSeed` chooses where they begin.
+class RandomPressesTest {
+  private static final int PRESSES = 60;
+  private static final String REPLICAS = "menu.lessons/lectures/lectures.replicas";
+
+  @TempDir private static Path directory;
+  private static Presses.Samples samples;
+  private static Invariants.Reference reference;
+
+  @BeforeAll
+  static void giveEachLectureInANewWindow() throws Exception {
+    FxToolkit.registerPrimaryStage();
+    samples =
+        new Presses.Samples(
+            Files.writeString(directory.resolve("time.story"), BundledLecture.TIME.read().text()),
+            Files.writeString(directory.resolve("short.story"), "rule pn; n1+1; n1>n2; n2+1\n"),
+            directory.resolve("run.hearsay"),
+            Handout.of("mine", Story.parse("rule pn; n1+1; n1>n2; n2+1"), EventLabels.LAMPORT));
+    reference =
+        onFx(
+            () -> {
+              try (var window = new TestWindow(new MemoryHost(), directory)) {
+                var lectures =
+                    Stream.of(BundledLecture.values())
+                        .map(it -> "menu.lessons/lectures/lectures." + it.id());
+                var found =
+                    Invariants.Reference.of(new Presses(window, samples), lectures.toList());
+                window.lab.sessions().save(samples.recording(), _ -> {});
+                window.settle();
+                return found;
+              }
+            });
+  }
+
+  static Stream<List<String>> knownSequences() {
+    return Stream.of(
+        List.of("practice open", "practice close", REPLICAS, Presses.NEXT, Presses.NEXT),
+        List.of("practice open", "watch", Presses.RESET),
+        List.of("practice open", "watch", "open lecture"),
+        List.of(
+            REPLICAS,
+            "scene 6",
+            "menu.cluster/twin/Versioned counter",
+            Presses.END_COMPARISON,
+            "answer yes"),
+        List.of(REPLICAS, "scene 6", "menu.cluster/twin/Versioned counter", "scene 7", "scene 6"),
+        List.of(
+            "menu.cluster/twin/Versioned counter", Presses.EDIT, "type", REPLICAS, "answer cancel"),
+        List.of(
+            "open story",
+            Presses.EDIT,
+            "menu.cluster/updates/node.increment/n1",
+            "menu.file/file.quit"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("knownSequences")
+  void knownSequenceKeepsTheInvariants(List<String> presses) throws Exception {
+    onFx(
+        () -> {
+          try (var window = newWindow(MemoryHost::new)) {
+            var user = new Presses(window, samples);
+            var invariants = new Invariants(user, reference);
+            for (var press : presses) {
+              assertThat(user.find(press)).as(press).isPresent();
+              invariants.press(press);
+            }
+            return true;
+          }
+        });
+  }
+
+  static LongStream quickSeeds() {
+    long first = Long.getLong("firstSeed", 1);
+    return LongStream.range(first, first + Long.getLong("sequences", 3));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("quickSeeds")
+  void randomPressesKeepTheInvariants(long seed) throws Exception {
+    check(seed, () -> new MemoryHost(seed));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1001, 1002, 1003, 1004})
+  @Tag("long")
+  void randomPressesKeepTheInvariantsOnRealSockets(long seed) throws Exception {
+    check(seed, () -> Host.SYSTEM);
+  }
+
+  private static void check(long seed, Supplier<Host> host) throws Exception {
+    var presses = new ArrayList<String>();
+    var random = new SplittableRandom(seed);
+    var failure =
+        play(
+            host,
+            (user, invariants) -> {
+              while (presses.size() < PRESSES) {
+                presses.add(user.pick(random));
+                invariants.press(presses.getLast());
+              }
+            });
+    if (failure.isPresent()) {
+      var shortest = shrink(presses, host);
+      var cause = replay(shortest, host).or(() -> failure).orElseThrow();
+      throw new AssertionError("seed " + seed + " fails after " + shortest + ": " + cause, cause);
+    }
+  }
+
+  /// Leaves out ever smaller runs of presses, as long as the rest still fails.
+  private static List<String> shrink(List<String> failing, Supplier<Host> host) throws Exception {
+    var shortest = failing;
+    for (int length : List.of(16, 8, 4, 2, 1, 1)) {
+      for (int end = shortest.size() - 1; end > 0; end -= length) {
+        var fewer = new ArrayList<>(shortest);
+        fewer.subList(Math.max(0, end - length), end).clear();
+        shortest = replay(fewer, host).isPresent() ? fewer : shortest;
+      }
+    }
+    return shortest;
+  }
+
+  private static Optional<Throwable> replay(List<String> presses, Supplier<Host> host)
+      throws Exception {
+    return play(host, (_, invariants) -> presses.forEach(invariants::press));
+  }
+
+  private interface Sequence {
+    void press(Presses user, Invariants invariants);
+  }
+
+  /// Plays a sequence in a new window, and returns its failure. JavaFX hands what a listener throws
+  /// to the thread's handler.
+  private static Optional<Throwable> play(Supplier<Host> host, Sequence sequence) throws Exception {
+    return onFx(
+        () -> {
+          var failures = new ArrayList<Throwable>();
+          var thread = Thread.currentThread();
+          var handler = thread.getUncaughtExceptionHandler();
+          thread.setUncaughtExceptionHandler((_, thrown) -> failures.add(thrown));
+          try (var window = newWindow(host)) {
+            var user = new Presses(window, samples);
+            sequence.press(user, new Invariants(user, reference));
+          } catch (AssertionError | RuntimeException thrown) {
+            failures.add(thrown);
+          } finally {
+            thread.setUncaughtExceptionHandler(handler);
+          }
+          return failures.stream().findFirst();
+        });
+  }
+
+  private static TestWindow newWindow(Supplier<Host> host) throws IOException {
+    return new TestWindow(host.get(), Files.createTempDirectory(directory, "window"));
+  }
+
+  private static <T> T onFx(Callable<T> task) throws Exception {
+    return WaitForAsyncUtils.asyncFx(task).get();
+  }
+}

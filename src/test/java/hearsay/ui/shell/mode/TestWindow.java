@@ -1,0 +1,141 @@
+package hearsay.ui.shell.mode;
+
+import static org.awaitility.Awaitility.await;
+
+import hearsay.cluster.Cluster;
+import hearsay.cluster.settings.Host;
+import hearsay.journal.verdict.Settling;
+import hearsay.teach.lesson.play.Phase;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.mode.SaveDialogs;
+import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.shell.action.ActionList;
+import hearsay.ui.shell.help.Overlays;
+import hearsay.ui.shell.menu.ClusterMenus;
+import hearsay.ui.shell.menu.FileMenu;
+import hearsay.ui.shell.menu.MainMenu;
+import hearsay.ui.shell.menu.ScaleWindow;
+import hearsay.ui.shell.presenter.TeacherPen;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import javafx.scene.Scene;
+import javafx.scene.layout.Pane;
+import javafx.stage.Stage;
+
+/// A new window's view model and menus, without the drawing. Its save dialogs choose new files in
+/// one directory. JavaFX thread only.
+final class TestWindow implements SaveDialogs, AutoCloseable {
+  private static final Duration FRAME = Duration.ofSeconds(1);
+
+  /// Gossip that has not settled after this many frames may never do so.
+  private static final int MAX_IDLE_FRAMES = 20;
+
+  final LabViewModel lab;
+  final ActionList actions;
+  final FileMenu files;
+  final Path directory;
+  private final Host host;
+  private final boolean isInMemory;
+  private long nowNanos;
+  private int savedFiles;
+  boolean hasQuit;
+
+  TestWindow(Host host, Path directory) throws IOException {
+    this.host = host;
+    isInMemory = !host.equals(Host.SYSTEM);
+    this.directory = directory;
+    var setup = LabSettings.DEFAULT.start().cluster().withHost(host);
+    lab = new LabViewModel(Cluster.start(setup), LabSettings.DEFAULT);
+    lab.lessons().useSeed(1);
+    lab.modes().setDialogs(this);
+    var stage = new Stage();
+    stage.setScene(new Scene(new Pane()));
+    files =
+        new FileMenu(
+            lab.sessions(),
+            lab.storyFiles(),
+            lab.lessons(),
+            lab.presentation(),
+            lab.timeline(),
+            lab.appearance(),
+            lab.momentLinks());
+    var scale = new ScaleWindow(lab.pulses(), lab.appearance(), lab.sessions(), files, stage);
+    var cluster = new ClusterMenus(lab, stage, scale, files);
+    var overlays = new Overlays(lab.appearance());
+    actions = new MainMenu(cluster, files, overlays, new TeacherPen()).actions();
+    settle();
+  }
+
+  @Override
+  public void chooseFile(String suggestedName, Consumer<Path> then) {
+    then.accept(directory.resolve(++savedFiles + "-" + suggestedName));
+  }
+
+  @Override
+  public void askStudentName(Consumer<String> then) {
+    then.accept("student");
+  }
+
+  String question() {
+    return lab.gate().confirmation().questionProperty().get();
+  }
+
+  /// Lets time pass until the consequences of the last press are over.
+  void settle() {
+
+    finishWork();
+    for (int frame = 0; frame < MAX_IDLE_FRAMES && !isStill(); frame++) {
+      if (!isInMemory && lab.pace().hopNanos() > 0) {
+        lab.pace().change(0);
+      }
+      host.scheduler().sleep(isInMemory ? FRAME : Duration.ofMillis(5));
+      nowNanos += FRAME.toNanos();
+      finishWork();
+    }
+    nowNanos += Lessons.REVEAL_HOLD_NANOS;
+    finishWork();
+  }
+
+  /// Files are read on real threads, whatever the host.
+  private void finishWork() {
+    if (!pulse() && !pulse()) {
+      await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(this::pulse);
+    }
+  }
+
+  /// Draws one frame, and returns whether all work was done before it.
+  private boolean pulse() {
+    boolean wasBusy = isBusy();
+    if (wasBusy) {
+      host.scheduler().sleep(isInMemory ? Duration.ofMillis(10) : Duration.ZERO);
+    }
+    nowNanos += 1_000_000;
+    lab.pulse(nowNanos);
+    return !wasBusy && !isBusy();
+  }
+
+  private boolean isBusy() {
+    return lab.isBusy()
+        || !lab.sessions().progressProperty().get().isEmpty()
+        || (lab.lessons().viewProperty().get() instanceof Lessons.View.Choice(var list)
+            && list.isEmpty());
+  }
+
+  private boolean isStill() {
+    var now = lab.timeline().liveRun().journal().latest();
+    boolean isLessonActing =
+        lab.lessons().viewProperty().get() instanceof Lessons.View.Playing(_, var progress)
+            && (progress.phase() == Phase.ENTERING || progress.phase() == Phase.REVEALING);
+    return !isLessonActing
+        && !lab.timeline().playingProperty().get()
+        && (now.isPaused() || Settling.isSettled(now));
+  }
+
+  @Override
+  public void close() {
+    lab.close();
+  }
+}
