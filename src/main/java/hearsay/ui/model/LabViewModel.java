@@ -173,7 +173,6 @@ public final class LabViewModel implements AutoCloseable {
 
   private LabViewModel(
       RunController run, @Nullable Engine otherSide, boolean isBeside, LabSettings settings) {
-
     this.otherSide = otherSide;
     this.run = run;
     reader = new JournalReader(run.settings().host().scheduler());
@@ -190,7 +189,6 @@ public final class LabViewModel implements AutoCloseable {
     hints = new FirstHints(activity.followedHints());
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     panes = new PaneChoice(settings, appearance.levelProperty());
-
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
@@ -230,7 +228,6 @@ public final class LabViewModel implements AutoCloseable {
     editor = new StoryEditor(run, storyPlayer, modes, presentation, gate.confirmation());
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
     steps = new Steps(run, modes, presentation, afterLast, lessons, editor::keepingClicks);
-
     var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.add(_ -> presets.onFrame());

@@ -140,7 +140,9 @@ public final class Lessons {
     } else if (isCovered() && !now.isSolving()) {
       comparison.leave();
       boxes.hide();
-    } else if (before instanceof WindowMode.Viewing && player != null) {
+    } else if (before instanceof WindowMode.Viewing
+        && player != null
+        && player.progress().isPast()) {
       comparison.follow(player.progress());
     }
     show();

@@ -45,7 +45,7 @@ public record Place(InStory story, Lessons.View lesson, boolean isWhatIf, boolea
           outline.hasLaterQuestion(),
           outline.resumesAtNext()
               ? Presentation.Next.RESUMES
-              : outline.nextPress().isPresent()
+              : outline.press().isPresent() && outline.nextPress().isPresent()
                   ? Presentation.Next.CONTINUES
                   : Presentation.Next.UNPLANNED,
           outline.refusal());

@@ -85,7 +85,7 @@ public final class StoryPlayer {
     play(story, () -> {});
   }
 
-  /// @param prepare runs once the user has agreed to leave what the window was doing
+  /// Like [#play(Lecture)]. `prepare` runs once the user has agreed to leave the present mode.
   public void play(Lecture story, Runnable prepare) {
     play(story, prepare, () -> {}, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
   }

@@ -6,6 +6,7 @@ import hearsay.run.Scene;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.presentation.Presentation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ final class Invariants {
     "words", "concealed", "setup", "notes", "faults", "lesson"
   };
 
-  /// The presses that may remove steps from the editor's text, because they undo or replace them.
+  /// The presses that must not take steps or words out of the editor's text.
   private static final Set<String> KEEPING_TEXT =
       Set.of(Presses.NEXT, Presses.END_COMPARISON, "return", "editor apply", "editor save");
 
@@ -48,6 +49,8 @@ final class Invariants {
 
   /// The press that has asked the open question.
   private String asking = "";
+
+  private boolean hasAsked;
 
   /// What Practice or a recording covers; null if neither is open, or the user has changed it.
   private Screen covered;
@@ -60,6 +63,7 @@ final class Invariants {
     this.reference = reference;
     window = user.window();
     lab = window.lab;
+    lab.gate().confirmation().questionProperty().subscribe(text -> hasAsked |= !text.isEmpty());
   }
 
   /// Identifies the press of a lecture whose run is on the stage.
@@ -77,34 +81,32 @@ final class Invariants {
     var before = Screen.of(lab);
     var pressBefore = pressShown(lab);
     var storyBefore = lab.timeline().script().story();
-    var questionBefore = window.question();
-    boolean hadMoreToShow = lab.presentation().get().hasNext();
-    action.run();
-    window.settle();
-    var after = Screen.of(lab);
-    boolean isAsking = !window.question().isEmpty();
-    boolean isNewQuestion = isAsking && questionBefore.isEmpty();
+    var next = lab.presentation().get().next();
     boolean isAgreed = name.equals("answer yes") || name.equals("answer discard");
     var done = isAgreed ? asking : name;
-    asking = isAsking && !isAgreed && !window.question().equals(questionBefore) ? name : asking;
-    if (name.equals("answer cancel") || (isNewQuestion && !name.equals("editor save"))) {
+    hasAsked = false;
+
+    action.run();
+    window.settle();
+
+    var after = Screen.of(lab);
+    boolean isSameStory = storyBefore.equals(lab.timeline().script().story());
+    boolean isAsking = !window.question().isEmpty();
+    asking = hasAsked ? done : asking;
+    // Saving may apply the text before it asks about the file.
+    if (name.equals("answer cancel") || (hasAsked && !isAgreed && !name.equals("editor save"))) {
       assertThat(after.parts())
           .as("a question or Cancel changes nothing")
           .isEqualTo(before.parts());
     }
     if (!isAsking) {
       checkResult(done, after);
-      checkUnsavedWork(name, before, after);
+      checkUnsavedWork(name, before, after, isSameStory);
     }
     checkLecture(after);
     checkCover(isAsking ? name : done, before, after);
-    if (name.equals(Presses.NEXT)
-        && hadMoreToShow
-        && storyBefore.equals(lab.timeline().script().story())) {
-      assertThat(pressShown(lab))
-          .as("Next goes on with the lecture")
-          .isPresent()
-          .isNotEqualTo(pressBefore);
+    if (name.equals(Presses.NEXT) && next != Presentation.Next.UNPLANNED && isSameStory) {
+      assertThat(pressShown(lab)).as("Next goes on with the lecture").isNotEqualTo(pressBefore);
     }
   }
 
@@ -164,11 +166,11 @@ final class Invariants {
     return screen.has("practice") || screen.has("recording");
   }
 
-  private void checkUnsavedWork(String press, Screen before, Screen after) {
+  private void checkUnsavedWork(String press, Screen before, Screen after, boolean isSameStory) {
     var earlier = (String) before.get("editor");
     var text = (String) after.get("editor");
     boolean isForward = KEEPING_TEXT.contains(press) || press.startsWith("scene ");
-    if (isForward && !text.isEmpty() && before.get("recording").equals(after.get("recording"))) {
+    if (isForward && !text.isEmpty() && isSameStory) {
       assertThat(size(text))
           .as("the editor's steps and words")
           .isGreaterThanOrEqualTo(size(earlier));

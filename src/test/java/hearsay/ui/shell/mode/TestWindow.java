@@ -85,7 +85,6 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
 
   /// Lets time pass until the consequences of the last press are over.
   void settle() {
-
     finishWork();
     for (int frame = 0; frame < MAX_IDLE_FRAMES && !isStill(); frame++) {
       if (!isInMemory && lab.pace().hopNanos() > 0) {
