@@ -178,7 +178,7 @@ public final class LabViewModel implements AutoCloseable {
     reader = new JournalReader(run.settings().host().scheduler());
     timeline = createTimeline();
     gate = new CommandGate(run, captions, () -> presentation.get().controls());
-    modes = new ModeSwitch(run, gate.confirmation(), new WindowWork(this));
+    modes = new ModeSwitch(run, gate.confirmation(), new WindowFeatures(this));
     timeline.runProperty().subscribe((_, _) -> modes.followPlace());
     selection = new SelectionState(timeline::journal, presentation.hiding(Concealed.CONCLUSIONS));
     status = new StatusFollower(timeline::journal);
@@ -208,7 +208,7 @@ public final class LabViewModel implements AutoCloseable {
         new GossipViewModel(panes, twin, presentation, links, run.settings().host().scheduler());
     delivery = new DeliveryMode(run, gate, captions);
     storyPlayer = new StoryPlayer(run, modes, presentation, timeline, choice, notices, captions);
-    rules = new RuleFiles(run, choice, storyPlayer, captions, notices);
+    rules = new RuleFiles(run, modes, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(run, otherSide, notices);
     discovery = new DiscoveryControl(run, gate, captions, notices, appearance.levelProperty());

@@ -1,8 +1,8 @@
 package hearsay.ui.model;
 
 import hearsay.run.Scene;
-import hearsay.ui.model.presentation.Place;
 import hearsay.ui.model.presentation.Presentation;
+import hearsay.ui.model.presentation.ShownPlace;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +27,8 @@ final class PresentationUpdater {
     var script = lab.timeline().script();
     var run = script.place().run();
     var place =
-        new Place(
-            Place.InStory.of(script),
+        new ShownPlace(
+            ShownPlace.InStory.of(script),
             lab.lessons().openView(),
             lab.lessons().comparison().shownProperty().get() != null,
             run.journal().latest().isTraced());

@@ -11,8 +11,8 @@ import hearsay.ui.graph.group.HullPane;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.mode.WindowMode;
-import hearsay.ui.model.presentation.Place;
 import hearsay.ui.model.presentation.Presentation;
+import hearsay.ui.model.presentation.ShownPlace;
 import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
@@ -31,7 +31,7 @@ class SideLayerTest {
         .containsExactly(GRAPH.text("side.quorum", 1, 3, GRAPH.text("side.quorum.none")));
 
     var hunt = LessonLibrary.open().find("which-rule", 0).orElseThrow().lesson().orElseThrow();
-    var place = new Place(null, new Lessons.View.Starting(hunt), false, false);
+    var place = new ShownPlace(null, new Lessons.View.Starting(hunt), false, false);
     presentation.set(Presentation.of(new WindowMode.InLesson(false, hunt.setup()), place));
 
     assertThat(onFx(() -> titles(".hull-words:unavailable .hull-title"))).isEmpty();

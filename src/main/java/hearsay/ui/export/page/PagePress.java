@@ -11,8 +11,8 @@ import hearsay.story.Cue;
 import hearsay.story.Press;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Concealed;
-import hearsay.ui.model.presentation.Place;
 import hearsay.ui.model.presentation.Presentation;
+import hearsay.ui.model.presentation.ShownPlace;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.steps.StepList;
 import hearsay.ui.spacetime.layout.Labelling;
@@ -60,7 +60,8 @@ record PagePress(
               .map(it -> StepList.label(it, end.names()))
               .collect(Collectors.joining(" · "));
       var shown =
-          Presentation.of(new WindowMode.Presenting(), Place.of(scene.presses(), presses.size()));
+          Presentation.of(
+              new WindowMode.Presenting(), ShownPlace.of(scene.presses(), presses.size()));
       var show =
           new Cue.Show(
               shown.stage().views().stream()

@@ -137,7 +137,7 @@ public final class StoryEditor {
           shown.set(false);
           revert();
         };
-    modes.protect(new UnsavedWork.Story(/* isTyped= */ true)::equals, close);
+    modes.protect(new UnsavedWork.StoryText(/* isTyped= */ true)::equals, close);
   }
 
   /// Takes the whole text after the user has changed it.

@@ -159,7 +159,7 @@ public record StoryFiles(
   private UnsavedWork work(StoryDocument document) {
     var file = document.file;
     return new UnsavedWork(
-        new UnsavedWork.Story(editor.hasUnsavedTyping() && document.equals(editor.document())),
+        new UnsavedWork.StoryText(editor.hasUnsavedTyping() && document.equals(editor.document())),
         file == null ? TEXTS.phrase("unsaved.untitled") : TEXTS.phrase("unsaved.file", name(file)),
         (dialogs, then) -> inOwnFile(document, dialogs, then, request -> write(document, request)));
   }

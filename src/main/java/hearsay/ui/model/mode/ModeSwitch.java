@@ -35,7 +35,7 @@ public final class ModeSwitch {
   private static final int MAX_LISTED = 4;
 
   /// What a change of mode needs from the rest of the window.
-  public interface Window {
+  public interface Features {
     List<UnsavedWork> unsaved();
 
     /// Gives up all edits to stories, which the user has saved or agreed to lose.
@@ -49,14 +49,14 @@ public final class ModeSwitch {
 
   private final RunController run;
   private final Confirmation confirmation;
-  private final Window window;
+  private final Features features;
   private final ReadOnlyObjectWrapper<WindowMode> mode = new ReadOnlyObjectWrapper<>(new Lab());
   private @Nullable SaveDialogs dialogs;
 
-  public ModeSwitch(RunController run, Confirmation confirmation, Window window) {
+  public ModeSwitch(RunController run, Confirmation confirmation, Features features) {
     this.run = run;
     this.confirmation = confirmation;
-    this.window = window;
+    this.features = features;
   }
 
   /// Sets the dialogs for the answer *Save*.
@@ -98,10 +98,10 @@ public final class ModeSwitch {
 
   private void leaveStory(Predicate<Subject> alsoLost, Runnable change, Runnable enter) {
     protect(
-        alsoLost.or(UnsavedWork.Story.class::isInstance),
+        alsoLost.or(UnsavedWork.StoryText.class::isInstance),
         () -> {
-          window.forgetStoryEdits();
-          window.closeLessonList();
+          features.forgetStoryEdits();
+          features.closeLessonList();
           leavePractice();
           change.run();
           run.submit(enter);
@@ -126,7 +126,7 @@ public final class ModeSwitch {
           var left = get().lesson();
           leavePractice();
           set(ofPlace(null));
-          left.map(InLesson::previous).ifPresent(window::returnTo);
+          left.map(InLesson::previous).ifPresent(features::returnTo);
         });
   }
 
@@ -152,7 +152,7 @@ public final class ModeSwitch {
   public void view(Run recording) {
     run.submit(
         () -> {
-          window.closeLessonList();
+          features.closeLessonList();
           leavePractice();
           run.open(recording);
         });
@@ -212,7 +212,7 @@ public final class ModeSwitch {
   }
 
   private List<UnsavedWork> unsaved(Predicate<Subject> isLost) {
-    return window.unsaved().stream().filter(it -> isLost.test(it.subject())).toList();
+    return features.unsaved().stream().filter(it -> isLost.test(it.subject())).toList();
   }
 
   private static String question(List<UnsavedWork> lost) {

@@ -16,7 +16,7 @@ public record UnsavedWork(Subject subject, Phrase name, BiConsumer<SaveDialogs, 
   /// The text of a story.
   ///
   /// @param isTyped whether some of it exists only in the editor
-  public record Story(boolean isTyped) implements Subject {}
+  public record StoryText(boolean isTyped) implements Subject {}
 
   public record Answers(String lessonId) implements Subject {}
 

@@ -43,14 +43,15 @@ public record Presentation(
     Next next,
     Optional<Lesson> lesson,
     Set<Concealed> concealed,
-    Stage stage,
+    StageLimits stage,
     Set<Control> controls,
     boolean canEditStory) {
-  private static final Texts TEXTS = Texts.of(Presentation.class, "question");
+  private static final Texts QUESTION = Texts.of(Presentation.class, "question");
   private static final Set<Control> ALL_CONTROLS = Set.of(Control.values());
 
   /// The presentation of the first screen.
-  public static final Presentation PLAIN = withoutStory(Set.of(), Stage.ANY, ALL_CONTROLS, true);
+  public static final Presentation PLAIN =
+      withoutStory(Set.of(), StageLimits.ANY, ALL_CONTROLS, true);
 
   /// A story's words as written, or a text that stands in for the status.
   public record Words(String text, Press.Kind kind) {}
@@ -68,15 +69,16 @@ public record Presentation(
   /// @param views the suitable ones, the best first; empty if all are
   /// @param labels those of the diagram's events
   /// @param allMessages whether the messages that change nothing must be drawn
-  public record Stage(List<StageView> views, Optional<EventLabels> labels, boolean allMessages) {
-    static final Stage ANY = of();
+  public record StageLimits(
+      List<StageView> views, Optional<EventLabels> labels, boolean allMessages) {
+    static final StageLimits ANY = of();
 
-    static Stage of(StageView... views) {
-      return new Stage(List.of(views), Optional.empty(), false);
+    static StageLimits of(StageView... views) {
+      return new StageLimits(List.of(views), Optional.empty(), false);
     }
 
-    static Stage of(StageView view, EventLabels labels) {
-      return new Stage(List.of(view), Optional.of(labels), false);
+    static StageLimits of(StageView view, EventLabels labels) {
+      return new StageLimits(List.of(view), Optional.of(labels), false);
     }
   }
 
@@ -85,7 +87,7 @@ public record Presentation(
     controls = Set.copyOf(controls);
   }
 
-  public static Presentation of(WindowMode mode, Place place) {
+  public static Presentation of(WindowMode mode, ShownPlace place) {
     return switch (mode) {
       case WindowMode.Lab _, WindowMode.Presenting _ -> ofStory(place.story());
       case WindowMode.InLesson it when !it.isHidden() -> ofLesson(place);
@@ -97,14 +99,14 @@ public record Presentation(
       case WindowMode.Practising it ->
           withoutStory(
               Set.of(FUTURE, STORY),
-              Optional.ofNullable(it.watched()).map(Presentation::stageOf).orElse(Stage.ANY),
+              Optional.ofNullable(it.watched()).map(Presentation::stageOf).orElse(StageLimits.ANY),
               Set.of(),
               false);
     };
   }
 
   private static Presentation withoutStory(
-      Set<Concealed> concealed, Stage stage, Set<Control> controls, boolean canEditStory) {
+      Set<Concealed> concealed, StageLimits stage, Set<Control> controls, boolean canEditStory) {
     return new Presentation(
         Optional.empty(),
         Optional.empty(),
@@ -116,7 +118,7 @@ public record Presentation(
         canEditStory);
   }
 
-  private static Presentation ofStory(Place.InStory story) {
+  private static Presentation ofStory(ShownPlace.InStory story) {
     var last = story.presses().stream().findFirst();
     var press = last.filter(_ -> !story.isImprovised());
     var concealed = EnumSet.noneOf(Concealed.class);
@@ -132,14 +134,14 @@ public record Presentation(
         press,
         story
             .refusal()
-            .map(why -> new Words(TEXTS.get("step.refused", why), Press.Kind.STEP))
+            .map(why -> new Words(QUESTION.get("step.refused", why), Press.Kind.STEP))
             .or(() -> press.flatMap(Presentation::wordsOf)),
         story.next(),
         Optional.empty(),
         concealed,
         last.map(Press::show)
-            .map(it -> Stage.of(StageView.of(it.stage()), it.labels()))
-            .orElse(Stage.ANY),
+            .map(it -> StageLimits.of(StageView.of(it.stage()), it.labels()))
+            .orElse(StageLimits.ANY),
         ALL_CONTROLS,
         true);
   }
@@ -149,11 +151,11 @@ public record Presentation(
       return Optional.of(new Words(press.text(), press.kind()));
     }
     return press.isConcealed()
-        ? Optional.of(new Words(TEXTS.get("question.follows"), Press.Kind.STEP))
+        ? Optional.of(new Words(QUESTION.get("question.follows"), Press.Kind.STEP))
         : Optional.empty();
   }
 
-  private static Presentation ofLesson(Place place) {
+  private static Presentation ofLesson(ShownPlace place) {
     var page = new ShownPage(place.lesson());
     var lesson = page.lesson();
     var concealed = concealedBy(place.lesson());
@@ -168,7 +170,7 @@ public record Presentation(
                     ? List.of(StageView.GRAPH)
                     : List.of(StageView.GRAPH, StageView.BOTH);
     var stage =
-        new Stage(
+        new StageLimits(
             views,
             concealed.contains(RESULTS) ? lockedLabels(page) : page.labels(),
             lesson.filter(it -> it.figure() == Figure.ALL_MESSAGES).isPresent());
@@ -191,7 +193,7 @@ public record Presentation(
             ? lockedLabels(new ShownPage(lesson))
             : Optional.<EventLabels>empty();
     return withoutStory(
-        concealed, new Stage(views, labels, false), ALL_CONTROLS, !concealed.contains(STORY));
+        concealed, new StageLimits(views, labels, false), ALL_CONTROLS, !concealed.contains(STORY));
   }
 
   private static Optional<EventLabels> lockedLabels(ShownPage page) {
@@ -217,9 +219,9 @@ public record Presentation(
   }
 
   /// Cards do not show logical clocks.
-  private static Stage stageOf(Handout problem) {
+  private static StageLimits stageOf(Handout problem) {
     var labels = problem.exercise().labels();
-    return Stage.of(labels.isClock() ? StageView.DIAGRAM : StageView.BOTH, labels);
+    return StageLimits.of(labels.isClock() ? StageView.DIAGRAM : StageView.BOTH, labels);
   }
 
   public boolean hides(Concealed part) {
@@ -233,6 +235,6 @@ public record Presentation(
 
   /// Returns a text that takes the place of something concealed.
   public static Phrase placeholder(String key) {
-    return TEXTS.phrase(key);
+    return QUESTION.phrase(key);
   }
 }

@@ -13,6 +13,7 @@ import hearsay.story.Lecture;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.steps.StoryPlayer;
 import hearsay.ui.model.task.BackgroundWork;
@@ -39,6 +40,7 @@ public final class RuleFiles implements AutoCloseable {
   private static final int MIN_STORY_NODES = 3;
 
   private final RunController run;
+  private final ModeSwitch modes;
   private final ClusterChoice choice;
   private final StoryPlayer player;
   private final Captions captions;
@@ -65,11 +67,13 @@ public final class RuleFiles implements AutoCloseable {
 
   public RuleFiles(
       RunController run,
+      ModeSwitch modes,
       ClusterChoice choice,
       StoryPlayer player,
       Captions captions,
       Notices notices) {
     this.run = run;
+    this.modes = modes;
     this.choice = choice;
     this.player = player;
     this.captions = captions;
@@ -117,7 +121,10 @@ public final class RuleFiles implements AutoCloseable {
       finding
           .verdict()
           .story()
-          .ifPresent(story -> load(source, loaded -> startStory(loaded, finding.version(), story)));
+          .ifPresent(
+              story ->
+                  modes.startNew(
+                      () -> load(source, loaded -> startStory(loaded, finding.version(), story))));
     }
   }
 

@@ -106,7 +106,10 @@ final class Invariants {
     checkLecture(after);
     checkCover(isAsking ? name : done, before, after);
     if (name.equals(Presses.NEXT) && next != Presentation.Next.UNPLANNED && isSameStory) {
-      assertThat(pressShown(lab)).as("Next goes on with the lecture").isNotEqualTo(pressBefore);
+      // At a refused step, only the words change.
+      assertThat(List.of(pressShown(lab), after.get("words")))
+          .as("Next goes on with the lecture")
+          .isNotEqualTo(List.of(pressBefore, before.get("words")));
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param lesson the page of the open lesson, even if its pane is hidden
 /// @param isWhatIf whether a lesson shows a what-if scenario beside the cluster
 /// @param isTrace whether the run is another program's log
-public record Place(InStory story, Lessons.View lesson, boolean isWhatIf, boolean isTrace) {
+public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, boolean isTrace) {
 
   /// A place in a story.
   ///
@@ -53,7 +53,7 @@ public record Place(InStory story, Lessons.View lesson, boolean isWhatIf, boolea
   }
 
   /// Returns the place at one press of a scene that is played by itself, as on a web page.
-  public static Place of(List<Press> scene, int press) {
+  public static ShownPlace of(List<Press> scene, int press) {
     var story =
         new InStory(
             scene.subList(press, scene.size()),
@@ -62,6 +62,6 @@ public record Place(InStory story, Lessons.View lesson, boolean isWhatIf, boolea
             false,
             press + 1 < scene.size() ? Presentation.Next.CONTINUES : Presentation.Next.UNPLANNED,
             Optional.empty());
-    return new Place(story, new Lessons.View.Closed(), false, false);
+    return new ShownPlace(story, new Lessons.View.Closed(), false, false);
   }
 }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ShownPressTest {
+class PresentationTest {
   private static final String GOSSIP =
       """
       scene: Push
@@ -36,7 +36,7 @@ class ShownPressTest {
   private final PulsedLab lab;
   private final LabViewModel model;
 
-  ShownPressTest() throws IOException {
+  PresentationTest() throws IOException {
     lab =
         new PulsedLab(
             new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1).withHost(new MemoryHost()));

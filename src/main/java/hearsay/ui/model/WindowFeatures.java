@@ -6,10 +6,10 @@ import hearsay.ui.model.mode.UnsavedWork;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// All that the user can lose in the window: edited stories, lesson answers and bookmarks. Free
-/// clicks do not count, and Practice saves its answers with the settings.
-record WindowWork(LabViewModel lab) implements ModeSwitch.Window {
+/// Gives the [ModeSwitch] access to the features that depend on it.
+record WindowFeatures(LabViewModel lab) implements ModeSwitch.Features {
 
+  /// Free clicks do not count, and Practice saves its answers with the settings.
   @Override
   public List<UnsavedWork> unsaved() {
     return Stream.of(
