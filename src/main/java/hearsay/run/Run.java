@@ -64,6 +64,10 @@ public final class Run {
   private List<Press> presses;
   private int planned;
   private int hurried;
+
+  /// The [#start], which never changes in a recording; -1 until it is first needed.
+  private long recordedStart = -1;
+
   private @Nullable Exit exit;
   private @Nullable String refusal;
   private boolean isAdapted;
@@ -291,7 +295,10 @@ public final class Run {
 
   /// The position after the nodes have started, and before the first step.
   public long start() {
-    return Math.min(RunStart.position(journal), before(0).position());
+    if (recordedStart < 0 || title == null) {
+      recordedStart = Math.min(RunStart.position(journal), before(0).position());
+    }
+    return recordedStart;
   }
 
   private ClusterSnapshot snapshotAt(long position) {

@@ -8,7 +8,8 @@ public final class RunStart {
   /// Nodes that start within this time of the first journal entry count as initial nodes.
   private static final long START_MILLIS = 1_000;
 
-  private static final int MAX_ENTRIES = 2_000;
+  /// A mesh of 100 nodes, the most that a story has, records about 10,000 entries while it starts.
+  private static final int MAX_ENTRIES = 20_000;
 
   private RunStart() {}
 
@@ -34,6 +35,7 @@ public final class RunStart {
   private static boolean isStartupEvent(JournalEvent event) {
     return event instanceof JournalEvent.NodeStarted
         || event instanceof JournalEvent.LinkEvent
+        || event instanceof JournalEvent.ConsistencyChanged
         || event instanceof JournalEvent.DeliveryChanged
         || event instanceof JournalEvent.GossipChanged;
   }

@@ -347,12 +347,12 @@ public final class Lessons {
         });
   }
 
+  /// Leaves what covers the pane, and shows the pane unless something else still covers it.
   private void uncover(Runnable leave) {
-    var covering = modes.get();
     leave.run();
     run.submitStep(
         () -> {
-          if (!modes.get().equals(covering) && view.get() instanceof View.Closed) {
+          if (!isCovered() && view.get() instanceof View.Closed) {
             toggle();
           }
         });

@@ -69,6 +69,11 @@ class RandomPressesTest {
     return Stream.of(
         List.of("practice open", "practice close", REPLICAS, Presses.NEXT, Presses.NEXT),
         List.of("practice open", "watch", Presses.RESET),
+        List.of(REPLICAS, "scene 6", Presses.NEXT, "menu.view/view.history/command.start"),
+        List.of(
+            "menu.lessons/lectures/lectures.gossip",
+            "scene 3",
+            "menu.view/view.history/command.start"),
         List.of("practice open", "watch", "open lecture"),
         List.of(
             REPLICAS,

@@ -128,7 +128,14 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
     boolean isLessonActing =
         lab.lessons().viewProperty().get() instanceof Lessons.View.Playing(_, var progress)
             && (progress.phase() == Phase.ENTERING || progress.phase() == Phase.REVEALING);
+    // The window reads the journal of a large cluster in the background.
+    var steps = lab.timeline().run().steps();
+    boolean isBehind =
+        lab.timeline().isLive()
+            && !steps.isEmpty()
+            && lab.snapshotProperty().get().position() < steps.getLast().end();
     return !isLessonActing
+        && !isBehind
         && !lab.timeline().playingProperty().get()
         && (now.isPaused() || Settling.isSettled(now));
   }
