@@ -234,7 +234,7 @@ public final class Run {
 
   /// Whether a comparison has changed the setup or the steps of a story's scene. Without its
   /// [#counterpart], such a run would contradict the story's words.
-  boolean isAdapted() {
+  public boolean isAdapted() {
     return isAdapted;
   }
 

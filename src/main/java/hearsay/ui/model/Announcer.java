@@ -4,7 +4,6 @@ import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.run.Scene;
-import hearsay.story.Press;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.practice.Marking;
 import hearsay.ui.model.lesson.LessonSpeech;
@@ -56,13 +55,13 @@ public final class Announcer {
     }
   }
 
-  /// Announces a story's words as written when their press is reached, even if they were also the
-  /// last thing said.
-  void follow(Optional<Press> press, Scene scene) {
-    var now = press.<Object>map(it -> List.of(it, scene));
-    if (!now.equals(pressShown) && press.filter(it -> !it.text().isEmpty()).isPresent()) {
+  /// Announces a story's words when their press is reached, even if they were also the last thing
+  /// said.
+  void follow(Presentation shown, Scene scene) {
+    var now = shown.press().<Object>map(it -> List.of(it, scene));
+    if (!now.equals(pressShown) && shown.press().filter(it -> !it.text().isEmpty()).isPresent()) {
       line.set("");
-      waiting.add(press.get().text());
+      waiting.add(shown.words().orElseThrow().text());
     }
     pressShown = now;
   }

@@ -644,7 +644,7 @@ public final class LabViewModel implements AutoCloseable {
     }
     if (updater != null) {
       updater.update();
-      announcer.follow(presentation.get().press(), timeline.run().scene());
+      announcer.follow(presentation.get(), timeline.run().scene());
     }
     verdict.coveredProperty().set(presentation.get().words().isPresent());
   }

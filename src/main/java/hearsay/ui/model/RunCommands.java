@@ -56,7 +56,6 @@ public record RunCommands(LabViewModel lab) {
     lab.modes()
         .startNew(
             () -> {
-              lab.editor().close();
               lab.resetView();
               lab.choice().startDefault();
             });

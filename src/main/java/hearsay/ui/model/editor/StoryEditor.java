@@ -131,13 +131,13 @@ public final class StoryEditor {
 
   /// Closes the editor. Asks first if that loses text; what was applied stays in the story.
   public void close() {
-    Runnable close =
-        () -> {
-          isOpen = false;
-          shown.set(false);
-          revert();
-        };
-    modes.protect(new UnsavedWork.StoryText(/* isTyped= */ true)::equals, close);
+    modes.protect(new UnsavedWork.StoryText(/* isTyped= */ true)::equals, this::closeNow);
+  }
+
+  private void closeNow() {
+    isOpen = false;
+    shown.set(false);
+    revert();
   }
 
   /// Takes the whole text after the user has changed it.
@@ -167,9 +167,9 @@ public final class StoryEditor {
         .toList();
   }
 
-  /// Gives up the typed text, and stops counting the edits so far as unsaved.
+  /// Gives up all edits. It also closes the editor, which would show the next story's answers.
   public void forgetEdits() {
-    revert();
+    closeNow();
     documents.values().forEach(StoryDocument::giveUp);
   }
 

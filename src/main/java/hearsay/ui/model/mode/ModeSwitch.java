@@ -38,7 +38,7 @@ public final class ModeSwitch {
   public interface Features {
     List<UnsavedWork> unsaved();
 
-    /// Gives up all edits to stories, which the user has saved or agreed to lose.
+    /// Closes the editor, and gives up the edits that the user has saved or agreed to lose.
     void forgetStoryEdits();
 
     void closeLessonList();

@@ -135,7 +135,7 @@ public record Presentation(
         story
             .refusal()
             .map(why -> new Words(QUESTION.get("step.refused", why), Press.Kind.STEP))
-            .or(() -> press.flatMap(Presentation::wordsOf)),
+            .or(() -> press.flatMap(it -> wordsOf(it, story.isAdapted()))),
         story.next(),
         Optional.empty(),
         concealed,
@@ -146,8 +146,10 @@ public record Presentation(
         true);
   }
 
-  private static Optional<Words> wordsOf(Press press) {
-    if (!press.text().isEmpty()) {
+  private static Optional<Words> wordsOf(Press press, boolean isAdapted) {
+    if (isAdapted && press.hasWords()) {
+      return Optional.of(new Words(QUESTION.get("words.withheld"), Press.Kind.STEP));
+    } else if (!press.text().isEmpty()) {
       return Optional.of(new Words(press.text(), press.kind()));
     }
     return press.isConcealed()

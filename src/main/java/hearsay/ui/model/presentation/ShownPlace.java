@@ -18,6 +18,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   /// @param presses the press that is shown, or after which the user improvised, and the rest of
   ///   its scene; empty if the scene is no story's
   /// @param isImprovised whether the user's own steps follow that press
+  /// @param isAdapted whether a comparison has changed the scene, so that its words may be false
   /// @param hasCues whether the scene has words, notes or `show` lines
   /// @param hasLaterQuestion whether a later scene asks a question
   /// @param next what *Next* will do
@@ -25,6 +26,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   public record InStory(
       List<Press> presses,
       boolean isImprovised,
+      boolean isAdapted,
       boolean hasCues,
       boolean hasLaterQuestion,
       Presentation.Next next,
@@ -41,6 +43,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
       return new InStory(
           run.scene().isStory() ? all.subList(outline.pressIndex(), all.size()) : List.of(),
           outline.press().isEmpty(),
+          run.isAdapted(),
           !run.scene().cues().isEmpty(),
           outline.hasLaterQuestion(),
           outline.resumesAtNext()
@@ -57,9 +60,10 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
     var story =
         new InStory(
             scene.subList(press, scene.size()),
-            false,
+            /* isImprovised= */ false,
+            /* isAdapted= */ false,
             scene.stream().anyMatch(Press::hasWords),
-            false,
+            /* hasLaterQuestion= */ false,
             press + 1 < scene.size() ? Presentation.Next.CONTINUES : Presentation.Next.UNPLANNED,
             Optional.empty());
     return new ShownPlace(story, new Lessons.View.Closed(), false, false);

@@ -16,6 +16,7 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashMap;
@@ -208,7 +209,11 @@ public final class Steps {
     return Optional.of(
         new TeacherNotes.StoryPage(
             sceneList.heading(),
-            press.filter(Press::hasWords).map(Press::text).orElse(""),
+            press
+                .filter(Press::hasWords)
+                .flatMap(_ -> presentation.get().words())
+                .map(Presentation.Words::text)
+                .orElse(""),
             press.map(Press::note).orElse(""),
             describeNext(outline)));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.setup.TwinVariant;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +29,10 @@ class ComparisonEndTest {
     assertThat(user.sides()).hasSize(2);
   }
 
+  private String words() {
+    return user.model.presentation().get().words().orElseThrow().text();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void storyGoesOnAtTheSamePressWithItsOwnSteps(boolean isByReturn) {
@@ -49,11 +54,13 @@ class ComparisonEndTest {
     compareWithVersionedCounter();
     assertThat(user.lab.now().consistency().isEventual()).isTrue();
     assertThat(user.model.steps().scenesProperty().get().canReturn()).isTrue();
+    assertThat(words()).isEqualTo(Presentation.placeholder("words.withheld").toString());
 
     user.act(isByReturn ? it -> it.steps().returnToStory() : it -> it.twin().end());
 
     assertThat(user.pictures()).isEqualTo(before);
     assertThat(user.model.presentation().get().press()).isEqualTo(press);
+    assertThat(words()).isEqualTo("Confirmed");
   }
 
   @Test

@@ -70,7 +70,9 @@ final class Invariants {
   private static Optional<List<Object>> pressShown(LabViewModel lab) {
     var outline = lab.timeline().script().outline();
     var scenes = outline.scenes().stream().map(Scene::source).toList();
-    return outline.press().map(press -> List.of(scenes, outline.index(), press));
+    // Another delivery order plays the same steps, but is no longer a scene of the lecture.
+    boolean isWritten = lab.timeline().run().scene().source() != null;
+    return outline.press().map(press -> List.of(scenes, outline.index(), press, isWritten));
   }
 
   void press(String name) {
@@ -118,9 +120,9 @@ final class Invariants {
       assertThat(now.parts()).as("the first screen").isEqualTo(reference.first().parts());
       assertThat(lab.timeline().script().outline().nextPress()).isEmpty();
     } else if (press.equals("open lecture") || press.startsWith("menu.lessons/lectures/")) {
-      assertThat(now.only("practice", "lesson", "recording"))
+      assertThat(now.only("practice", "lesson", "recording", "editor"))
           .as("the lecture has the stage")
-          .isEqualTo(reference.first().only("practice", "lesson", "recording"));
+          .isEqualTo(reference.first().only("practice", "lesson", "recording", "editor"));
       assertThat(now.has("comparison")).as("the lecture has one cluster").isFalse();
       assertThat(pressShown(lab)).hasValueSatisfying(it -> assertThat(it.get(1)).isEqualTo(0));
     } else if (press.equals("return")) {
