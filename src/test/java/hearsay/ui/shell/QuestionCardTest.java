@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The card that shows a question over the whole window.
 @Tag("long")
 class QuestionCardTest {
-  private static final Phrase FIRST = Texts.of(LabViewModel.class).phrase("quit.yes");
+  private static final Phrase FIRST = Texts.of(LabViewModel.class).phrase("choice.switch");
   private static final Phrase SECOND = Texts.of(LabWindow.class).phrase("editor.save");
   private static final String LONG_QUESTION =
       """

@@ -67,7 +67,9 @@ final class SceneMenu extends MenuButton {
 
   private void update() {
     var list = steps.scenesProperty().get();
-    hide();
+    if (isShowing()) {
+      hide();
+    }
     Visibility.set(this, list.isShown());
     if (list.isShown()) {
       title.setText(list.name(list.index()));
