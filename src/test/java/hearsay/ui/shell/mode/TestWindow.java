@@ -100,7 +100,8 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
 
   /// Files are read on real threads, whatever the host.
   private void finishWork() {
-    if (!pulse() && !pulse()) {
+    pulse();
+    if (!pulse()) {
       await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(this::pulse);
     }
   }
