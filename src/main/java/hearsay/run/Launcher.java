@@ -190,13 +190,10 @@ final class Launcher {
         && !scene.withSetup(compared.mainSettings(scene.setup())).equals(launch.slot().scene());
   }
 
-  /// Reports that a run could not play all of its first `wanted` planned steps. An
-  /// [Outline#refusal] needs no further message.
+  /// Reports that a run could not play all of its first `wanted` planned steps.
   void stopPlaying(Run run, int wanted, Throwable cause) {
     run.stopPlaying(wanted, Callback.reason(cause));
-    if (run.refusal().isEmpty()) {
-      listener.get().failed(Failure.STEP, cause);
-    }
+    listener.get().failed(Failure.STEP, cause);
   }
 
   /// Continues a run on new nodes, on both sides if it belongs to the comparison.

@@ -193,15 +193,9 @@ public final class LabViewModel implements AutoCloseable {
     nodes = new NodeCommands(gate, captions, notices);
     operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, run.settings().hopNanos(), timeline.speedProperty());
-    twin =
-        new Twin(
-            run,
-            timeline,
-            presentation,
-            appearance,
-            selection.treeShownProperty(),
-            positions,
-            gate.confirmation());
+    var prompt = gate.confirmation();
+    var tree = selection.treeShownProperty();
+    twin = new Twin(run, timeline, presentation, appearance, tree, positions, prompt);
     var savedRule = settings.start().cluster().rule();
     choice = new ClusterChoice(run, twin, gate, captions, notices, pace, savedRule);
     gossip =
@@ -214,9 +208,7 @@ public final class LabViewModel implements AutoCloseable {
     discovery = new DiscoveryControl(run, gate, captions, notices, appearance.levelProperty());
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
-    sessions =
-        new Sessions(
-            timeline, run, modes, gate.confirmation(), twin, shown, captions, notices, activity);
+    sessions = new Sessions(timeline, run, modes, prompt, twin, shown, captions, notices, activity);
     externalReports = new ExternalReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(timeline.journal().latest());
     partitions = new PartitionOffers(snapshot::get, run.settings().seed());
@@ -225,7 +217,7 @@ public final class LabViewModel implements AutoCloseable {
     var whatIf = new LessonComparison(timeline, sessions, twin);
     lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
-    editor = new StoryEditor(run, storyPlayer, modes, presentation, gate.confirmation());
+    editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
     steps = new Steps(run, modes, presentation, afterLast, lessons, editor::keepingClicks);
     var current = new CurrentSetup(appearance, choice);

@@ -93,7 +93,11 @@ record RunDisplay(LabViewModel lab, RunController run) implements RunListener, H
               .refuse(
                   Notice.warning(
                       TEXTS.phrase("continue.failed", reason), TEXTS.phrase("continue.remedy")));
-      case STEP -> say(TEXTS.phrase("story.stopped", reason));
+      case STEP -> {
+        if (run.script().outline().refusal().isEmpty()) { // the words explain a refusal
+          say(TEXTS.phrase("story.stopped", reason));
+        }
+      }
     }
   }
 }

@@ -97,5 +97,6 @@ class LessonLayoutTest {
           model.lessons().play(lesson);
           return true;
         });
+    until(model, () -> !model.isBusy());
   }
 }
