@@ -95,7 +95,7 @@ public final class FaultyTransport implements Transport {
 
   /// Takes over a frame that an earlier transport was delaying. It keeps its due time, later frames
   /// do not overtake it, and its delay is not reported again. Whether the link's faults lose it is
-  /// drawn anew, unless it has passed the point of loss.
+  /// drawn again, unless it has passed the point of loss.
   ///
   /// @param copies the counter that numbers the frame's duplicates
   public void restoreDelayed(
