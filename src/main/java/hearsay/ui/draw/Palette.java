@@ -23,6 +23,8 @@ public record Palette(
   /// The number of distinct node colours.
   public static final int NODE_COLORS = 8;
 
+  private static final double SIDE_OPACITY = 0.2;
+
   private static final Palette LIGHT =
       new Palette(
           0xFF1F2328,
@@ -64,6 +66,9 @@ public record Palette(
     0xFF48A4EE, 0xFFF2C039, 0xFF9472FF, 0xFF6EF2F2, 0xFFE375BB, 0xFFCABDFF, 0xFFF6DF9F, 0xFF899561
   };
 
+  /// The hues of the sides of a partition. They are drawn translucent, so they serve both themes.
+  private static final int[] SIDES = {0xFF2F8FEF, 0xFFC45BE0, 0xFF17B5A6, 0xFF7F8CA3};
+
   public static Palette of(boolean isDark) {
     return isDark ? DARK : LIGHT;
   }
@@ -77,6 +82,12 @@ public record Palette(
   /// The colour of text on any node colour.
   public int onNode() {
     return isDark() ? background : surface;
+  }
+
+  /// The translucent tint of the side of a partition with this index. Tints repeat, so always show
+  /// the side's name too.
+  public int side(int index) {
+    return Argb.faded(SIDES[Math.floorMod(index, SIDES.length)], SIDE_OPACITY);
   }
 
   /// The colour of nodes and links that an update reached after `hop` hops (from 0 to 4).

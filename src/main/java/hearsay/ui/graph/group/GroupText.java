@@ -8,6 +8,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.text.SideNames;
 import hearsay.ui.graph.geometry.Box;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ public final class GroupText {
   }
 
   public static String title(Group group) {
-    return TEXTS.get("side", group.letter());
+    return SideNames.title(ClusterSnapshot.EMPTY, group);
   }
 
   /// Names a side whose title gives its quorum, and mentions its one-way links.

@@ -1,6 +1,7 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.TextWidth;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,9 +31,6 @@ public record DiagramLabel(
     BOX
   }
 
-  /// The estimated average character width, in ems.
-  private static final double CHARACTER_EM = 0.58;
-
   /// The height of a line, and the part of it above the baseline, in ems.
   public static final double LINE_EM = 1.26;
 
@@ -55,33 +53,15 @@ public record DiagramLabel(
         role,
         size,
         isBold,
-        width(text, size),
+        TextWidth.of(text, size),
         Math.max(1, text.lines().count()) * LINE_EM * size);
-  }
-
-  static double width(String text, double size) {
-    double widest = 0;
-    double ems = 0;
-    for (int i = 0; i < text.length(); i++) {
-      ems +=
-          switch (text.charAt(i)) {
-            case '\n' -> -ems;
-            case ' ', ',', '.', ':' -> 0.3;
-            case '(', ')' -> 0.42;
-            case 'm', 'w', 'M', 'W' -> 0.9;
-            case '0', '1', '2', '3', '4', '5', '6', '7', '8', '9', '+', '−' -> 0.66;
-            default -> Character.isUpperCase(text.charAt(i)) ? 0.72 : CHARACTER_EM;
-          };
-      widest = Math.max(widest, ems);
-    }
-    return widest * size;
   }
 
   /// Breaks a list after its commas, so that its lines are at most `ems` wide if possible.
   public static List<String> wrapped(String text, double ems) {
     var lines = new ArrayList<String>();
     for (var part : text.split("(?<=,) ", -1)) {
-      var fits = !lines.isEmpty() && width(lines.getLast() + " " + part, 1) <= ems;
+      var fits = !lines.isEmpty() && TextWidth.of(lines.getLast() + " " + part, 1) <= ems;
       lines.add(fits ? lines.removeLast() + " " + part : part);
     }
     return lines;

@@ -5,6 +5,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.spacetime.Interval;
 import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.spacetime.layout.DiagramFrame.ArrowShape;
 import hearsay.ui.spacetime.layout.DiagramFrame.Bracket;
 import hearsay.ui.spacetime.layout.DiagramFrame.Emphasis;
@@ -96,7 +97,7 @@ final class LabelLayout {
   void remark(String text) {
     for (var size = em; size >= 0.5 * em; size -= 0.125 * em) {
       for (var y : List.of(CAPTION_EM * em, plot.height() - 0.45 * em)) {
-        for (var x = plot.right(); x - DiagramLabel.width(text, size) > 0; x -= 2 * em) {
+        for (var x = plot.right(); x - TextWidth.of(text, size) > 0; x -= 2 * em) {
           if (tryPlace(x, y, Anchor.END, text, Role.PLAIN, size, false)) {
             return;
           }
@@ -158,9 +159,9 @@ final class LabelLayout {
       var isPartition = band.shape().kind() == Interval.Kind.PARTITION;
       var role = isPartition ? Role.PARTITION : Role.MUTED;
       var room = band.shape().x2() - band.shape().x1();
-      var text = DiagramLabel.width(band.text(), em) < room ? band.text() : band.shortText();
+      var text = TextWidth.of(band.text(), em) < room ? band.text() : band.shortText();
       // Keep the label of a band at the right edge inside the diagram.
-      var width = DiagramLabel.width(text, em);
+      var width = TextWidth.of(text, em);
       var x = Math.min(band.shape().x1() + 0.4 * em, plot.width() - width - 1);
       // Move right within the band until there is free space.
       while (!tryPlace(x, CAPTION_EM * em, Anchor.START, text, role, em, isPartition)
@@ -178,7 +179,7 @@ final class LabelLayout {
     legs[1] = bracket.x2();
     var middle = (Math.max(bracket.x1(), plot.left()) + Math.min(bracket.x2(), plot.right())) / 2;
     for (var text : bracket.labels()) {
-      var half = DiagramLabel.width(text, em) / 2;
+      var half = TextWidth.of(text, em) / 2;
       var x = Math.max(half + 1, Math.min(middle, plot.width() - half - 1));
       if (tryPlace(x, CAPTION_EM * em, Anchor.MIDDLE, text, Role.PLAIN, em, true)) {
         return;

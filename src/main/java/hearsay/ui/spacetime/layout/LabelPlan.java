@@ -9,6 +9,7 @@ import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.spacetime.layout.LabelSlots.Slot;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -140,7 +141,7 @@ public final class LabelPlan {
           stretches.add(new Stretch(from, Math.min(from + 1, end), STUB, List.of()));
         } else if (labelling.isBlank() || !texts.name(arrow).isEmpty()) {
           var to = arrow.isInFlight() ? end : ArrowLayout.endOrder(index, filter, arrow);
-          var ems = DiagramLabel.width(texts.name(arrow), 0.5) + 2;
+          var ems = TextWidth.of(texts.name(arrow), 0.5) + 2;
           stretches.add(
               new Stretch(
                   event.key().order(),
@@ -152,7 +153,7 @@ public final class LabelPlan {
     }
     for (var band : index.bands().bands()) {
       var to = band.isOpen() ? end : order(band.toPosition());
-      var ems = DiagramLabel.width(band.shortText(index::title), 1) + 1;
+      var ems = TextWidth.of(band.shortText(index::title), 1) + 1;
       stretches.add(new Stretch(order(band.fromPosition()), to, ems, List.of()));
     }
     return stretches;

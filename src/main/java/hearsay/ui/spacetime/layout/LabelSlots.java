@@ -5,6 +5,7 @@ import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
 import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.spacetime.layout.DiagramLabel.Role;
 import hearsay.ui.spacetime.layout.Labelling.Medium;
 import java.util.ArrayList;
@@ -87,11 +88,11 @@ final class LabelSlots {
         Stream.concat(events.stream().map(texts::of), Stream.of(texts.fullCart(events)))
             .map(it -> wraps ? DiagramLabel.wrapped(String.join("", it), itemsWidth) : it)
             .toList();
-    var widest = all.stream().flatMap(List::stream).mapToDouble(it -> DiagramLabel.width(it, 1));
+    var widest = all.stream().flatMap(List::stream).mapToDouble(it -> TextWidth.of(it, 1));
     // A box for details always has room for a second row, such as a sibling or the buffer.
     var isDetailBox =
         labelling.kind() == EventLabels.DETAIL && (labelling.isBlank() || labelling.isForPrint());
-    var spare = DiagramLabel.width("x".repeat(texts.spareCharacters()), 1);
+    var spare = TextWidth.of("x".repeat(texts.spareCharacters()), 1);
     var width =
         Math.max(isDetailBox ? spare : labelling.isOnSheet() ? 2.4 : 1.4, widest.max().orElse(0));
 
@@ -145,7 +146,7 @@ final class LabelSlots {
     if (labelling.isBlank()) {
       slots.add(new Slot("", Role.BOX, false, boxWidth, side, lean(event, side)));
     } else if (!text.isEmpty()) {
-      var width = labelling.isForPrint() ? boxWidth : DiagramLabel.width(text, 1);
+      var width = labelling.isForPrint() ? boxWidth : TextWidth.of(text, 1);
       slots.add(new Slot(text, Role.EVENT, lines == 1, width, side, lean(event, side)));
     }
     var caption = caption(event);
@@ -165,7 +166,7 @@ final class LabelSlots {
 
   private Slot caption(String text, Role role, boolean isName) {
     var isAlone = labelling.kind() == EventLabels.NONE;
-    var width = DiagramLabel.width(text, captionSize()) + 0.4;
+    var width = TextWidth.of(text, captionSize()) + 0.4;
     return new Slot(text, role, isName || (isAlone && role == Role.ACCENT), width, -1, 0);
   }
 
