@@ -42,6 +42,7 @@ final class Bench {
     probes = new ArrayList<>(Window.probes());
     probes.add(new WindowRushProbe());
     probes.add(new RoundProbe());
+    probes.addAll(Window.PARTITIONS);
     probes.add(new DiagramProbe());
   }
 

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The frame rate of the window at one update per second and in gossip rounds, with the software
-/// renderer.
+/// The frame rate of the window at one update per second, in gossip rounds and around a partition,
+/// with the software renderer.
 record Window(Venue venue) implements Benchmark {
   private static final List<WindowProbe> MANY =
       List.of(
@@ -14,6 +14,9 @@ record Window(Venue venue) implements Benchmark {
           new WindowProbe(150, Rule.PN),
           new WindowProbe(1_000, Rule.PN),
           new WindowProbe(12, Rule.OR_SET));
+
+  static final List<PartitionProbe> PARTITIONS =
+      List.of(new PartitionProbe(5), new PartitionProbe(30));
 
   static List<WindowProbe> probes() {
     return MANY;
@@ -36,6 +39,9 @@ record Window(Venue venue) implements Benchmark {
               .noting("%.0f ms of processor time a second".formatted(run.value("clicked-cpu"))));
     }
     figures.add(rounds(effort));
+    for (var probe : effort.equals(Effort.QUICK) ? PARTITIONS.subList(0, 1) : PARTITIONS) {
+      figures.add(partition(probe, effort));
+    }
     return figures;
   }
 
@@ -51,5 +57,18 @@ record Window(Venue venue) implements Benchmark {
         .noting(
             "%.0f in the slowest round, %.0f MiB of heap"
                 .formatted(run.value("slowest-round"), run.value("heap-mib")));
+  }
+
+  private Figure partition(PartitionProbe probe, Effort effort)
+      throws IOException, InterruptedException {
+    var run = ProbeRun.of(probe.name(), effort, venue.windowOptions());
+    return Figure.of(
+            "Sides slide apart, %d nodes".formatted(probe.nodes()),
+            Journalling.ON,
+            Unit.FRAMES_PER_SECOND,
+            run.value("split"))
+        .noting(
+            "%.0f while they merge, %.1f at rest"
+                .formatted(run.value("merge"), run.value("standing-pictures")));
   }
 }
