@@ -109,7 +109,7 @@ class OperationClusterTest {
       cluster.linkEditor().healAll();
 
       assertThat(cluster.journal().latest().isAgreed()).isFalse();
-      assertThat(cluster.journal().latest().sides()).hasSize(1);
+      assertThat(cluster.journal().latest().groups()).hasSize(1);
     }
   }
 

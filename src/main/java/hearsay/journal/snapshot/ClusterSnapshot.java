@@ -455,18 +455,4 @@ public record ClusterSnapshot(
   public boolean isAgreed() {
     return NodeSnapshot.areAgreed(nodes.values());
   }
-
-  /// Returns the sides of the current partition. After a partition is healed, its former sides are
-  /// returned while the nodes repair their differences, and as long as every node is on one side.
-  /// Only the tree in automatic mode is sure to repair them.
-  public PVector<Group> sides() {
-    return partitionMerge != null
-            && groups().size() == 1
-            && !isManual()
-            && !rounds().isOn()
-            && !isAgreed()
-            && running().stream().allMatch(partitionMerge::includes)
-        ? partitionMerge.sides()
-        : groups();
-  }
 }

@@ -15,14 +15,17 @@ import hearsay.journal.snapshot.UpdateSet;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Tells which nodes are behind. The cards and the count in [Verdict.Spreading] both come from
 /// here.
@@ -34,12 +37,21 @@ import java.util.stream.Collectors;
 ///
 /// @param merged the merge of what the running nodes have applied; empty for a versioned counter
 /// @param behind the names of the nodes that are behind
+/// @param sides the lag within each node's side of a partition; empty unless [#withSides] made it
 public record Lag(
-    ClusterSnapshot snapshot, PnCounter merged, UpdateSet available, Set<String> behind) {
+    ClusterSnapshot snapshot,
+    PnCounter merged,
+    UpdateSet available,
+    Set<String> behind,
+    Map<String, Lag> sides) {
   /// The number of running nodes from which merging all their states is worth avoiding.
   static final int MANY_NODES = 8;
 
   public static final Lag NONE = of(ClusterSnapshot.EMPTY);
+
+  private Lag(ClusterSnapshot snapshot, PnCounter merged, UpdateSet available, Set<String> behind) {
+    this(snapshot, merged, available, behind, Map.of());
+  }
 
   /// Visits every node, so call it once for a snapshot and not for each node.
   public static Lag of(ClusterSnapshot snapshot) {
@@ -71,6 +83,50 @@ public record Lag(
         : OptionalInt.of(0);
   }
 
+  /// Adds the lag within each side of a partition, where only those updates are available that the
+  /// side has, or can get over one-way links.
+  public Lag withSides() {
+    if (snapshot.groups().size() < 2 || behind.isEmpty()) {
+      return this;
+    }
+    var byNode = new HashMap<String, Lag>();
+    for (var side : snapshot.groups()) {
+      var own = among(Stream.concat(members(side, snapshot), upstream(side, snapshot)).toList());
+      side.members().forEach(node -> byNode.put(node, own));
+    }
+    return new Lag(snapshot, merged, available, behind, byNode);
+  }
+
+  /// Returns the lag within a node's side, or this lag if it has no [#sides].
+  public Lag onSideOf(String node) {
+    return sides.getOrDefault(node, this);
+  }
+
+  private Lag among(List<NodeSnapshot> nodes) {
+    if (haveOneState(nodes)) {
+      return new Lag(snapshot, merged, available, Set.of());
+    }
+    var knowledge = snapshot.knowledge();
+    var highest = highestVersion(nodes);
+    Predicate<NodeSnapshot> isOutdated =
+        node -> !snapshot.rule().type().hasHistory() && !node.state().version().equals(highest);
+    var held = knowledge.applied(nodes.stream().filter(isOutdated.negate()).toList());
+    var lacks = isOutdated.or(node -> !knowledge.applied(node).containsAll(held));
+    if (!snapshot.rule().isCustom()) {
+      lacks = lacks.and(hasResult(nodes, held.totals()).negate());
+    }
+    return new Lag(
+        snapshot, held.totals(), held, names(nodes, lacks.and(it -> isBehind(it.name()))));
+  }
+
+  /// Returns the updates that a side has, if it lacks any that are available elsewhere.
+  public Optional<UpdateSet> heldIfBehind(Group side) {
+    return side.members().stream().allMatch(this::isBehind)
+        ? Optional.of(snapshot.knowledge().applied(members(side, snapshot).toList()))
+            .filter(held -> !held.containsAll(available))
+        : Optional.empty();
+  }
+
   Verdict.Spreading spreading() {
     int running = (int) snapshot.nodes().values().stream().filter(NodeSnapshot::isRunning).count();
     return new Verdict.Spreading(running - behind.size(), running);
@@ -89,19 +145,32 @@ public record Lag(
   }
 
   private static boolean isUpToDate(Group side, ClusterSnapshot snapshot) {
-    var members = side.members().stream().flatMap(name -> snapshot.node(name).stream()).toList();
-    if (members.stream().map(it -> it.state().hash()).distinct().limit(2).count() != 1) {
+    var members = members(side, snapshot).toList();
+    if (!haveOneState(members)) {
       return false;
     }
     var state = members.getFirst().state();
-    return snapshot.groups().stream()
-            .filter(other -> side.reachableFrom().contains(other.index()))
-            .flatMap(other -> other.members().stream())
-            .flatMap(name -> snapshot.node(name).stream())
-            .noneMatch(source -> state.lacks(source.state()))
+    return upstream(side, snapshot).noneMatch(source -> state.lacks(source.state()))
         && snapshot.flights().values().stream()
             .filter(flight -> side.members().contains(flight.link().to()))
             .noneMatch(it -> snapshot.canArrive(it) && snapshot.wouldChangeReceiver(it));
+  }
+
+  private static boolean haveOneState(List<NodeSnapshot> nodes) {
+    return nodes.stream().map(it -> it.state().hash()).distinct().limit(2).count() == 1;
+  }
+
+  private static Stream<NodeSnapshot> members(Group side, ClusterSnapshot snapshot) {
+    return side.members().stream().flatMap(name -> snapshot.node(name).stream());
+  }
+
+  /// Returns the nodes of other sides that reach a side over one-way links.
+  private static Stream<NodeSnapshot> upstream(Group side, ClusterSnapshot snapshot) {
+    return side.reachableFrom().isEmpty()
+        ? Stream.empty()
+        : snapshot.groups().stream()
+            .filter(other -> side.reachableFrom().contains(other.index()))
+            .flatMap(other -> members(other, snapshot));
   }
 
   private static Lag ofHistories(ClusterSnapshot snapshot, List<NodeSnapshot> running) {

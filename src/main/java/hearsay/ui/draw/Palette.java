@@ -59,15 +59,17 @@ public record Palette(
   };
 
   private static final int[] NODES_LIGHT = {
-    0xFF0057B1, 0xFF684B00, 0xFF591AC5, 0xFF017EA3, 0xFFB81F87, 0xFF142A56, 0xFF5D112C, 0xFF7C5CE0
+    0xFF0057B1, 0xFF2C571D, 0xFF591AC5, 0xFF017EA3, 0xFFB81F87, 0xFF142A56, 0xFF5D112C, 0xFF7C5CE0
   };
 
   private static final int[] NODES_DARK = {
-    0xFF48A4EE, 0xFFF2C039, 0xFF9472FF, 0xFF6EF2F2, 0xFFE375BB, 0xFFCABDFF, 0xFFF6DF9F, 0xFF899561
+    0xFF48A4EE, 0xFFB4FF99, 0xFF9472FF, 0xFF6EF2F2, 0xFFE375BB, 0xFFCABDFF, 0xFFBB8194, 0xFF84B0D6
   };
 
   /// The hues of the sides of a partition. They are drawn translucent, so they serve both themes.
-  private static final int[] SIDES = {0xFF2F8FEF, 0xFFC45BE0, 0xFF17B5A6, 0xFF7F8CA3};
+  private static final int[] SIDES = {
+    0xFF2F8FEF, 0xFFC45BE0, 0xFF17B5A6, 0xFF7F8CA3, 0xFFF0609E, 0xFF6BBE45, 0xFF6F5BF0, 0xFF2BC8F0
+  };
 
   public static Palette of(boolean isDark) {
     return isDark ? DARK : LIGHT;
@@ -87,7 +89,12 @@ public record Palette(
   /// The translucent tint of the side of a partition with this index. Tints repeat, so always show
   /// the side's name too.
   public int side(int index) {
-    return Argb.faded(SIDES[Math.floorMod(index, SIDES.length)], SIDE_OPACITY);
+    return Argb.faded(sideEdge(index), SIDE_OPACITY);
+  }
+
+  /// The same hue for a narrow edge, where a tint would not show.
+  public int sideEdge(int index) {
+    return SIDES[Math.floorMod(index, SIDES.length)];
   }
 
   /// The colour of nodes and links that an update reached after `hop` hops (from 0 to 4).
@@ -97,7 +104,12 @@ public record Palette(
 
   /// The fill of a node that is behind.
   public int behind() {
-    return isDark() ? 0xFF504214 : 0xFFFAE6A8;
+    return isDark() ? 0xFF2F2A22 : 0xFFFAE6A8;
+  }
+
+  /// The outline of a node that is behind.
+  public int behindEdge() {
+    return isDark() ? 0xFFFFC53D : 0xFF755500;
   }
 
   /// The colour of a node that spreads an update in gossip rounds, and of a useful call.

@@ -2,7 +2,6 @@ package hearsay.ui.graph;
 
 import hearsay.base.text.Detail;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
@@ -27,7 +26,6 @@ import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -118,11 +116,11 @@ final class CardLayer {
 
   /// Which nodes are behind is hidden with the status, because it would give the answer away.
   @SuppressWarnings("ReferenceEquality") // equals is too slow
-  private Lag lag(ClusterSnapshot snapshot) {
+  Lag lag(ClusterSnapshot snapshot) {
     if (model.presentation().hides(Concealed.STATUS)) {
       return Lag.NONE;
     }
-    lag = lag.snapshot() == snapshot ? lag : Lag.of(snapshot);
+    lag = lag.snapshot() == snapshot ? lag : Lag.of(snapshot).withSides();
     return lag;
   }
 
@@ -144,7 +142,8 @@ final class CardLayer {
   }
 
   /// Updates the cards, and returns whether they are shown as converged.
-  boolean show(ShownMoment now, CardPlan plan, List<Group> groups, Highlights highlights) {
+  boolean show(ShownMoment now, CardPlan plan, Highlights highlights) {
+    var groups = now.snapshot().external().addToGroups(now.snapshot().groups());
     var journal = model.timeline().journal();
     var uiState =
         new CardModels.UiState(

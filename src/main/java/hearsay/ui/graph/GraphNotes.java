@@ -91,7 +91,7 @@ final class GraphNotes extends HBox {
               : TREE.get("tree.none"));
       return;
     }
-    var drawn = links.shown().filter(line -> paths.isTree() || !line.isCut()).count();
+    var drawn = links.lines().stream().filter(line -> paths.isTree() || !line.isCut()).count();
     var messages = flights.messageCount();
     if (flights.omitted() > 0) {
       var inFlight = messages + flights.omitted();

@@ -10,8 +10,9 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
-import hearsay.ui.graph.group.HullPane;
+import hearsay.ui.graph.group.SidesPicture;
 import hearsay.ui.graph.layout.Camera;
 import hearsay.ui.graph.layout.CardPositions;
 import hearsay.ui.graph.link.GesturePane;
@@ -45,8 +46,8 @@ import javafx.css.PseudoClass;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
 
-/// The live graph of the cluster. From back to front, it shows partition outlines, links, gossip
-/// calls, messages in flight, node cards and gesture feedback.
+/// The live graph of the cluster. From back to front, it shows the sides of a partition, links,
+/// gossip calls, messages in flight, node cards and gesture feedback.
 ///
 /// The drawing is derived from the current [ShownMoment], so the same point in history always looks
 /// the same. Selection, highlights, hover, focus, the open popover and dragged positions are
@@ -64,8 +65,7 @@ public final class GraphView extends Region {
   private static final PseudoClass UPDATES_LOCKED = PseudoClass.getPseudoClass("updates-locked");
 
   private final LabViewModel model;
-  private final HullPane hulls = new HullPane();
-  private final SideLayer sides;
+
   private final PixelLayer pixels = new PixelLayer();
   private final CardLayer nodes;
   private final MessageLayer messages;
@@ -110,13 +110,13 @@ public final class GraphView extends Region {
         new BroadcastTreeDisplay(
             model.timeline(), operations, selectionState, model.presentation());
     links = new LinkLayer(pixels, treeDisplay, server);
-    sides = new SideLayer(hulls, model.presentation());
+
     messages = new MessageLayer(pixels, treeDisplay, server, waiting, model::shownMessages);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
-    getChildren().addAll(hulls, gestures.hovered(), pixels, gestures.crossed());
-    getChildren().addAll(hulls.labels(), server, notes);
+    getChildren().addAll(gestures.hovered(), pixels, gestures.crossed());
+    getChildren().addAll(server, notes);
     getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.labels());
     getChildren().addAll(viewportPane, waiting.controls(), gestures, nodes.popover);
     var viewportGestures = new ViewportGestures(camera, this);
@@ -132,6 +132,7 @@ public final class GraphView extends Region {
             nodes.answers,
             new GraphHitTester(),
             viewportGestures);
+    getChildren().add(linkGestures.shield());
     addListeners();
     sizeText();
     model.pulses().add(this::isVisible, this::show);
@@ -170,14 +171,28 @@ public final class GraphView extends Region {
   private void sizeText() {
     setStyle(Styles.fontSize(textSize().smallest()));
     notes.setStyle(Styles.fontSize(GraphNotes.FONT_EMS * textSize().notes()));
-    hulls.labels().setStyle(Styles.fontSize(textSize().notes()));
+
     messages.labels().clear();
     requestLayout();
   }
 
-  /// The position of each node in the card area, independent of zoom.
+  /// The usual position of each node in the card area, independent of zoom.
   public Map<String, Session.Position> places() {
     return places.of(now.snapshot().nodes().keySet());
+  }
+
+  /// The sides of a partition as they are drawn.
+  public SidesPicture sides() {
+    return links.sides();
+  }
+
+  /// The links as they are drawn.
+  public LinkFrame links() {
+    return links.frame();
+  }
+
+  public boolean areCardsMoving() {
+    return places.areMoving();
   }
 
   /// Sets the items of the background's context menu. They are requested each time it opens.
@@ -266,8 +281,6 @@ public final class GraphView extends Region {
   protected void layoutChildren() {
     for (var pane :
         List.of(
-            hulls,
-            hulls.labels(),
             server,
             nodes.cards,
             nodes.tags,
@@ -297,7 +310,7 @@ public final class GraphView extends Region {
     var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
-    plan = places.at(now, textSize());
+    plan = places.at(now, textSize(), 0, model.frameNanos());
     viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
     nodes.cards.setClip(camera.clip(area));
@@ -311,7 +324,7 @@ public final class GraphView extends Region {
     messages.updateFlights(snapshot);
     links.plan(snapshot, plan);
     planLinks();
-    sides.plan(now, plan, links.frame(), area, textSize().notes(), viewportPane.taken());
+
     waiting.plan(plan, area, model.presentation().hides(Concealed.STATE));
   }
 
@@ -324,6 +337,7 @@ public final class GraphView extends Region {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
     links.update(now);
+    links.updateSides(now.snapshot(), nodes.lag(now.snapshot()));
     paintLinks();
     showCounts();
     linkGestures.linksChanged();
@@ -356,8 +370,10 @@ public final class GraphView extends Region {
                 .orElse(List.of()),
             selectionState.highlightProperty().get(),
             model.timeline().times()::preciseText);
-    pseudoClassStateChanged(AGREED, nodes.show(now, plan, sides.groups(), highlights));
-    sides.updateLabels(now.snapshot());
+    pseudoClassStateChanged(AGREED, nodes.show(now, plan, highlights));
+    if (links.updateSides(now.snapshot(), nodes.lag(now.snapshot()))) {
+      paintLinks();
+    }
     notes.showHighlights(highlights);
     showLegend();
   }
@@ -371,7 +387,7 @@ public final class GraphView extends Region {
         model.gate().canAct(),
         isTimePassing && !model.appearance().reducedMotionProperty().get());
     var taken =
-        Stream.of(sides.labelBounds(), server.taken(), waiting.boxes())
+        Stream.of(links.sides().taken(), server.taken(), waiting.boxes())
             .<Box>flatMap(Collection::stream)
             .toList();
     messages.paint(now, links.frame(), highlights, taken);
@@ -395,6 +411,11 @@ public final class GraphView extends Region {
     @Override
     public LinkFrame links() {
       return links.frame();
+    }
+
+    @Override
+    public boolean isOnHealMark(Point point) {
+      return links.sides().healMark().filter(mark -> mark.contains(point)).isPresent();
     }
 
     @Override

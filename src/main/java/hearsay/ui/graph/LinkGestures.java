@@ -29,6 +29,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class LinkGestures {
   interface HitTester {
     LinkFrame links();
+
+    /// Whether a point is on the mark that heals all links between islands.
+    boolean isOnHealMark(Point point);
 
     /// The links that a drag along `knife` would cut, including those that are not drawn.
     Set<Link> crossed(Segment knife);
@@ -68,10 +72,11 @@ final class LinkGestures {
   private final AnswerPane answers;
   private final HitTester hitTester;
   private final ViewportGestures viewportGestures;
+  private final LastLinkClick lastClick = new LastLinkClick();
   private @Nullable Point pressed;
 
-  /// The link that was under the mouse when the button was pressed.
-  private @Nullable LinkLine pressedOn;
+  /// The link that was under the mouse when the button was pressed, leaving its nearer end.
+  private @Nullable Link pressedOn;
 
   /// The mouse position over the graph's background; null while the mouse is elsewhere.
   private @Nullable Point hovering;
@@ -105,11 +110,25 @@ final class LinkGestures {
     surface.addEventFilter(MouseEvent.MOUSE_MOVED, this::moved);
     // A card may move under a stationary mouse.
     surface.addEventFilter(MouseEvent.MOUSE_ENTERED_TARGET, this::entered);
-    surface.addEventHandler(MouseEvent.MOUSE_EXITED, any -> leave());
+    surface.addEventHandler(
+        MouseEvent.MOUSE_EXITED,
+        any -> {
+          lastClick.forget();
+          leave();
+        });
     surface.addEventHandler(MouseEvent.MOUSE_PRESSED, this::press);
     surface.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::drag);
     surface.addEventHandler(MouseEvent.MOUSE_RELEASED, this::release);
     surface.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::openMenu);
+    // A key may change what is shown, and a click then means what is under the pointer.
+    surface
+        .sceneProperty()
+        .subscribe(
+            scene -> {
+              if (scene != null) {
+                scene.addEventFilter(KeyEvent.KEY_PRESSED, this::keyPressed);
+              }
+            });
     links.previewProperty().subscribe((before, cut) -> feedback.preview(hitTester.links(), cut));
   }
 
@@ -117,28 +136,53 @@ final class LinkGestures {
     return new Point(event.getX(), event.getY());
   }
 
+  /// See [LastLinkClick#shield].
+  Node shield() {
+    return lastClick.shield();
+  }
+
+  private void keyPressed(KeyEvent event) {
+    if (!event.getCode().isModifierKey()) {
+      lastClick.forget();
+      linksChanged();
+    }
+  }
+
+  private boolean isOnBackground(MouseEvent event) {
+    return surface.equals(event.getTarget()) || shield().equals(event.getTarget());
+  }
+
   private void moved(MouseEvent event) {
-    if (surface.equals(event.getTarget())) {
+    if (isOnBackground(event)) {
       hover(at(event));
-    } else if (hovering != null) {
-      leave();
+    } else {
+      lastClick.forget();
+      if (hovering != null) {
+        leave();
+      }
     }
   }
 
   private void entered(MouseEvent event) {
-    if (!surface.equals(event.getTarget()) && hovering != null) {
+    if (!isOnBackground(event) && hovering != null) {
       leave();
     }
   }
 
-  /// The link that a click at this point means. A message's badge counts as part of its link,
-  /// except where it passes over another one.
-  private Optional<LinkLine> target(Point mouse) {
+  /// The link that a click at this point means, leaving its nearer end. A message's badge counts as
+  /// part of its link, except where it passes over another one.
+  private Optional<Link> target(Point mouse) {
     // In a large cluster, a click meant to close the popover would almost always hit a link.
     if (hitTester.isPopoverOpen() && !isLinkAskedFor()) {
       return Optional.empty();
     }
-    return LinkHits.at(hitTester.links(), mouse).or(() -> hitTester.messages().linkOfBadge(mouse));
+    return lastClick.follow(mouse).or(() -> lineAt(mouse).map(line -> line.leavingNearer(mouse)));
+  }
+
+  private Optional<LinkLine> lineAt(Point mouse) {
+    return hitTester.isOnHealMark(mouse)
+        ? Optional.empty()
+        : LinkHits.at(hitTester.links(), mouse).or(() -> hitTester.messages().linkOfBadge(mouse));
   }
 
   private boolean isLinkAskedFor() {
@@ -147,15 +191,28 @@ final class LinkGestures {
 
   private void hover(Point mouse) {
     hovering = mouse;
-    var line = target(mouse).orElse(null);
-    surface.setCursor(line == null ? viewportGestures.cursor() : Cursor.HAND);
-    if (line == null) {
+    var link = target(mouse).orElse(null);
+    var line = link == null ? null : hitTester.links().line(link).orElse(null);
+    var isOnMark = link == null && heals(mouse);
+    surface.setCursor(line == null && !isOnMark ? viewportGestures.cursor() : Cursor.HAND);
+    if (isOnMark) {
+      feedback.showTooltipOnly(onHealMark(), mouse);
+    } else if (link == null || line == null) {
       feedback.clear();
     } else if (isLinkAskedFor()) {
       feedback.showHover(line, NodeNames.undirected(line.pair()), mouse);
     } else {
-      feedback.showHover(line, names.get().in(onCut(line, line.leavingNearer(mouse))), mouse);
+      feedback.showHover(line, names.get().in(onCut(line, link)), mouse);
     }
+  }
+
+  private boolean heals(Point mouse) {
+    return hitTester.isOnHealMark(mouse) && !isLinkAskedFor();
+  }
+
+  private String onHealMark() {
+    var refusal = hitTester.obstacle().isEmpty() ? links.healRefusal() : hitTester.obstacle();
+    return refusal.isEmpty() ? LinkTooltips.onGap(hitTester.links().gap().size()) : refusal;
   }
 
   private String onCut(LinkLine line, Link direction) {
@@ -252,15 +309,20 @@ final class LinkGestures {
     }
   }
 
-  private void click(@Nullable LinkLine line, Point mouse, boolean isShiftDown) {
-    if (line == null) {
+  private void click(@Nullable Link link, Point mouse, boolean isShiftDown) {
+    if (link == null && heals(mouse)) {
+      links.heal(hitTester.links().gap());
+    } else if (link == null) {
       hitTester.clickBackground();
     } else if (isLinkAskedFor()) {
-      answer.choose(line.pair());
-    } else if (isShiftDown) {
-      links.toggleDirection(line.leavingNearer(mouse));
+      answer.choose(link.undirected());
     } else {
-      links.toggle(line.pair());
+      lastClick.remember(link, mouse);
+      if (isShiftDown) {
+        links.toggleDirection(link);
+      } else {
+        links.toggle(link.undirected());
+      }
     }
   }
 

@@ -2,11 +2,14 @@ package hearsay.ui.graph;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.graph.discovery.ServerPainter;
 import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.GraphPainter;
+import hearsay.ui.graph.group.SidesPainter;
+import hearsay.ui.graph.group.SidesPicture;
 import hearsay.ui.graph.link.CallPainter;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkFrames;
@@ -17,8 +20,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The static layer behind the messages: links, the calls of a gossip round, and lines to the
-/// discovery server. JavaFX thread only.
+/// The static layer behind the messages: the sides of a partition, links, the calls of a gossip
+/// round, and lines to the discovery server. JavaFX thread only.
 final class LinkLayer {
   private final PixelLayer pixels;
   private final BroadcastTreeDisplay treeDisplay;
@@ -26,6 +29,7 @@ final class LinkLayer {
   private CardPlan plan = CardPlan.EMPTY;
   private Set<Link> pairs = Set.of();
   private LinkFrame frame = LinkFrame.EMPTY;
+  private SidesPicture sides = SidesPicture.NONE;
   private @Nullable PendingRedraw pending;
   private @Nullable LinkFrame prepared;
 
@@ -45,6 +49,17 @@ final class LinkLayer {
   /// The links as they were last drawn.
   LinkFrame frame() {
     return frame;
+  }
+
+  SidesPicture sides() {
+    return sides;
+  }
+
+  /// Describes the sides again, and returns whether they need to be drawn.
+  boolean updateSides(ClusterSnapshot snapshot, Lag lag) {
+    var before = sides;
+    sides = SidesPicture.of(snapshot, plan, frame, lag);
+    return !sides.equals(before);
   }
 
   /// Performs the next step of a pending redraw and returns whether it is time to call [#update].
@@ -72,7 +87,7 @@ final class LinkLayer {
   }
 
   private LinkFrame frame(PendingRedraw seen) {
-    return LinkFrames.of(seen.snapshot(), pairs, plan, seen.snapshot().sides(), seen.emphasis());
+    return LinkFrames.of(seen.snapshot(), pairs, plan, seen.emphasis());
   }
 
   /// Recomputes the links, reusing any work done by `isDue`.
@@ -92,8 +107,11 @@ final class LinkLayer {
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
     pixels.drawBase(
-        server.isVisible() ? new Object() : List.of(frame.drawn(), isWide, palette, plan, arrows),
+        server.isVisible()
+            ? new Object()
+            : List.of(frame.drawn(), isWide, palette, plan, arrows, sides),
         surface -> {
+          new SidesPainter(palette, sides).paint(surface);
           server.paintRoutes(surface, serverPainter);
           painter.paintLines(surface, frame, now.snapshot().names());
           calls.paint(surface, now.snapshot().names());

@@ -112,8 +112,7 @@ final class MessageLayer {
           waiting.paint(surface, palette, highlights.frame(), wallNanos);
         });
     server.updateCaption(wallNanos);
-    labels.show(
-        flights, visible, links.walls(), taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
+    labels.show(flights, visible, taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
   }
 
   MessageHits hits(LinkFrame links, ShownMoment now) {

@@ -143,6 +143,7 @@ public final class LabViewModel implements AutoCloseable {
   private final LabSettings loaded;
 
   private boolean isMerging;
+  private long frameNanos;
   private boolean hasGraph;
 
   /// Creates a view model for a running cluster, and becomes responsible for closing that cluster.
@@ -571,6 +572,7 @@ public final class LabViewModel implements AutoCloseable {
   ///
   /// @param realNanos the time of the frame, on the scale of [System#nanoTime]
   public void pulse(long realNanos) {
+    frameNanos = realNanos;
     collectBackgroundWork();
 
     var reading = reader.read(timeline.liveRun().journal());
@@ -595,6 +597,11 @@ public final class LabViewModel implements AutoCloseable {
     twin.onFrame(showing, realNanos);
     var isActive = isBusy() || timeline.playingProperty().get();
     rate.onFrame(paced, isActive, discovery.shownProperty().get(), realNanos);
+  }
+
+  /// The `realNanos` of the latest [#pulse].
+  public long frameNanos() {
+    return frameNanos;
   }
 
   private boolean areArrivalsAnimated() {

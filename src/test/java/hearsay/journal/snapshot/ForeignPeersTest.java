@@ -48,12 +48,12 @@ class ForeignPeersTest {
   @Test
   void aStrangerIsOfTheOneSideThatItTalksWith() {
     var now = story.cut("n1", "n2").cut("n2", ADA).snapshot();
-    assertThat(now.external().addToGroups(now.sides()))
+    assertThat(now.external().addToGroups(now.groups()))
         .extracting(Group::members)
         .containsExactlyInAnyOrder(Set.of("n1", ADA), Set.of("n2"));
 
     now = story.sever("n1", ADA).snapshot();
-    assertThat(now.external().addToGroups(now.sides())).isEqualTo(now.sides());
+    assertThat(now.external().addToGroups(now.groups())).isEqualTo(now.groups());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
+import hearsay.journal.event.Link;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -25,21 +26,10 @@ class ReunionTest {
   }
 
   @Test
-  void sidesThatMeetAreToldApartUntilTheyAgree() {
-    assertThat(healed().snapshot().groups()).hasSize(1);
-    assertThat(story.snapshot().sides()).extracting(Group::members).containsExactlyInAnyOrder(A, B);
-
-    story.tell("n1", "n3").tell("n3", "n1");
-
-    assertThat(story.snapshot().sides()).hasSize(2);
-    assertThat(story.tell("n3", "n2").snapshot().sides()).hasSize(1);
-  }
-
-  @Test
   void eachSideBringsWhatOnlyItHeld() {
     var snapshot = healed().snapshot();
 
-    assertThat(snapshot.sides())
+    assertThat(snapshot.partitionMerge().sides())
         .extracting(side -> snapshot.partitionMerge().contributedBy(side))
         .containsExactlyInAnyOrder(Map.of("n1", new Tally(2, 0)), Map.of("n3", new Tally(1, 0)));
   }
@@ -60,13 +50,25 @@ class ReunionTest {
 
     three.heal("n1", "n2").heal("n2", "n1").heal("n1", "n3").heal("n3", "n1");
 
-    assertThat(three.snapshot().sides()).hasSize(3);
+    assertThat(three.snapshot().partitionMerge().sides()).hasSize(3);
   }
 
   @Test
   void sidesThatHaveAgreedDoNotComeBackWithANodeThatStartsEmpty() {
     healed().tell("n1", "n3").tell("n3", "n1").tell("n3", "n2");
 
-    assertThat(story.crash("n1").start("n1").snapshot().sides()).hasSize(1);
+    assertThat(story.crash("n1").start("n1").snapshot().partitionMerge()).isNull();
+  }
+
+  @Test
+  void aCrashThatSplitsTheClusterEndsTheMerge() {
+    var star =
+        Set.of(
+            new Link("n1", "n2"), new Link("n2", "n1"), new Link("n1", "n3"), new Link("n3", "n1"));
+    var healed = Story.of(Rule.PN, star, "n1", "n2", "n3").cut("n1", "n2").click("n2", 1);
+    healed.heal("n1", "n2").heal("n2", "n1");
+    assertThat(healed.snapshot().partitionMerge()).isNotNull();
+
+    assertThat(healed.crash("n1").snapshot().partitionMerge()).isNull();
   }
 }

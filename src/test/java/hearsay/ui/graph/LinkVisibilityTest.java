@@ -22,7 +22,7 @@ class LinkVisibilityTest {
   @ValueSource(doubles = {7, 16, 24})
   void aLinkWithoutSocketsIsOpaqueAndTwoPixelsWideOnAProjector(double em) {
     var world = GraphWorld.mesh(2);
-    var frame = DrawnLinks.of(world.snapshot(), world.plan(), List.of(), LinkFrames.Emphasis.NONE);
+    var frame = DrawnLinks.of(world.snapshot(), world.plan(), LinkFrames.Emphasis.NONE);
     var surface = new PixelSurface(1280, 650, 1);
 
     new LinkPainter(Palette.of(false), em, true).paint(surface, frame);
@@ -44,13 +44,13 @@ class LinkVisibilityTest {
           new BroadcastTreeDisplay(
               model.timeline(), model.operations(), model.selection(), model.presentation());
       model.operations().hoveredNodeProperty().set("n1");
-      assertThat(DrawnLinks.of(now, world.plan(), List.of(), tree.update(moment)).lines())
+      assertThat(DrawnLinks.of(now, world.plan(), tree.update(moment)).lines())
           .extracting(LinkLine::weight)
           .containsOnly(LinkWeight.EAGER);
 
       model.selection().treeShownProperty().set(true);
 
-      assertThat(DrawnLinks.of(now, world.plan(), List.of(), tree.update(moment)).lines())
+      assertThat(DrawnLinks.of(now, world.plan(), tree.update(moment)).lines())
           .extracting(LinkLine::weight)
           .containsExactly(LinkWeight.NEXT, LinkWeight.LAZY, LinkWeight.TREE);
     }

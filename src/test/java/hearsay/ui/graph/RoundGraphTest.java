@@ -38,9 +38,7 @@ class RoundGraphTest {
     var now = PlayedStory.of(story).latest();
     var plan = RoundLayout.plan(now);
 
-    var frame =
-        LinkFrames.of(
-            now, LinkFrames.pairs(now, plan), plan, now.sides(), LinkFrames.Emphasis.NONE);
+    var frame = LinkFrames.of(now, LinkFrames.pairs(now, plan), plan, LinkFrames.Emphasis.NONE);
 
     assertThat(frame.lines())
         .hasSize(drawn)

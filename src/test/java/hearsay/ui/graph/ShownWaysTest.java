@@ -119,7 +119,7 @@ class ShownWaysTest {
   private List<LinkLine> worn() {
     var now = now();
     var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-    return DrawnLinks.of(now, plan(), List.of(), shownWays().update(moment)).lines().stream()
+    return DrawnLinks.of(now, plan(), shownWays().update(moment)).lines().stream()
         .filter(line -> !line.degradation().equals(LinkDegradation.NONE))
         .toList();
   }

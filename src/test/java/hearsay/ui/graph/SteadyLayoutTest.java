@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.framework.junit5.ApplicationExtension;
 
-/// Nothing on a real graph moves when the mode changes.
+/// Nothing on a real graph moves when the mode changes or a link is cut.
 @ExtendWith(ApplicationExtension.class)
 @Tag("long")
 class SteadyLayoutTest {
@@ -34,7 +34,7 @@ class SteadyLayoutTest {
 
   @ParameterizedTest
   @CsvSource({"5, PN, false", "5, PN, true", "2, OR_SET, true", "3, VERSIONED, false"})
-  void manualModeAPartitionAndAStepBackMoveNothing(int nodes, Rule rule, boolean isProjector)
+  void manualModeACutAndAStepBackMoveNothing(int nodes, Rule rule, boolean isProjector)
       throws IOException {
     var cluster = Cluster.start(ClusterSettings.of(nodes).withRule(rule));
     var model = onFx(() -> new LabViewModel(cluster, LabSettings.DEFAULT));
@@ -45,7 +45,7 @@ class SteadyLayoutTest {
       var sent = cluster.journal().latest();
       cluster.manual().deliver(sent.waiting().getFirst().frame());
       var received = cluster.journal().latest();
-      for (var i = 1; i < nodes; i++) {
+      for (var i = 2; i < nodes; i++) {
         var link = new Link("n" + i, "n" + nodes);
         cluster
             .linkEditor()

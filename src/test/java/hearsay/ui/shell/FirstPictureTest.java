@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
+import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.settings.DetailLevel;
 import java.io.IOException;
@@ -47,7 +48,7 @@ class FirstPictureTest {
   @Test
   void sidesKeepTheirColoursWhileTheirRoomChanges() {
     shown(() -> lab.viewModel().links().isolate("n1"));
-    lab.until(() -> lab.isShown(".hull"));
+    lab.until(() -> !((GraphView) lab.node("#graph")).sides().islands().isEmpty());
     shown(() -> lab.viewModel().operations().operate("n1", 1));
     shown(() -> lab.viewModel().verdict().whyShownProperty().set(true));
 

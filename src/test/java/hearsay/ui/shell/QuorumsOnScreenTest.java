@@ -8,7 +8,6 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Consistency;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.format.ConsistencyText;
-import javafx.scene.control.Label;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,8 +32,8 @@ class QuorumsOnScreenTest {
         "#consistency",
         SHELL.text("consistency.majority", ConsistencyText.sizes(Consistency.MAJORITY, 5)));
     lab.until(() -> lab.text("#consistency").equals(ConsistencyText.name(Consistency.MAJORITY, 5)));
-    assertThat(lab.onFx(() -> lab.stage().getScene().getRoot().lookupAll(".hull-title")))
-        .map(title -> ((Label) title).getText())
+    assertThat(lab.onFx(() -> ((GraphView) lab.node("#graph")).sides().islands()))
+        .map(island -> island.heading().notes().getFirst().text())
         .containsExactlyInAnyOrder(
             GRAPH.text("side.quorum", 4, 5, GRAPH.text("side.quorum.all")),
             GRAPH.text("side.quorum", 1, 5, GRAPH.text("side.quorum.none")));

@@ -7,6 +7,7 @@ import hearsay.journal.file.Session;
 import hearsay.journal.series.QuickRun;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Lag;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.narration.Badge;
@@ -62,6 +63,7 @@ final class PageData {
   private ClusterSnapshot shown;
   private PagePress press;
   private Map<String, Badge> badges = Map.of();
+  private Lag lag = Lag.NONE;
   private long pressMillis;
   private long sampledMillis;
 
@@ -232,12 +234,13 @@ final class PageData {
     }
     if (isChanged || isAtRest || !status.badges().equals(badges)) {
       badges = status.badges();
-      states.sample(shown, badges, press.isConcealed(), millis);
+      lag = press.isConcealed() ? Lag.NONE : Lag.of(shown).withSides();
+      states.sample(shown, badges, press.isConcealed(), lag, millis);
       isChanged = false;
     }
     messages.sample(shown);
     waits.sample(shown, millis);
-    graph.sample(shown, millis);
+    graph.sample(shown, lag, millis);
     rounds.sample(shown, millis);
   }
 
@@ -258,12 +261,12 @@ final class PageData {
     graph
         .plans(states.nodes(), session, shown)
         .forEach(
-            (area, plan) ->
+            (area, plans) ->
                 layouts.add(
                     graph
-                        .json(area, plan, CardForm.of(shown), nodes.values(), pictures)
+                        .json(area, plans, CardForm.of(shown), nodes.values(), pictures)
                         .putPOJO(
-                            "waits", waits.json(session.journal(), plan, area, nodes, pictures))));
+                            "waits", waits.json(session.journal(), plans, area, nodes, pictures))));
     states.writeTo(scene, shown);
   }
 }

@@ -4,10 +4,14 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
+import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.group.SideHeading;
+import hearsay.ui.graph.group.SidesPainter;
+import hearsay.ui.graph.group.SidesPicture;
+import hearsay.ui.graph.layout.Arrangement;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkFrames;
@@ -25,33 +29,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The places of a page's cards, and the links between them. A page cannot lay out a graph, so it
-/// gets one layout for each shape of stage.
+/// gets one layout for each shape of stage and each [Arrangement].
 final class PageGraph {
   /// A whole slide, the part beside a diagram or a chart, and a phone, in pixels.
   private static final List<Box> AREAS =
       List.of(new Box(0, 0, 960, 330), new Box(0, 0, 540, 400), new Box(0, 0, 420, 560));
 
   /// The areas are smaller than a window, and are enlarged to fit.
-  private static final double TEXT_ZOOM = 0.85;
+  private static final TextSize TEXT = TextSize.of(DetailLevel.LECTURE, false, 0.85);
 
   /// The minimum interval between redraws for socket changes. It is multiplied by the node count.
   private static final long SOCKET_MILLIS = 100;
 
-  private final Map<Long, ClusterSnapshot> linkChanges = new LinkedHashMap<>();
+  private final NavigableMap<Long, Moment> moments = new TreeMap<>();
   private final Track descriptions = new Track();
   private boolean areLinksChanged = true;
   private boolean areSocketsChanged;
   private long drawnMillis;
-  private List<Group> sides = List.of();
-  private long sidesChangedMillis;
-  private long longestPartitionMillis;
-  private ClusterSnapshot longestPartition = ClusterSnapshot.EMPTY;
+  private Map<Integer, SideHeading> headings = Map.of();
+
+  /// What the picture behind the cards shows from some time on.
+  private record Moment(ClusterSnapshot snapshot, Lag lag) {}
 
   void add(JournalEvent event) {
     areSocketsChanged |= event instanceof JournalEvent.LinkEvent;
@@ -62,60 +70,68 @@ final class PageGraph {
             || event instanceof JournalEvent.GossipChanged;
   }
 
-  void sample(ClusterSnapshot now, long millis) {
+  /// @param lag that of the cards, which may be older than `now` if no node has changed since
+  void sample(ClusterSnapshot now, Lag lag, long millis) {
     boolean isDue =
         millis - drawnMillis >= SOCKET_MILLIS * now.nodes().size() && !now.rounds().isOn();
-    if (areLinksChanged || (isDue && (areSocketsChanged || now.hasSeenExternal()))) {
-      linkChanges.put(millis, now);
+    var before = headings;
+    headings = now.groups().size() > 1 ? SideHeading.ofSides(now, lag) : Map.of();
+    if (areLinksChanged
+        || !headings.equals(before)
+        || (isDue && (areSocketsChanged || now.hasSeenExternal()))) {
+      moments.put(millis, new Moment(now, lag));
       descriptions.set(millis, describe(now));
       drawnMillis = millis;
       areLinksChanged = false;
       areSocketsChanged = false;
     }
-    if (!now.sides().equals(sides)) {
-      sides = now.sides();
-      sidesChangedMillis = millis;
-    } else if (sides.size() > 1 && millis - sidesChangedMillis > longestPartitionMillis) {
-      longestPartitionMillis = millis - sidesChangedMillis;
-      longestPartition = now;
-    }
   }
 
-  private static String describe(ClusterSnapshot now) {
-    return now.nodes().size() > PageStates.MAX_SPOKEN
-        ? ""
-        : NodeNames.sorted(now.nodes().keySet()).stream()
+  private String describe(ClusterSnapshot now) {
+    if (now.nodes().size() > PageStates.MAX_SPOKEN) {
+      return "";
+    }
+    var links =
+        NodeNames.sorted(now.nodes().keySet()).stream()
             .map(
                 node ->
                     now.names().name(now.displayName(node))
                         + " "
-                        + GraphDescription.links(now, node))
-            .collect(Collectors.joining(". "));
+                        + GraphDescription.links(now, node));
+    var sides = new TreeMap<>(headings).values().stream().map(SideHeading::sentence);
+    return Stream.concat(sides, links).collect(Collectors.joining(". "));
   }
 
-  /// Returns the layouts of the cards with these names, by their areas.
-  Map<Box, CardPlan> plans(Set<String> names, Session session, ClusterSnapshot end) {
-    // Cards do not move on the page, so a large cluster is laid out for its longest partition.
-    var typical =
-        ClusterLayout.hasFreePlacement(end)
-                && longestPartition.nodes().keySet().containsAll(end.nodes().keySet())
-            ? longestPartition
-            : end;
+  /// Returns the layouts of the cards with these names, by their areas and then by the time from
+  /// which each holds.
+  Map<Box, NavigableMap<Long, CardPlan>> plans(
+      Set<String> names, Session session, ClusterSnapshot end) {
     var positions = new HashMap<String, double[]>();
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
-    var text = TextSize.of(DetailLevel.LECTURE, false, TEXT_ZOOM);
-    var plans = new LinkedHashMap<Box, CardPlan>();
-    AREAS.forEach(
-        area ->
-            plans.put(
-                area,
-                area.width() < area.height()
-                        && names.size() == 3
-                        && CardForm.of(end) == CardForm.CART
-                    ? zigzag(names, area)
-                    : ClusterLayout.plan(
-                            area.width(), area.height(), names, typical, positions, text)
-                        .snapped()));
+    var plans = new LinkedHashMap<Box, NavigableMap<Long, CardPlan>>();
+    for (var area : AREAS) {
+      var usual =
+          area.width() < area.height() && names.size() == 3 && CardForm.of(end) == CardForm.CART
+              ? zigzag(names, area)
+              : ClusterLayout.plan(area.width(), area.height(), names, end, positions, TEXT);
+      plans.put(area, arranged(usual, area));
+    }
+    return plans;
+  }
+
+  private NavigableMap<Long, CardPlan> arranged(CardPlan usual, Box area) {
+    var known = new HashMap<Arrangement, CardPlan>();
+    var plans = new TreeMap<Long, CardPlan>();
+    for (var moment : moments.entrySet()) {
+      var now = moment.getValue().snapshot();
+      var plan =
+          known.computeIfAbsent(
+              Arrangement.of(now, usual, 0),
+              it -> it.apply(usual, area.width(), area.height(), now, Map.of(), TEXT).snapped());
+      if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
+        plans.put(moment.getKey(), plan);
+      }
+    }
     return plans;
   }
 
@@ -138,20 +154,38 @@ final class PageGraph {
   }
 
   ObjectNode json(
-      Box area, CardPlan plan, CardForm form, List<String> nodes, PagePictures pictures) {
+      Box area,
+      NavigableMap<Long, CardPlan> plans,
+      CardForm form,
+      List<String> nodes,
+      PagePictures pictures) {
+    var distinct = new Pool<CardPlan>();
+    var shown = new Track();
+    plans.forEach((millis, plan) -> shown.set(millis, distinct.indexOf(plan)));
+    var links = new Track();
+    moments.forEach(
+        (millis, moment) ->
+            links.set(
+                millis,
+                links(
+                    moment,
+                    Objects.requireNonNull(plans.floorEntry(millis)).getValue(),
+                    pictures)));
+    var layout = JsonNodeFactory.instance.objectNode();
+    layout.put("width", area.width()).put("height", area.height());
+    var list = layout.putArray("plans");
+    distinct.values().forEach(plan -> write(list.addObject(), plan, form, nodes));
+    return layout.putPOJO("plan", shown.json()).putPOJO("links", links.json());
+  }
+
+  private static void write(ObjectNode json, CardPlan plan, CardForm form, List<String> nodes) {
     var metrics = plan.metrics();
-    var layout =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("width", area.width())
-            .put("height", area.height());
-    layout.put("card", metrics.size().name().toLowerCase(Locale.ROOT)).put("em", metrics.em());
-    layout
-        .put(
-            "bufferHeight",
-            form == CardForm.BUFFER && metrics.size() != CardSize.DOT ? metrics.bufferHeight() : 0)
+    var hasBuffer = form == CardForm.BUFFER && metrics.size() != CardSize.DOT;
+    json.put("card", metrics.size().name().toLowerCase(Locale.ROOT))
+        .put("em", metrics.em())
+        .put("bufferHeight", hasBuffer ? metrics.bufferHeight() : 0)
         .put("bufferLines", metrics.bufferLines());
-    var boxes = layout.putArray("boxes");
+    var boxes = json.putArray("boxes");
     for (var node : nodes) {
       var box = plan.boxes().get(node);
       if (box == null) {
@@ -160,20 +194,18 @@ final class PageGraph {
         boxes.addArray().add(box.x()).add(box.y()).add(box.width()).add(box.height());
       }
     }
-    var links = new Track();
-    linkChanges.forEach((millis, now) -> links.set(millis, links(now, plan, pictures)));
-    return layout.putPOJO("links", links.json());
   }
 
-  /// Returns the picture of the links, and the legend's keys for their faults.
-  private static List<?> links(ClusterSnapshot now, CardPlan plan, PagePictures pictures) {
-    var frame =
-        LinkFrames.of(
-            now, LinkFrames.pairs(now, plan), plan, now.sides(), LinkFrames.Emphasis.NONE);
+  /// Returns the picture of the sides and the links, and the legend's keys for their faults.
+  private static List<?> links(Moment moment, CardPlan plan, PagePictures pictures) {
+    var now = moment.snapshot();
+    var frame = LinkFrames.of(now, LinkFrames.pairs(now, plan), plan, LinkFrames.Emphasis.NONE);
+    var sides = SidesPicture.of(now, plan, frame, moment.lag());
     var painter = new LinkPainter(PagePictures.PALETTE, GraphPainter.linkEm(plan.metrics()));
     int picture =
         pictures.add(
             surface -> {
+              new SidesPainter(PagePictures.PALETTE, sides).paint(surface);
               painter.paintLines(surface, frame, now.names());
               painter.paintMarks(surface, frame, plan.boxes().values());
             });

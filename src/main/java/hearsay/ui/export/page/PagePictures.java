@@ -51,6 +51,7 @@ final class PagePictures {
     colours.put("good", palette.good());
     colours.put("link", palette.link());
     colours.put("behind", palette.behind());
+    colours.put("behind-edge", palette.behindEdge());
     colours.put("spreading", palette.spreading());
     colours.put("partition", palette.diagramPartition());
     colours.put("grid", palette.chartGrid());

@@ -3,10 +3,7 @@ package hearsay.ui.export.page;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.verdict.Lag;
-import hearsay.ui.graph.group.GroupText;
-import hearsay.ui.graph.group.SideQuorum;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardModels;
@@ -37,7 +34,6 @@ final class PageStates {
   private final Pool<List<?>> cards = new Pool<>();
   private final Map<String, Track> states = new HashMap<>();
   private final Map<String, Track> titles = new HashMap<>();
-  private final Track sides = new Track();
 
   PageStates(PageEntries entries, Pool<String> nodes) {
     this.entries = entries;
@@ -53,14 +49,15 @@ final class PageStates {
     return states.values().stream().mapToLong(Track::changedMillis).max().orElse(0);
   }
 
-  void sample(ClusterSnapshot now, Map<String, Badge> requests, boolean isConcealed, long millis) {
+  void sample(
+      ClusterSnapshot now, Map<String, Badge> requests, boolean isConcealed, Lag lag, long millis) {
     var badges = new HashMap<>(requests);
     badges.replaceAll((_, it) -> isConcealed ? it.asSeenByClient() : it);
-    var marks = isConcealed ? CardMarks.NONE : CardMarks.NONE.withLag(Lag.of(now));
+    var marks = CardMarks.NONE.withLag(lag);
     var models =
         CardModels.of(
             now,
-            now.sides(),
+            now.groups(),
             CardPlan.EMPTY.collapsed(),
             new CardModels.UiState(Map.of(), Map.of(), "", false, true, marks, badges),
             Highlights.NONE,
@@ -75,7 +72,6 @@ final class PageStates {
     states.keySet().stream()
         .filter(name -> !models.containsKey(name))
         .forEach(name -> track(states, name).set(millis, GONE));
-    sides.set(millis, isConcealed ? List.of() : quorums(now));
   }
 
   private static Track track(Map<String, Track> tracks, String node) {
@@ -108,24 +104,12 @@ final class PageStates {
             ? card.recoveryText()
             : card.badgeText(CardSize.FULL),
         hasRequest ? card.line() : card.statusText(),
-        card.group() < 0 ? "" : Group.letter(card.group()),
         isPlotted ? node.shownValue() : "",
         now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "");
   }
 
-  /// Says which sides of a partition can complete requests, if requests need a quorum.
-  private static List<String> quorums(ClusterSnapshot now) {
-    var quorums = SideQuorum.ofSides(now);
-    return now.groups().stream()
-        .flatMap(
-            side ->
-                Stream.ofNullable(quorums.get(side.index()))
-                    .map(it -> GroupText.title(side) + " · " + it.titles(now, side).getFirst()))
-        .toList();
-  }
-
   void writeTo(ObjectNode scene, ClusterSnapshot end) {
-    scene.putPOJO("cards", cards.values()).putPOJO("sides", sides.json());
+    scene.putPOJO("cards", cards.values());
     var list = scene.putArray("nodes");
     for (var node : nodes.values()) {
       list.addObject()

@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -92,9 +94,24 @@ final class PageWaits {
 
   /// Returns each wait, with the track of its place and picture in a layout.
   List<?> json(
-      Journal journal, CardPlan plan, Box area, Pool<String> nodes, PagePictures pictures) {
+      Journal journal,
+      NavigableMap<Long, CardPlan> plans,
+      Box area,
+      Pool<String> nodes,
+      PagePictures pictures) {
     var places = new HashMap<Wait, Track>();
-    for (var moment : moments) {
+    var byTime = new TreeMap<Long, Moment>();
+    moments.forEach(moment -> byTime.put(moment.millis, moment));
+    // A message that waits while the cards change places gets a new place too.
+    for (var change : plans.keySet()) {
+      var earlier = byTime.floorEntry(change);
+      if (earlier != null) {
+        byTime.put(
+            change, new Moment(change, earlier.getValue().snapshot, earlier.getValue().open));
+      }
+    }
+    for (var moment : byTime.values()) {
+      var plan = Objects.requireNonNull(plans.floorEntry(moment.millis)).getValue();
       for (var chip : ChipPicture.of(journal, moment.snapshot, plan, area, PagePictures.PALETTE)) {
         places
             .computeIfAbsent(

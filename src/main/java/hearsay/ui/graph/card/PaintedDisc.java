@@ -90,7 +90,7 @@ record PaintedDisc(
           case SPREADING -> palette.spreading();
           case STOPPED -> palette.muted();
         };
-    fill(surface, 0, palette.muted());
+    fill(surface, 0, isBehind ? palette.behindEdge() : palette.muted());
     fill(surface, LINE, isBehind ? palette.behind() : face);
     for (var slice : slices) {
       var colour = slice.colour() < 0 ? palette.ink() : palette.node(slice.colour());

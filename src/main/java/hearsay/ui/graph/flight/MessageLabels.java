@@ -1,9 +1,7 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.base.text.Texts;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.link.Wall;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import java.util.ArrayList;
@@ -12,10 +10,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 
-/// A pool of labels for messages and links: loss and rejection reasons, message counts, and the
-/// number of cuts in a [Wall].
+/// A pool of labels for messages and links: loss and rejection reasons, and message counts.
 public final class MessageLabels extends Pane {
-  private static final Texts TEXTS = Texts.of(MessageLabels.class);
 
   /// Message-count labels are added only while fewer than this many labels are visible.
   static final int MAX_LABELS = 48;
@@ -36,25 +32,16 @@ public final class MessageLabels extends Pane {
   public void show(
       FlightTable flights,
       List<MessageEffect> effects,
-      List<Wall> walls,
       List<Box> taken,
       CardPlan plan,
       double dotRadius,
       long clusterNanos,
       long realNanos) {
     used = 0;
-    var covered = new ArrayList<>(taken);
-    for (var wall : walls) {
-      var wallText = TEXTS.get(wall.open() == null ? "wall" : "wall.one_way", wall.cuts());
-      var label = put(wallText, "wall-words", wall.segment().at(0.5), 1);
-      var area = new Box(0, 0, getWidth(), getHeight());
-      moveTo(label, wall.labelCenter(box(label), plan.boxes().values(), covered, area));
-      covered.add(box(label));
-    }
     if (plan.metrics().size() != CardSize.DOT) {
       var occupied = new ArrayList<>(taken);
       occupied.addAll(plan.boxes().values());
-      getChildren().subList(0, used).forEach(wall -> occupied.add(box(wall)));
+
       ReasonLayout.select(effects, plan, realNanos)
           .forEach(reason -> reason(reason, occupied, 1.6 * dotRadius));
       counts(flights, dotRadius, clusterNanos);

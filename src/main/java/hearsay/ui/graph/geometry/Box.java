@@ -36,6 +36,19 @@ public record Box(double x, double y, double width, double height) {
         x - margin, y - margin, Math.max(0, width + 2 * margin), Math.max(0, height + 2 * margin));
   }
 
+  public Box moved(double dx, double dy) {
+    return new Box(x + dx, y + dy, width, height);
+  }
+
+  /// The corners, clockwise from the top left.
+  public List<Point> corners() {
+    return List.of(
+        new Point(x, y),
+        new Point(right(), y),
+        new Point(right(), bottom()),
+        new Point(x, bottom()));
+  }
+
   List<Segment> diagonals() {
     return List.of(
         new Segment(new Point(x, y), new Point(right(), bottom())),

@@ -39,7 +39,7 @@ public final class Detour {
       return List.of(straight);
     }
     var unreached = new LinkedHashSet<Point>();
-    others.forEach(card -> corners(card.grown(BEND_DISTANCE)).forEach(unreached::add));
+    others.forEach(card -> unreached.addAll(card.grown(BEND_DISTANCE).corners()));
     var routes =
         new PriorityQueue<Route>(
             Comparator.comparingDouble(route -> route.length() + route.end().distance(to)));
@@ -72,10 +72,5 @@ public final class Detour {
 
   private static boolean isFree(Segment leg, List<Box> cards) {
     return cards.stream().map(card -> card.grown(BEND_DISTANCE / 4)).noneMatch(leg::crosses);
-  }
-
-  private static Stream<Point> corners(Box box) {
-    return box.diagonals().stream()
-        .flatMap(diagonal -> Stream.of(diagonal.start(), diagonal.end()));
   }
 }

@@ -1,6 +1,8 @@
 package hearsay.ui.graph.geometry;
 
 import hearsay.ui.draw.Surface;
+import java.util.Collection;
+import java.util.Optional;
 
 /// A directed line segment, such as a link or a mouse drag that cuts links.
 public record Segment(Point start, Point end) {
@@ -111,6 +113,41 @@ public record Segment(Point start, Point end) {
   /// Whether the segment passes through a box. May return false if the segment ends inside the box.
   public boolean crosses(Box box) {
     return box.diagonals().stream().anyMatch(this::crosses);
+  }
+
+  /// Returns the part that is not interrupted by any obstacle, around the point where the segment
+  /// leaves `area`.
+  public Segment clearWhereItLeaves(Box area, Collection<Box> obstacles) {
+    var pivot = within(area).map(Span::to).orElse(0.5);
+    var from = 0.0;
+    var to = 1.0;
+    for (var obstacle : obstacles) {
+      var hidden = within(obstacle).orElse(null);
+      if (hidden != null && hidden.to() <= pivot) {
+        from = Math.max(from, hidden.to());
+      } else if (hidden != null && hidden.from() >= pivot) {
+        to = Math.min(to, hidden.from());
+      }
+    }
+    return new Segment(at(from), at(to));
+  }
+
+  /// A range of fractions of the way from the start to the end.
+  private record Span(double from, double to) {
+    static Span between(double low, double high, double start, double end) {
+      var step = end == start ? 1e-9 : end - start;
+      var one = (low - start) / step;
+      var other = (high - start) / step;
+      return new Span(Math.min(one, other), Math.max(one, other));
+    }
+  }
+
+  private Optional<Span> within(Box box) {
+    var x = Span.between(box.x(), box.right(), start.x(), end.x());
+    var y = Span.between(box.y(), box.bottom(), start.y(), end.y());
+    var from = Math.max(0, Math.max(x.from(), y.from()));
+    var to = Math.min(1, Math.min(x.to(), y.to()));
+    return from < to ? Optional.of(new Span(from, to)) : Optional.empty();
   }
 
   /// A parallel segment shifted `pixels` to the right, as seen from the start toward the end.

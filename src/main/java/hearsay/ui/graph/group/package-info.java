@@ -1,2 +1,2 @@
-/// Outlines and labels for the sides of a network partition.
+/// The picture of the sides of a network partition. Start with [SidesPicture].
 package hearsay.ui.graph.group;

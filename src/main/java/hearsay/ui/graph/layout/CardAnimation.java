@@ -6,8 +6,8 @@ import hearsay.ui.graph.model.CardPlan;
 import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The animation of cards to new positions after a membership or topology change. New cards move
-/// outward from the graph's centre. A window resize is not animated.
+/// The animation of cards to new positions after a change of nodes, topology or sides. New cards
+/// move outward from the graph's centre. A window resize is not animated.
 final class CardAnimation {
   static final long DURATION_NANOS = 500_000_000;
 
@@ -68,6 +68,7 @@ final class CardAnimation {
                   name,
                   Box.around(first.toward(box.center(), fraction), box.width(), box.height()));
             });
-    return new CardPlan(end.metrics(), boxes, end.collapsed(), end.collapsedMetrics());
+    return new CardPlan(
+        end.metrics(), boxes, end.collapsed(), end.collapsedMetrics(), end.islands());
   }
 }

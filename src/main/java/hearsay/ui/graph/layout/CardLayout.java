@@ -14,11 +14,14 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The layout that picks card positions and the largest of the [CardSizes] that fits without
 /// overlap. A few cards also leave room for messages on their links, and up to twelve for a cut.
@@ -56,7 +59,22 @@ public final class CardLayout {
 
   private static final double MIN_COVERAGE_FOR_CUTS = 0.2;
 
-  private CardLayout() {}
+  private final Box area;
+  private final List<Part> parts;
+  private final String topology;
+  private final TextSize text;
+  private final CardForm form;
+  private final int count;
+
+  /// Creates a layout of `parts` within `area`. The topology's name must be in lower case.
+  CardLayout(Box area, List<Part> parts, String topology, TextSize text, CardForm form) {
+    this.area = area;
+    this.parts = List.copyOf(parts);
+    this.topology = topology;
+    this.text = text;
+    this.form = form;
+    count = parts.stream().mapToInt(part -> part.names().size()).sum();
+  }
 
   /// Lays out the cards of counters.
   public static CardPlan plan(
@@ -83,50 +101,48 @@ public final class CardLayout {
     var names = NodeNames.sorted(nodes);
     var area = new Box(0, 0, Math.max(1, width), Math.max(1, height));
     var shape = topology.toLowerCase(Locale.ROOT);
+    var whole = new Part(area, names, Shape.of(shape, names.size()));
+    return new CardLayout(area, List.of(whole), shape, text, form).plan(_ -> true, positions);
+  }
+
+  /// Lays out all parts with cards of one size. A dragged card stays within its part.
+  CardPlan plan(Predicate<CardMetrics> isAllowed, Map<String, double[]> positions) {
     var sizes =
-        CardSizes.of(names.size(), area.width() * area.height(), text.cards(), form).toList();
-    var isFew = names.size() <= CardSizes.FEW;
-    var first =
-        isFew
-            ? sizesHidingLinks(sizes, area, names, shape, text, form)
-            : sizesHidingCuts(sizes, area, names, shape);
-    var plan =
-        sizes.stream()
-            .skip(first)
-            .flatMap(metrics -> place(area, names, shape, metrics).stream())
-            .findFirst();
-    if (plan.isPresent() && names.stream().anyMatch(positions::containsKey)) {
+        CardSizes.of(count, area.width() * area.height(), text.cards(), form)
+            .filter(isAllowed)
+            .toList();
+    var first = count <= CardSizes.FEW ? sizesHidingLinks(sizes) : sizesHidingCuts(sizes);
+    var plan = sizes.stream().skip(first).flatMap(metrics -> place(metrics).stream()).findFirst();
+    if (plan.isPresent() && plan.get().boxes().keySet().stream().anyMatch(positions::containsKey)) {
       // Where a dragged card leaves too little room, all cards shrink instead of changing places.
       var undragged = plan.get();
       plan =
           sizes.stream()
               .skip(sizes.indexOf(undragged.metrics()))
-              .flatMap(metrics -> dragged(area, undragged, positions, metrics).stream())
+              .flatMap(
+                  metrics ->
+                      planOf(metrics, part -> dragged(part, undragged, positions, metrics))
+                          .stream())
               .findFirst();
     }
-    return plan.orElseGet(() -> fallbackGrid(area, names));
+    return plan.orElseGet(this::fallbackGrid);
   }
 
   /// The number of candidate card sizes to skip so that no link of a mesh passes behind a card and,
   /// if possible, each link has room for a message.
-  private static int sizesHidingLinks(
-      List<CardMetrics> sizes,
-      Box area,
-      List<String> names,
-      String topology,
-      TextSize text,
-      CardForm form) {
+  private int sizesHidingLinks(List<CardMetrics> sizes) {
     var isMesh = topology.equals("mesh") || topology.equals("random");
-    var leastEm = CardSizes.leastFull(text.cards(), names.size(), form);
+    var leastEm = CardSizes.leastFull(text.cards(), count, form);
     var best = 0;
     var bestScore = 0.0;
     for (var i = 0; i < sizes.size() && bestScore < 1 && sizes.get(i).size() != CardSize.DOT; i++) {
-      var plan = place(area, names, topology, sizes.get(i)).orElse(null);
+      var plan = place(sizes.get(i)).orElse(null);
       if (plan != null) {
         var isSmall = plan.metrics().size() == CardSize.SMALL;
-        var isHidden = isMesh && !Clearance.haveLineOfSight(boxes(plan), LINK_CLEARANCE);
+        var isHidden =
+            isMesh && !boxes(plan).allMatch(it -> Clearance.haveLineOfSight(it, LINK_CLEARANCE));
         var score =
-            messageRoom(plan, text, form)
+            messageRoom(plan)
                 * (isHidden ? RingLayout.HIDDEN_LINK_WEIGHT : 1)
                 * (!isSmall ? 1 : form.isPlainCounter() ? SMALL_COUNTER_WEIGHT : SMALL_WEIGHT);
         best = score > bestScore ? i : best;
@@ -141,12 +157,11 @@ public final class CardLayout {
 
   /// The number of candidate card sizes to skip so that each link has room for a cut, or as much
   /// room as legible cards allow.
-  private static int sizesHidingCuts(
-      List<CardMetrics> sizes, Box area, List<String> names, String topology) {
-    if (names.size() > CardSizes.MAX_PRESENTED) {
+  private int sizesHidingCuts(List<CardMetrics> sizes) {
+    if (count > CardSizes.MAX_PRESENTED) {
       return 0;
     }
-    var leastArea = MIN_COVERAGE_FOR_CUTS * area.width() * area.height() / names.size();
+    var leastArea = MIN_COVERAGE_FOR_CUTS * area.width() * area.height() / count;
     var best = 0;
     var longest = 0.0;
     for (var i = 0;
@@ -155,9 +170,11 @@ public final class CardLayout {
       var size = sizes.get(i);
       if (longest == 0 || (size.em() >= MIN_EM_FOR_CUTS && size.area() >= leastArea)) {
         double length =
-            place(area, names, topology, size)
-                .map(plan -> shortestLink(boxes(plan), topology))
-                .orElse(0.0);
+            place(size).stream()
+                .flatMap(this::boxes)
+                .mapToDouble(this::shortestLink)
+                .min()
+                .orElse(0);
         best = length > longest ? i : best;
         longest = Math.max(length, longest);
       }
@@ -165,18 +182,18 @@ public final class CardLayout {
     return best;
   }
 
-  private static double shortestLink(List<Box> cards, String topology) {
+  private double shortestLink(List<Box> cards) {
     return topology.equals("star")
         ? cards.stream()
             .skip(1)
             .mapToDouble(leaf -> Segment.between(cards.getFirst(), leaf).length())
             .min()
-            .orElseThrow()
+            .orElse(Double.POSITIVE_INFINITY)
         : Clearance.shortestLink(cards);
   }
 
   /// How much of a message fits on the shortest link, from 0 to 1.
-  private static double messageRoom(CardPlan plan, TextSize text, CardForm form) {
+  private double messageRoom(CardPlan plan) {
     var em = plan.metrics().em();
     var hasCarts =
         form == CardForm.CART
@@ -184,46 +201,49 @@ public final class CardLayout {
             && em >= BARELY_LEGIBLE * text.cards().smallest();
     var cartEms = plan.boxes().size() == 2 ? TWO_CART_MESSAGES_EMS : CART_MESSAGE_EMS;
     var needed = Math.max(MESSAGE_ROOM, (hasCarts ? cartEms : MESSAGE_EMS) * em);
-    return Math.min(1, Clearance.shortestLink(boxes(plan)) / needed);
+    return boxes(plan).mapToDouble(it -> Clearance.shortestLink(it) / needed).reduce(1, Math::min);
   }
 
-  private static List<Box> boxes(CardPlan plan) {
-    return List.copyOf(plan.boxes().values());
+  /// The cards of each part.
+  private Stream<List<Box>> boxes(CardPlan plan) {
+    return parts.stream().map(part -> part.names().stream().map(plan::box).toList());
   }
 
-  private static Optional<CardPlan> place(
-      Box area, List<String> names, String topology, CardMetrics metrics) {
+  private Optional<CardPlan> place(CardMetrics metrics) {
+    return planOf(metrics, part -> place(part, metrics));
+  }
+
+  /// Returns the cards relative to the part's area; empty if they do not fit.
+  private static Optional<List<Box>> place(Part part, CardMetrics metrics) {
     var gap = gap(metrics);
+    var area = new Box(0, 0, part.area().width(), part.area().height());
     var inner = area.grown(-margin(area));
     var cell = new Box(0, 0, metrics.width() + gap, metrics.height() + gap);
     var boxes =
-        centers(inner.width(), inner.height(), names.size(), topology, cell).stream()
+        part.shape().centers(part.names().size(), inner.width(), inner.height(), cell).stream()
             .map(at -> box(area, new Point(inner.x() + at.x(), inner.y() + at.y()), metrics))
             .toList();
-    return isClear(boxes, area, gap / 2)
-        ? Optional.of(planOf(metrics, names, boxes))
-        : Optional.empty();
+    return Optional.of(boxes).filter(_ -> isClear(boxes, area, gap / 2));
   }
 
   /// Moves the dragged cards to their positions, and pushes the others out of their way.
-  private static Optional<CardPlan> dragged(
-      Box area, CardPlan plan, Map<String, double[]> positions, CardMetrics metrics) {
-    var names = List.copyOf(plan.boxes().keySet());
+  private Optional<List<Box>> dragged(
+      Part part, CardPlan plan, Map<String, double[]> positions, CardMetrics metrics) {
+    var own = new Box(0, 0, part.area().width(), part.area().height());
     var boxes = new ArrayList<Box>();
-    for (var name : names) {
+    for (var name : part.names()) {
       var at = positions.get(name);
       var center =
           at == null
               ? plan.box(name).center()
               : new Point(at[0] * area.width(), at[1] * area.height());
-      boxes.add(box(area, center, metrics));
+      var within = new Point(center.x() - part.area().x(), center.y() - part.area().y());
+      boxes.add(box(own, within, metrics));
     }
-    var isPinned = names.stream().map(positions::containsKey).toList();
+    var isPinned = part.names().stream().map(positions::containsKey).toList();
     var gap = Math.min(gap(metrics), 8);
-    var placed = Separation.separate(boxes, isPinned, area.width(), area.height(), gap);
-    return isClear(placed, area, 2)
-        ? Optional.of(planOf(metrics, names, placed))
-        : Optional.empty();
+    var placed = Separation.separate(boxes, isPinned, own.width(), own.height(), gap);
+    return Optional.of(placed).filter(_ -> isClear(placed, own, 2));
   }
 
   private static Box box(Box area, Point center, CardMetrics metrics) {
@@ -244,43 +264,48 @@ public final class CardLayout {
     };
   }
 
-  private static List<Point> centers(
-      double width, double height, int count, String topology, Box cell) {
-    return switch (topology) {
-      case "grid" -> RowsLayout.grid(count, width, height);
-      case "line" -> RowsLayout.line(count, width, height, cell);
-      case "star" -> StarLayout.centers(count, width, height, cell);
-      case "ring" -> RingLayout.centers(count, width, height, cell);
-      default ->
-          count < SunflowerLayout.MIN_COUNT
-              ? RingLayout.centers(count, width, height, cell)
-              : SunflowerLayout.centers(count, width, height, cell);
-    };
-  }
-
   private static boolean isClear(List<Box> boxes, Box area, double gap) {
     return boxes.stream().allMatch(area::contains) && Clearance.areApart(boxes, gap);
   }
 
   /// Lays out the nodes in a grid, which always fits. Used when even the smallest discs overlap.
-  private static CardPlan fallbackGrid(Box area, List<String> names) {
-    var columns =
-        Math.max(1, (int) Math.ceil(Math.sqrt(names.size() * area.width() / area.height())));
-    var rows = (names.size() + columns - 1) / columns;
-    var cell = Math.min(area.width() / columns, area.height() / rows);
+  private CardPlan fallbackGrid() {
+    var cell = parts.stream().mapToDouble(CardLayout::gridCell).min().orElseThrow();
     var metrics = CardMetrics.dot(cell * 0.8, Double.MAX_VALUE);
-    var boxes =
-        RowsLayout.rows(names.size(), columns, area.width(), area.height(), false).stream()
-            .map(center -> Box.around(center, metrics.width(), metrics.height()))
-            .toList();
-    return planOf(metrics, names, boxes);
+    return planOf(metrics, part -> Optional.of(grid(part, metrics))).orElseThrow();
   }
 
-  private static CardPlan planOf(CardMetrics metrics, List<String> names, List<Box> boxes) {
-    var placed = new LinkedHashMap<String, Box>();
-    for (var i = 0; i < names.size(); i++) {
-      placed.put(names.get(i), boxes.get(i));
+  private static List<Box> grid(Part part, CardMetrics metrics) {
+    var area = part.area();
+    return RowsLayout.rows(part.names().size(), columns(part), area.width(), area.height(), false)
+        .stream()
+        .map(center -> Box.around(center, metrics.width(), metrics.height()))
+        .toList();
+  }
+
+  private static int columns(Part part) {
+    var aspect = part.area().width() / part.area().height();
+    return Math.max(1, (int) Math.ceil(Math.sqrt(part.names().size() * aspect)));
+  }
+
+  private static double gridCell(Part part) {
+    var rows = Math.ceilDiv(part.names().size(), columns(part));
+    return Math.min(part.area().width() / columns(part), part.area().height() / rows);
+  }
+
+  /// Joins the cards of all parts; empty if those of some part do not fit.
+  private Optional<CardPlan> planOf(
+      CardMetrics metrics, Function<Part, Optional<List<Box>>> cards) {
+    var placed = new TreeMap<String, Box>(NodeNames.ORDER);
+    for (var part : parts) {
+      var boxes = cards.apply(part).orElse(null);
+      if (boxes == null) {
+        return Optional.empty();
+      }
+      for (var i = 0; i < boxes.size(); i++) {
+        placed.put(part.names().get(i), boxes.get(i).moved(part.area().x(), part.area().y()));
+      }
     }
-    return new CardPlan(metrics, placed);
+    return Optional.of(new CardPlan(metrics, placed));
   }
 }

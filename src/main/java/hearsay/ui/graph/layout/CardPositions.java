@@ -28,8 +28,16 @@ public final class CardPositions {
 
   private final CardAnimation animation = new CardAnimation();
   private final StableLayout layout = new StableLayout();
-  private final LayoutSnapshot layoutSnapshot = new LayoutSnapshot();
+
   private @Nullable LayoutKey layoutKey;
+  private CardPlan usual = CardPlan.EMPTY;
+  private Arrangement arrangement = Arrangement.USUAL;
+
+  /// The dragged positions when the arrangement began, which decide the usual places until it ends.
+  /// A later drag moves its card within the arrangement.
+  private Map<String, double[]> earlierDrags = Map.of();
+
+  private Map<String, double[]> shownDrags = Map.of();
   private CardPlan whole = CardPlan.EMPTY;
   private @Nullable ZoomKey zoomKey;
   private CardMetrics metrics = whole.metrics();
@@ -56,17 +64,18 @@ public final class CardPositions {
   }
 
   /// The card positions in window coordinates.
-  public CardPlan at(ShownMoment now, TextSize text) {
-    var snapshot = layoutSnapshot.choose(now.snapshot());
-    var placement = NodePlacement.of(snapshot);
-    layOut(snapshot, placement, text);
-    var isImmediate = now.isJump() || !now.isLive();
+  ///
+  /// @param top the height to leave free above the cards, in pixels
+  /// @param realNanos the time of the frame, because the time shown may stand still in history
+  public CardPlan at(ShownMoment now, TextSize text, double top, long realNanos) {
+    var snapshot = now.snapshot();
+    layOut(snapshot, text, top);
     var animated =
         animation.toward(
             whole,
-            List.of(snapshot.topology(), snapshot.nodes().keySet(), placement.sides()),
-            isImmediate,
-            now.wallNanos());
+            List.of(snapshot.topology(), snapshot.nodes().keySet(), arrangement.sides(), top > 0),
+            now.isJump(),
+            realNanos);
     var zoom = camera.viewport().zoom();
     var graphBounds = camera.graphBounds();
     var wanted = new ZoomKey(whole, zoom, text);
@@ -93,7 +102,27 @@ public final class CardPositions {
     return appearance.reducedMotionProperty().get();
   }
 
-  private void layOut(ClusterSnapshot snapshot, NodePlacement placement, TextSize text) {
+  private void layOut(ClusterSnapshot snapshot, TextSize text, double top) {
+    var drags = Map.copyOf(positions);
+    var isNew = layOutUsual(snapshot, text, arrangement.isUsual() ? drags : earlierDrags);
+    var next = Arrangement.of(snapshot, usual, top);
+    if (!next.isLike(arrangement)) {
+      earlierDrags = drags;
+      isNew |= layOutUsual(snapshot, text, drags);
+    }
+    if (isNew || !next.equals(arrangement) || !drags.equals(shownDrags)) {
+      arrangement = next;
+      shownDrags = drags;
+      var later = new HashMap<>(drags);
+      later.entrySet().removeAll(earlierDrags.entrySet());
+      var area = camera.area();
+      whole = next.apply(usual, area.width(), area.height(), snapshot, later, text);
+    }
+  }
+
+  /// Returns whether the usual places may have changed.
+  private boolean layOutUsual(
+      ClusterSnapshot snapshot, TextSize text, Map<String, double[]> drags) {
     var area = camera.area();
     var wanted =
         new LayoutKey(
@@ -103,24 +132,26 @@ public final class CardPositions {
             CollapsedNodes.of(snapshot),
             CollapsedNodes.expectsExternalNodes(snapshot),
             snapshot.topology(),
-            placement,
-            Map.copyOf(positions),
+            NodePlacement.of(snapshot),
+            drags,
             text,
             snapshot.rule(),
             snapshot.rounds().isOn());
-    if (!wanted.equals(layoutKey)) {
-      layoutKey = wanted;
-      whole = layout.plan(area, snapshot, positions, text);
+    if (wanted.equals(layoutKey)) {
+      return false;
     }
+    layoutKey = wanted;
+    usual = layout.plan(area, snapshot, drags, text);
+    return true;
   }
 
-  /// The nodes' positions as fractions of the whole graph. Nodes without a card are omitted.
+  /// The nodes' usual positions as fractions of the whole graph. Nodes without a card are omitted.
   public Map<String, Session.Position> of(Set<String> nodes) {
     var places = new HashMap<String, Session.Position>();
     var width = Math.max(1, camera.area().width());
     var height = Math.max(1, camera.area().height());
     for (var node : nodes) {
-      var box = whole.find(node);
+      var box = usual.find(node);
       if (box != null) {
         places.put(node, new Session.Position(box.center().x() / width, box.center().y() / height));
       }

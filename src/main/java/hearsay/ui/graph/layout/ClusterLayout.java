@@ -13,11 +13,11 @@ import hearsay.ui.graph.model.CollapsedNodes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /// The layout of a whole cluster, including external nodes. If there are many external nodes, they
 /// share one card so that the local nodes' cards keep their size.
@@ -27,7 +27,6 @@ public final class ClusterLayout {
   private final ClusterSnapshot snapshot;
   private final Map<String, double[]> positions;
   private final TextSize text;
-  private final NodePlacement placement;
 
   private ClusterLayout(
       double width,
@@ -35,7 +34,7 @@ public final class ClusterLayout {
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
       TextSize text) {
-    this.placement = NodePlacement.of(snapshot);
+
     this.width = width;
     this.height = height;
     this.snapshot = snapshot;
@@ -65,7 +64,7 @@ public final class ClusterLayout {
     return new ClusterLayout(width, height, snapshot, positions, text).cards(names);
   }
 
-  /// Whether node positions depend on links and partitions instead of a fixed shape.
+  /// Whether node positions depend on links instead of a fixed shape.
   public static boolean hasFreePlacement(ClusterSnapshot snapshot) {
     return NodePlacement.isFree(snapshot);
   }
@@ -94,33 +93,29 @@ public final class ClusterLayout {
     }
     var among = cards(collapsed.cards(snapshot));
     return among.metrics().size() == own.metrics().size() && among.metrics().size() != CardSize.DOT
-        ? new CardPlan(among.metrics(), among.boxes(), collapsed, among.metrics())
+        ? new CardPlan(among.metrics(), among.boxes(), collapsed, among.metrics(), List.of())
         : withCollapsedCard(own, collapsed);
   }
 
-  @SuppressWarnings("ReferenceEquality") // a full mesh equals the sentinel but must be placed
   private CardPlan cards(Collection<String> names) {
-    if (placement == NodePlacement.BY_NAME || names.size() < SunflowerLayout.MIN_COUNT) {
+    if (!NodePlacement.isFree(snapshot) || names.size() < SunflowerLayout.MIN_COUNT) {
       return placed(names, positions);
     }
-    var numbers =
-        IntStream.rangeClosed(1, placement.slots(names.size(), width, height))
-            .mapToObj(Integer::toString)
-            .toList();
     var sorted = NodeNames.sorted(names);
-    var slots = placed(numbers, Map.of());
-    var taken = placement.assign(sorted, slots);
+    var slots = placed(sorted, Map.of());
+    var centers = slots.boxes().values().stream().map(Box::center).toList();
+    var taken = NodePlacement.of(snapshot).assign(sorted, centers);
     // A dragged node takes its slot with it; the other nodes keep theirs.
     var moved = new HashMap<String, double[]>();
-    taken.forEach(
-        (name, slot) -> {
-          if (positions.containsKey(name)) {
-            moved.put(slot, positions.get(name));
-          }
-        });
-    var places = moved.isEmpty() ? slots : placed(numbers, moved);
+    for (var i = 0; i < taken.length; i++) {
+      var dragged = positions.get(sorted.get(i));
+      if (dragged != null) {
+        moved.put(sorted.get(taken[i]), dragged);
+      }
+    }
+    var places = moved.isEmpty() ? slots : placed(sorted, moved);
     var boxes = new LinkedHashMap<String, Box>();
-    sorted.forEach(name -> boxes.put(name, places.box(taken.getOrDefault(name, name))));
+    sorted.forEach(name -> boxes.put(name, places.box(sorted.get(taken[boxes.size()]))));
     return new CardPlan(places.metrics(), boxes);
   }
 
@@ -134,7 +129,7 @@ public final class ClusterLayout {
     var boxes = new LinkedHashMap<>(own.boxes());
     free(own.boxes().values(), metrics)
         .ifPresent(box -> boxes.put(CollapsedNodes.NAME, box.snapped()));
-    return new CardPlan(own.metrics(), boxes, collapsed, metrics);
+    return new CardPlan(own.metrics(), boxes, collapsed, metrics, List.of());
   }
 
   private Optional<Box> free(Collection<Box> taken, CardMetrics metrics) {

@@ -52,6 +52,18 @@ public final class SemanticZoom {
                       graphBounds.x() + center.x() * zoom, graphBounds.y() + center.y() * zoom);
               seen.put(name, Box.around(at, size.width(), size.height()));
             });
-    return new CardPlan(metrics, seen, whole.collapsed(), collapsed).snapped();
+    var islands =
+        whole.islands().stream()
+            .map(it -> it.in(transform(it.frame(), zoom, graphBounds)))
+            .toList();
+    return new CardPlan(metrics, seen, whole.collapsed(), collapsed, islands).snapped();
+  }
+
+  private static Box transform(Box box, double zoom, Box graphBounds) {
+    return new Box(
+        graphBounds.x() + box.x() * zoom,
+        graphBounds.y() + box.y() * zoom,
+        box.width() * zoom,
+        box.height() * zoom);
   }
 }

@@ -20,7 +20,6 @@ import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.flight.MessagePainter;
 import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.ConvexHull;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkDegradation;
@@ -153,8 +152,7 @@ public enum GraphSymbol {
       Map<Link, Box> marks =
           this == CUT ? Map.of(LINK, Box.around(segment.at(0.5), 1.4 * em, 1.4 * em)) : Map.of();
       new LinkPainter(palette, em)
-          .paint(
-              surface, new LinkFrame(List.of(line(segment)), Set.of(), List.of(), Set.of(), marks));
+          .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), Set.of(), marks));
     }
     var dots = new MessagePainter(palette, 0.8 * em, false);
     var badges = new BadgePainter(palette, 0.9 * em);
@@ -203,7 +201,7 @@ public enum GraphSymbol {
 
   private void paintEntry(Surface surface, Palette palette, Point at, double em) {
     if (this == UNCONFIRMED) {
-      var corners = ConvexHull.around(List.of(Box.around(at, 2.2 * em, 1.7 * em)), 0).corners();
+      var corners = Box.around(at, 2.2 * em, 1.7 * em).corners();
       for (var i = 0; i < corners.size(); i++) {
         new Segment(corners.get(i), corners.get((i + 1) % corners.size()))
             .dashes(surface, 1.5, 3, 3, palette.node(0));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The placement of the round marks on links that are cut in both directions. A mark stands near
 /// the middle of its link, clear of cards, other marks and, if possible, other links and the labels
@@ -32,9 +33,9 @@ final class CutMarks {
 
   private CutMarks() {}
 
-  /// Returns the bounds of the marks on the drawn `lines`; none if too many are cut.
-  static Map<Link, Box> of(List<LinkLine> lines, CardPlan plan, boolean isThinned) {
-    var cuts = lines.stream().filter(LinkLine::isCut).toList();
+  /// Returns the bounds of the marks on the `lines` that cross no `gap`; none if too many are cut.
+  static Map<Link, Box> of(List<LinkLine> lines, Set<Link> gap, CardPlan plan, boolean isThinned) {
+    var cuts = lines.stream().filter(line -> line.isCut() && !gap.contains(line.pair())).toList();
     if (cuts.isEmpty() || cuts.size() > LinkFrame.MAX_DETAILED_CUTS) {
       return Map.of();
     }

@@ -5,24 +5,20 @@ import hearsay.ui.graph.geometry.Box;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The drawable state of all links. The link layer is repainted only when this state changes.
 ///
-/// @param lines the links to draw, including those replaced by a partition wall
+/// @param lines the links to draw
 /// @param pairs the complete set of links if `lines` omits some; otherwise empty
-/// @param walled the cut links that a wall replaces, which are neither drawn nor clickable
+/// @param gap the cut links between the sides of a partition, whether they are drawn or not
 /// @param marks the bounds of the round mark on each cut link that has one
 public record LinkFrame(
-    List<LinkLine> lines,
-    Set<Link> pairs,
-    List<Wall> walls,
-    Set<Link> walled,
-    Map<Link, Box> marks) {
-  public static final LinkFrame EMPTY =
-      new LinkFrame(List.of(), Set.of(), List.of(), Set.of(), Map.of());
+    List<LinkLine> lines, Set<Link> pairs, Set<Link> gap, Map<Link, Box> marks) {
+  public static final LinkFrame EMPTY = new LinkFrame(List.of(), Set.of(), Set.of(), Map.of());
 
   /// The link count above which only connected or cut links are drawn.
   public static final int MAX_STRONG = 150;
@@ -31,8 +27,11 @@ public record LinkFrame(
   /// hidden.
   static final int MAX_FAINT = 600;
 
-  /// If more links than this are cut between two partition sides, they are drawn as a single wall.
-  static final int MAX_CUTS = 12;
+  /// If more links than this cross the gaps between islands, one-way cuts are faint too.
+  static final int MAX_PLAIN_IN_GAP = 12;
+
+  /// Of more cut links than this between islands, only a sample is drawn.
+  static final int MAX_IN_GAP = 240;
 
   /// If more cut links than this are visible, they are drawn thin, pale and without a mark.
   static final int MAX_DETAILED_CUTS = 60;
@@ -41,8 +40,7 @@ public record LinkFrame(
     marks = Map.copyOf(marks);
     lines = List.copyOf(lines);
     pairs = Collections.unmodifiableSet(pairs);
-    walls = List.copyOf(walls);
-    walled = Set.copyOf(walled);
+    gap = Collections.unmodifiableSet(gap);
   }
 
   /// Whether there are too many links to draw them all.
@@ -50,14 +48,20 @@ public record LinkFrame(
     return count() > MAX_STRONG;
   }
 
-  /// The lines to draw individually, excluding cut links that are replaced by a partition wall.
-  public Stream<LinkLine> shown() {
-    return lines.stream().filter(line -> !walled.contains(line.pair()));
+  /// Returns the line of a link in either direction, if it is drawn.
+  public Optional<LinkLine> line(Link link) {
+    var pair = link.undirected();
+    return lines.stream().filter(line -> line.pair().equals(pair)).findFirst();
+  }
+
+  /// Whether a link is drawn faint, because the picture of the sides shows that it is cut.
+  public boolean isFaintCut(LinkLine line) {
+    return gap.contains(line.pair()) && (line.isSevered() || gap.size() > MAX_PLAIN_IN_GAP);
   }
 
   /// A copy without the links that are not drawn.
   public LinkFrame drawn() {
-    return new LinkFrame(lines, Set.of(), walls, walled, marks);
+    return new LinkFrame(lines, Set.of(), gap, marks);
   }
 
   /// The number of links, drawn or not.
@@ -67,6 +71,6 @@ public record LinkFrame(
 
   Stream<Link> hidden() {
     var drawn = lines.stream().map(LinkLine::pair).collect(Collectors.toSet());
-    return pairs.stream().filter(pair -> !drawn.contains(pair));
+    return pairs.stream().filter(pair -> !drawn.contains(pair) && !gap.contains(pair));
   }
 }

@@ -3,18 +3,22 @@ package hearsay.ui.graph.link;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
+import hearsay.ui.graph.model.Island;
 import hearsay.ui.graph.model.LinkWeight;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 
 /// A factory that builds a [LinkFrame] from a snapshot.
 public final class LinkFrames {
@@ -47,28 +51,68 @@ public final class LinkFrames {
   /// Builds the drawable links. The caller should cache the result of [#pairs], which is expensive
   /// to compute and rarely changes.
   public static LinkFrame of(
-      ClusterSnapshot snapshot,
-      Set<Link> pairs,
-      CardPlan plan,
-      List<Group> groups,
-      Emphasis emphasis) {
+      ClusterSnapshot snapshot, Set<Link> pairs, CardPlan plan, Emphasis emphasis) {
     var isThinned = pairs.size() > LinkFrame.MAX_STRONG;
+    var gap = gap(snapshot, pairs, plan);
+    var every = Math.ceilDiv(gap.size(), LinkFrame.MAX_IN_GAP);
     var lines = new ArrayList<LinkLine>();
     for (var pair : isThinned ? worthDrawing(snapshot, plan, emphasis) : pairs) {
+      if (every > 1
+          && gap.contains(pair)
+          && !isSampled(pair, every)
+          && !emphasis.paths().isTreeEdge(pair)) {
+        continue;
+      }
       var from = plan.boxes().get(pair.from());
       var to = plan.boxes().get(pair.to());
       if (from != null && to != null) {
-        lines.add(
-            line(snapshot, plan.collapsed(), pair, Segment.between(from, to), emphasis, isThinned));
+        var segment = Segment.between(from, to);
+        if (gap.contains(pair)
+            && isSevered(snapshot, pair)
+            && isSevered(snapshot, pair.reversed())) {
+          segment = inGap(pair, segment, plan);
+        }
+        lines.add(line(snapshot, plan.collapsed(), pair, segment, emphasis, isThinned));
       }
     }
     lines.sort(BY_NAMES);
-    // A grid needs no walls: its links do not cross, so each cut is easy to see.
-    var isGrid = snapshot.topology().equalsIgnoreCase("grid");
-    var found = Walls.of(lines, isGrid ? List.of() : groups, plan);
-    var shown = lines.stream().filter(line -> !found.walled().contains(line.pair())).toList();
-    var marks = CutMarks.of(shown, plan, isThinned);
-    return new LinkFrame(lines, isThinned ? pairs : Set.of(), found.walls(), found.walled(), marks);
+    var marks = CutMarks.of(lines, gap, plan, isThinned);
+    return new LinkFrame(lines, isThinned ? pairs : Set.of(), gap, marks);
+  }
+
+  /// Returns the cut links between sides that are told apart by islands, or are too many for that.
+  private static Set<Link> gap(ClusterSnapshot snapshot, Set<Link> pairs, CardPlan plan) {
+    var sideOf = new HashMap<String, Integer>();
+    plan.islands().forEach(it -> it.cards().forEach(card -> sideOf.put(card, it.side())));
+    if (snapshot.groups().size() > Island.MAX_SIDES) {
+      snapshot.groups().forEach(it -> it.members().forEach(node -> sideOf.put(node, it.index())));
+    }
+    return sideOf.isEmpty()
+        ? Set.of()
+        : pairs.stream()
+            .filter(pair -> !Objects.equals(sideOf.get(pair.from()), sideOf.get(pair.to())))
+            .filter(pair -> isSevered(snapshot, pair) || isSevered(snapshot, pair.reversed()))
+            .collect(Collectors.toSet());
+  }
+
+  /// A cut link that passed behind a card of its own side would seem to be cut from that card too,
+  /// so only its stretch across the gap is drawn.
+  private static Segment inGap(Link pair, Segment whole, CardPlan plan) {
+    var own = plan.islands().stream().filter(it -> it.cards().contains(pair.from())).findFirst();
+    var others = new ArrayList<>(plan.boxes().values());
+    others.removeAll(List.of(plan.box(pair.from()), plan.box(pair.to())));
+    return own.map(island -> whole.clearWhereItLeaves(island.frame(), others)).orElse(whole);
+  }
+
+  private static boolean isSevered(ClusterSnapshot snapshot, Link link) {
+    return faults(snapshot, link).isSevered();
+  }
+
+  /// Picks about one in `every` links, and the same ones in every frame.
+  private static boolean isSampled(Link pair, int every) {
+    return new SplittableRandom(31L * 65_537 * pair.from().hashCode() + pair.to().hashCode())
+            .nextInt(every)
+        == 0;
   }
 
   private static Set<Link> worthDrawing(

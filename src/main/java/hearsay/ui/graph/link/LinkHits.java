@@ -26,7 +26,7 @@ public final class LinkHits {
   private LinkHits() {}
 
   /// The link whose cut mark is at a point. Otherwise the nearest drawn link within `HIT_DISTANCE`,
-  /// preferring emphasised links. The links that a wall replaces are never hit.
+  /// preferring emphasised links.
   public static Optional<LinkLine> at(LinkFrame frame, Point point) {
     // Of overlapping marks, the last is on top.
     return links(frame)
@@ -41,7 +41,6 @@ public final class LinkHits {
 
   private static Optional<LinkLine> nearest(LinkFrame frame, Point point) {
     return links(frame)
-        .filter(line -> !frame.walled().contains(line.pair()))
         .filter(
             line -> line.segment().length() > 0 && line.segment().distance(point) <= HIT_DISTANCE)
         .min(

@@ -6,7 +6,6 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.LinkWeight;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 
 /// The painter of links. An open link is solid, with a padlock if encrypted. A cut link is dashed
 /// and has a round mark. A one-way cut is a parallel dashed line that ends in a bar. A link to a
-/// crashed node is dotted. Many cut links between two partition sides are drawn as one [Wall].
+/// crashed node is dotted. A cut link between two islands is faint, and has no mark.
 public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
 
@@ -57,12 +56,10 @@ public final class LinkPainter {
   /// The gap between a link and the parallel line that shows a one-way fault, in `thickness` units.
   private static final double LANE = 3.4;
 
-  /// The distance of an arrow from each end of a partition wall, as a fraction of the wall's
-  /// length.
-  private static final double WALL_ARROW_AT = 0.2;
+  /// The total opacity shared among the cut links between islands, and the most that one gets.
+  private static final double GAP_OPACITY_BUDGET = 14;
 
-  /// The font size from which the size of a partition wall's arrows is derived.
-  private static final double WALL_ARROW_EM = 16;
+  private static final double MAX_GAP_OPACITY = 0.6;
 
   private final Palette palette;
 
@@ -91,12 +88,13 @@ public final class LinkPainter {
     paintMarks(surface, frame, List.of());
   }
 
-  /// Paints the links without their labels, marks and walls.
+  /// Paints the links without their labels and marks.
   public void paintLines(Surface surface, LinkFrame frame, ProcessNames names) {
-    var drawn = frame.lines().size() - frame.walled().size();
-    var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, drawn), 0.04, 0.25);
+    var shown = frame.lines().stream().filter(line -> !frame.isFaintCut(line)).toList();
+    paintFaintCuts(surface, frame, names, frame.lines().size() - shown.size());
+    var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, shown.size()), 0.04, 0.25);
     var length =
-        frame.shown().mapToDouble(line -> line.segment().length()).average().orElse(SHORT_LINK);
+        shown.stream().mapToDouble(line -> line.segment().length()).average().orElse(SHORT_LINK);
     var clear = Math.clamp(SHORT_LINK / Math.max(1, length), 1, MAX_SHORT_BOOST);
     var branches = frame.lines().stream().filter(line -> line.weight() == LinkWeight.TREE).toList();
     var reached = new HashSet<String>();
@@ -111,7 +109,7 @@ public final class LinkPainter {
                     .draw(surface, 1, reached.contains(line.pair().from()) ? beside : alone));
     var tree =
         Argb.faded(palette.muted(), clear * TREE_OPACITY_BUDGET / Math.max(1, branches.size()));
-    var cuts = frame.shown().filter(LinkLine::isCut).toList();
+    var cuts = shown.stream().filter(LinkLine::isCut).toList();
     var areCutsMany = cuts.size() > LinkFrame.MAX_DETAILED_CUTS;
     if (areCutsMany) {
       var pale =
@@ -121,25 +119,36 @@ public final class LinkPainter {
     }
     // The tree can use a link that is cut in the opposite direction.
     branches.stream()
-        .filter(line -> frame.walled().contains(line.pair()) || (areCutsMany && line.isCut()))
+        .filter(line -> frame.isFaintCut(line) || (areCutsMany && line.isCut()))
         .forEach(line -> line.segment().draw(surface, 1.25 * thickness, tree));
-    frame
-        .shown()
+    shown.stream()
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
         .forEach(
             line ->
                 surface.named(() -> names.in(name(line)), () -> line(surface, line, tree, frame)));
   }
 
-  /// Paints what no line may cross: cut marks, walls, and delay labels, which keep clear of
-  /// `cards`.
+  private void paintFaintCuts(Surface surface, LinkFrame frame, ProcessNames names, int count) {
+    var opacity = Math.clamp(GAP_OPACITY_BUDGET / Math.max(1, count), 0.1, MAX_GAP_OPACITY);
+    var colour = Argb.faded(palette.cut(), opacity);
+    for (var line : frame.lines()) {
+      if (frame.isFaintCut(line) && count > LinkFrame.MAX_DETAILED_CUTS) {
+        line.segment().draw(surface, 1, colour);
+      } else if (frame.isFaintCut(line)) {
+        surface.named(
+            () -> names.in(name(line)),
+            () -> line.segment().dashes(surface, thin * thickness, DASH / 2, DASH_GAP, colour));
+      }
+    }
+  }
+
+  /// Paints what no line may cross: cut marks, and delay labels, which keep clear of `cards`.
   public void paintMarks(Surface surface, LinkFrame frame, Collection<Box> cards) {
     paintDelays(surface, frame, cards);
     frame.lines().stream()
         .map(line -> frame.marks().get(line.pair()))
         .filter(Objects::nonNull)
-        .forEach(mark -> mark(surface, mark));
-    frame.walls().forEach(wall -> wall(surface, wall));
+        .forEach(mark -> paintMark(surface, palette, mark));
   }
 
   /// Paints the delay labels. A label is omitted if it repeats another and has no free position.
@@ -231,7 +240,7 @@ public final class LinkPainter {
   }
 
   /// Draws a cross on a disc, whose halo interrupts the link.
-  private void mark(Surface surface, Box mark) {
+  public static void paintMark(Surface surface, Palette palette, Box mark) {
     var x = mark.center().x();
     var y = mark.center().y();
     var radius = mark.width() / 2;
@@ -259,32 +268,6 @@ public final class LinkPainter {
   private void arrow(Surface surface, Segment segment, double fraction, int color) {
     segment.chevron(
         surface, fraction, 3.4 * thickness, 2.4 * thickness, Math.max(1.6, thickness), color);
-  }
-
-  private void wall(Surface surface, Wall wall) {
-    var segment = wall.segment();
-    for (var side = -1; side <= 1; side += 2) {
-      segment
-          .offset(side * 2.2 * thickness)
-          .draw(surface, Math.max(2.5, 1.3 * thickness), palette.cut());
-    }
-    var open = wall.open();
-    if (open != null) {
-      wallArrow(surface, segment.at(WALL_ARROW_AT), open);
-      wallArrow(surface, segment.at(1 - WALL_ARROW_AT), open);
-    }
-  }
-
-  private void wallArrow(Surface surface, Point at, Segment open) {
-    var scale = Math.max(18, 9 * thickness) / Math.max(1, open.length());
-    var dx = (open.end().x() - open.start().x()) * scale;
-    var dy = (open.end().y() - open.start().y()) * scale;
-    var segment =
-        new Segment(new Point(at.x() - dx, at.y() - dy), new Point(at.x() + dx, at.y() + dy));
-    var bold = new LinkPainter(palette, WALL_ARROW_EM);
-    segment.draw(surface, 4 * bold.thickness, palette.background());
-    segment.draw(surface, bold.thickness, palette.muted());
-    bold.arrow(surface, segment, 1, palette.muted());
   }
 
   /// The padlock symbol on a link that uses mutual TLS, scaled to the link's width.

@@ -27,4 +27,9 @@ public final class LinkTooltips {
   public static String onHeal(LinkLine line) {
     return TEXTS.get("click.heal", NodeNames.undirected(line.pair()));
   }
+
+  /// The tooltip of the mark that heals the `links` between islands.
+  public static String onGap(int links) {
+    return TEXTS.get("click.gap", links);
+  }
 }

@@ -87,10 +87,11 @@ public final class CardContents {
 
   /// Returns "lacks 2 updates", or an empty string unless the node is behind. A disc has no number.
   public String behindText(NodeSnapshot node) {
-    if (!marks.lag().isBehind(node.name())) {
+    var lag = marks.lag().onSideOf(node.name());
+    if (!lag.isBehind(node.name())) {
       return "";
     }
-    var count = replicas.style() == EntryStyle.DOT ? OptionalInt.empty() : marks.lag().count(node);
+    var count = replicas.style() == EntryStyle.DOT ? OptionalInt.empty() : lag.count(node);
     return count.isEmpty() ? STATE.get("behind") : STATE.get("behind.count", count.getAsInt());
   }
 
@@ -117,7 +118,7 @@ public final class CardContents {
 
   private Row marked(Row row, NodeSnapshot node, List<Row> before) {
     var old = before.stream().flatMap(it -> it.cells().stream()).collect(Collectors.toSet());
-    var missing = marks.lag().missing(node).totals();
+    var missing = marks.lag().onSideOf(node.name()).missing(node).totals();
     var cells = new ArrayList<Cell>();
     for (var cell : row.cells()) {
       var replica = requireNonNull(cell.replica());
@@ -182,7 +183,7 @@ public final class CardContents {
   /// Returns the author of the latest update of each item that the node lacks.
   private Map<Item, Cell> missingItems(NodeSnapshot node) {
     var authors = new EnumMap<Item, Cell>(Item.class);
-    var missing = marks.lag().missing(node).totals();
+    var missing = marks.lag().onSideOf(node.name()).missing(node).totals();
     for (var update : snapshot.cartLedger().between(node.state().history(), missing)) {
       if (update.operation() instanceof Operation.OnCart operation) {
         var author = update.replica();

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 /// @param boxes the non-overlapping bounds by card name, in natural name order
 /// @param collapsed the external nodes that share the card named [CollapsedNodes#NAME]
 /// @param collapsedMetrics the dimensions of the shared card, which may be smaller than the others
+/// @param islands the sides of a partition in screen order; empty unless they stand apart
 public record CardPlan(
     CardMetrics metrics,
     Map<String, Box> boxes,
     CollapsedNodes collapsed,
-    CardMetrics collapsedMetrics) {
+    CardMetrics collapsedMetrics,
+    List<Island> islands) {
   public static final CardPlan EMPTY = new CardPlan(CardMetrics.full(16), Map.of());
 
   private static final double BADGE_WIDTH_EM = 7.7;
@@ -24,11 +26,12 @@ public record CardPlan(
   private static final double REQUEST_LABEL_EM = 1.3;
 
   public CardPlan(CardMetrics metrics, Map<String, Box> boxes) {
-    this(metrics, boxes, CollapsedNodes.NONE, metrics);
+    this(metrics, boxes, CollapsedNodes.NONE, metrics, List.of());
   }
 
   public CardPlan {
     boxes = Collections.unmodifiableMap(new LinkedHashMap<>(boxes));
+    islands = List.copyOf(islands);
   }
 
   public CardMetrics metrics(String card) {
@@ -83,6 +86,6 @@ public record CardPlan(
   public CardPlan snapped() {
     var sharp = new LinkedHashMap<String, Box>();
     boxes.forEach((name, box) -> sharp.put(name, box.snapped()));
-    return new CardPlan(metrics, sharp, collapsed, collapsedMetrics);
+    return new CardPlan(metrics, sharp, collapsed, collapsedMetrics, islands);
   }
 }

@@ -30,7 +30,7 @@ public final class LayoutChanges {
   /// delay labels, which depend on the clock rate.
   public static boolean differImplicitly(ClusterSnapshot one, ClusterSnapshot other) {
     return one.links().size() != other.links().size()
-        || !one.sides().equals(other.sides())
+        || !one.groups().equals(other.groups())
         || !one.rounds().mode().equals(other.rounds().mode())
         || !one.consistency().equals(other.consistency())
         || (one.trackedRequests() == null) != (other.trackedRequests() == null)

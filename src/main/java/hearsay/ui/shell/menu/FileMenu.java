@@ -188,22 +188,19 @@ public final class FileMenu {
   }
 
   /// Returns the session to export. For a large cluster, the session includes the current node
-  /// positions, so that the export matches the window. An animation gets these positions only if
-  /// the cluster is already partitioned. Otherwise the fixed positions would keep the nodes from
-  /// moving apart when a partition occurs.
-  Session sessionForExport(@Nullable Window owner, boolean isAnimation) {
+  /// positions, so that the export matches the window.
+  Session sessionForExport(@Nullable Window owner) {
     var session = sessions.current();
     var shown = session.journal().snapshotAt(timeline.positionProperty().get());
     return owner != null
             && owner.getScene().lookup("#graph") instanceof GraphView graph
             && ClusterLayout.hasFreePlacement(shown)
-            && (!isAnimation || shown.sides().size() > 1)
         ? session.withLayout(graph.places())
         : session;
   }
 
   private void exportPage(@Nullable Window owner) {
-    var session = sessionForExport(owner, false);
+    var session = sessionForExport(owner);
     var stage = appearance.stageProperty().get();
     var diagram = stage.hasDiagram() ? PictureMenu.visibleRange(owner) : null;
     var labels = diagram == null ? Labelling.NONE : diagram.options().labels();

@@ -108,7 +108,7 @@ record PictureMenu(
     var isDark = appearance.darkProperty().get();
     var from = Math.min(range.from(), range.to());
     var title = files.includeCaption().get() ? sessions.pictureTitle() : null;
-    var session = files.sessionForExport(owner, format == Format.GIF || format == Format.APNG);
+    var session = files.sessionForExport(owner);
     var options =
         new Options(
             view == View.GRAPH ? WIDTH : 0,

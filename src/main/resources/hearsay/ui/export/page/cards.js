@@ -4,8 +4,8 @@
 function stateOf(node, time) {
   const card = scene.cards[valueAt(node.states, time)];
   if (!card) return undefined;
-  const [value, version, row, style, above, below, side, number, spoken] = card;
-  return { title: valueAt(node.titles, time), value, version, row, style, above, below, side, number, spoken };
+  const [value, version, row, style, above, below, number, spoken] = card;
+  return { title: valueAt(node.titles, time), value, version, row, style, above, below, number, spoken };
 }
 
 // Entries that have changed since the time `since` are outlined.
@@ -21,10 +21,6 @@ function showNode(node, time, since) {
   svg('rect', node.card, { class: 'card', width, height, rx: !isDot ? 0.7 * em : state.style.includes('stopped') ? 2 : width / 2 });
   if (isDot) drawDisc(node, state); else drawCard(node, { ...state, before });
   if (rowsOf(state.row, 'DELIVERED').length) drawBuffer(svg('g', node.card, { class: 'buffer' }), state.row, node.box, em);
-  if (!state.side) return;
-  const size = isDot ? 0.2 * width : 0.7 * em, side = svg('g', node.card, { class: 'side' });
-  svg('circle', side, { r: size });
-  svg('text', side, { y: 0.45 * size, 'font-size': 1.3 * size }).append(state.side);
 }
 
 // The least diameter of a disc that has room for a name.
@@ -63,4 +59,4 @@ function drawCard(node, state) {
 }
 
 // The font size of the remarks above and below a card.
-const tagSize = () => Math.min(layout.em, 22);
+const MAX_TAG = 22, tagSize = () => Math.min(layout.em, MAX_TAG);

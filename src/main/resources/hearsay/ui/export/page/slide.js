@@ -26,7 +26,7 @@ function showLegend(time, stage, isMoving) {
   if (stage !== 'graph') scene.figures[valueAt(scene.diagram, time)[0]][2].forEach(key => seen.add(key));
   // A waiting message that has no room for its content has it here.
   const contents = stage === 'diagram' ? [] : layout.waits.map(([, until, , , , places]) => time < until && valueAt(places, time)?.[5]).filter(Boolean);
-  const remarks = [...valueAt(scene.sides, time), ...new Set(contents)];
+  const remarks = [...new Set(contents)];
   if (contents.length) seen.delete('waiting');
   if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
   byId('legend').replaceChildren(...remarks.map(text => html('b', text)), ...SIGNS.filter(([key]) => seen.has(key)).map(([key, style, d]) => {
@@ -68,7 +68,7 @@ function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = p
   diagram.hidden = stage === 'graph';
   curves.hidden = !chart.length;
   if (chart.length) showCurves(chart);
-  showGraph(time, press);
+  showGraph(time, press, isMoving);
   if (!diagram.hidden) showDiagram(time, isOnPaper);
   showLegend(time, stage, isMoving);
   showMessage(time, press, isOnPaper);

@@ -83,11 +83,9 @@ class PageExportTest {
         assertThat(reader.says("byId('legend').textContent.includes(say.half)"))
             .as("links that are cut one way at bookmark %d", i)
             .isEqualTo("" + (cutOneWay(then) > 0));
-        assertThat(
-                reader.says(
-                    "new Set([...graph.querySelectorAll('.side')].map(it => it.textContent)).size"))
+        assertThat(reader.says("lines.querySelectorAll('rect[fill-opacity]').length"))
             .as("sides at bookmark %d", i)
-            .isEqualTo("" + (then.sides().size() > 1 ? then.sides().size() : 0));
+            .isEqualTo("" + (then.groups().size() > 1 ? then.groups().size() : 0));
         for (var node : then.nodes().values()) {
           var value =
               "nodes.find(node => node.name === '%s').card.querySelector('.value').textContent";

@@ -46,7 +46,7 @@ class MessageHitsTest {
     var snapshot = world.snapshot();
     return new MessageHits(
         FlightTable.of(snapshot, world.plan(), ShownMessages.ALL),
-        DrawnLinks.of(snapshot, world.plan(), List.of(), LinkFrames.Emphasis.NONE),
+        DrawnLinks.of(snapshot, world.plan(), LinkFrames.Emphasis.NONE),
         new GraphPainter(Palette.of(false), world.plan(), false),
         new ShownMoment(snapshot, snapshot, List.of(), false, true, clusterNanos, 0));
   }

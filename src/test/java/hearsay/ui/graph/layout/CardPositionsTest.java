@@ -7,10 +7,12 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CardPositionsTest {
   private final Appearance appearance = new Appearance(LabSettings.DEFAULT);
   private final Camera camera = new Camera(appearance);
-  private final CardPositions positions = new CardPositions(Map.of(), appearance, camera);
+  private final Map<String, double[]> dragged = new HashMap<>();
+  private final CardPositions positions = new CardPositions(dragged, appearance, camera);
 
   @ParameterizedTest
   @CsvSource({
@@ -35,30 +38,54 @@ class CardPositionsTest {
     "RANDOM, 12",
     "RANDOM, 40"
   })
-  void cuttingAndHealingOneLinkAtATimeMovesNoCard(Topology topology, int count) {
+  void cardsMoveOnlyForIslandsAndThenReturn(Topology topology, int count) {
     var world = GraphWorld.of(topology, count);
     var before = shown(world);
 
     for (var link : betweenHalves(world)) {
-      assertThat(shown(world.severBoth(link.from(), link.to()))).isEqualTo(before);
+      var plan = shown(world.severBoth(link.from(), link.to()));
+      var sides = world.snapshot().groups().size();
+      assertThat(plan.islands()).hasSize(sides == 1 || sides > 4 ? 0 : sides);
+      assertThat(plan.equals(before)).isEqualTo(plan.islands().isEmpty());
     }
-    assertThat(world.snapshot().sides()).hasSizeGreaterThan(1);
-    for (var link : betweenHalves(world)) {
-      assertThat(shown(heal(world, link))).isEqualTo(before);
-    }
+    assertThat(world.snapshot().groups()).hasSizeGreaterThan(1);
+    betweenHalves(world).forEach(link -> heal(world, link));
+    assertThat(shown(world)).isEqualTo(before);
   }
 
   @Test
-  void theSidesOfALargeClusterMoveOnlyWhenSeveralLinksChangeAtOnce() {
-    var world = GraphWorld.mesh(30);
-    var together = shown(world);
-    var apart = shown(world.split(15));
+  void cardsSlideToTheirIslandsUnlessMotionIsReduced() {
+    var together = shown(GraphWorld.mesh(5)).box("n1").center();
+    var split = GraphWorld.mesh(5).split(2);
 
-    assertThat(apart).isNotEqualTo(together);
-    assertThat(shown(heal(world, new Link("n1", "n30")))).isEqualTo(apart);
-    assertThat(shown(world.click("n1"))).isEqualTo(apart);
+    assertThat(shown(split, false, 0).box("n1").center().distance(together)).isLessThan(2);
+    var halfway = shown(split, false, CardAnimation.DURATION_NANOS / 4).box("n1").center();
+    appearance.reducedMotionProperty().set(true);
+    var jumped = shown(split, false, CardAnimation.DURATION_NANOS / 4);
+    appearance.reducedMotionProperty().set(false);
+    var apart = shown(split, false, CardAnimation.DURATION_NANOS);
 
-    assertThat(shown(GraphWorld.mesh(30))).isEqualTo(together);
+    assertThat(jumped).isEqualTo(apart);
+    assertThat(positions.areMoving()).isFalse();
+    assertThat(halfway.distance(together))
+        .isBetween(10.0, apart.box("n1").center().distance(together) - 10);
+  }
+
+  @Test
+  void aCardFollowsADragWithinItsIslandButNotAnEarlierOne() {
+    var split = GraphWorld.mesh(5).split(1);
+    dragged.put("n1", new double[] {0.9, 0.1});
+    shown(GraphWorld.mesh(5));
+    var plan = shown(split);
+    var island = plan.islands().getLast().body();
+    assertThat(plan.box("n1").center().distance(island.center())).isLessThan(2);
+
+    dragged.put("n1", new double[] {0, 1});
+
+    var card = shown(split).box("n1");
+    assertThat(island.contains(card)).isTrue();
+    assertThat(new Point(card.x(), card.bottom()).distance(island.corners().getLast()))
+        .isLessThan(12);
   }
 
   private static GraphWorld heal(GraphWorld world, Link link) {
@@ -73,9 +100,16 @@ class CardPositionsTest {
   }
 
   private CardPlan shown(GraphWorld world) {
+    return shown(world, true, 0);
+  }
+
+  private CardPlan shown(GraphWorld world, boolean isJump, long nanos) {
     var now = world.snapshot();
     camera.fit(new Box(0, 0, 1366, 530), world.names.size());
     return positions.at(
-        new ShownMoment(now, now, List.of(), true, true, 0, 0), TextSize.of(appearance));
+        new ShownMoment(now, now, List.of(), isJump, true, 0, 0),
+        TextSize.of(appearance),
+        0,
+        nanos);
   }
 }

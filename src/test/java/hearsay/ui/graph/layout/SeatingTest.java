@@ -6,15 +6,11 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.GraphWorld;
-import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Clearance;
-import hearsay.ui.graph.geometry.ConvexHull;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,46 +40,6 @@ class SeatingTest {
       length += plan.box(link.from()).center().distance(plan.box(link.to()).center());
     }
     return length;
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {30, 60, 150})
-  @Tag("long")
-  void sidesThatCanNotHearEachOtherStandApartWhoeverIsOnThem(int count) {
-    var world = GraphWorld.mesh(count);
-    Predicate<String> isEven = node -> Integer.parseInt(node.substring(1)) % 2 == 0;
-    for (var link : world.snapshot().links().keySet()) {
-      if (isEven.test(link.from()) != isEven.test(link.to())) {
-        world.sever(link.from(), link.to());
-      }
-    }
-
-    var plan = plan(world, Map.of());
-
-    var even = boxes(plan, isEven);
-    var odd = boxes(plan, isEven.negate());
-    var margin = plan.metrics().width() / 4;
-    assertThat(odd).noneMatch(ConvexHull.around(even, margin)::touches);
-    assertThat(even).noneMatch(ConvexHull.around(odd, margin)::touches);
-    assertThat(Clearance.areApart(List.copyOf(plan.boxes().values()), 1)).isTrue();
-  }
-
-  private static List<Box> boxes(CardPlan plan, Predicate<String> isMeant) {
-    return plan.boxes().entrySet().stream()
-        .filter(card -> isMeant.test(card.getKey()))
-        .map(Map.Entry::getValue)
-        .toList();
-  }
-
-  @Test
-  void forOneThatIsCutOffNobodyMoves() {
-    var world = GraphWorld.mesh(40);
-    var before = plan(world, Map.of());
-    world.names.stream()
-        .filter(node -> !node.equals("n7"))
-        .forEach(node -> world.severBoth("n7", node));
-
-    assertThat(plan(world, Map.of())).isEqualTo(before);
   }
 
   @Test
@@ -120,8 +76,16 @@ class SeatingTest {
 
     var points = StressLayout.points(neighbours);
 
-    var one = ConvexHull.of(points.subList(0, size));
-    assertThat(points.subList(size, 2 * size)).noneMatch(one::contains);
+    var one = points.subList(0, size);
+    var other = points.subList(size, 2 * size);
+    assertThat(other).allMatch(at -> at.distance(middle(other)) < at.distance(middle(one)));
+    assertThat(one).allMatch(at -> at.distance(middle(one)) < at.distance(middle(other)));
+  }
+
+  private static Point middle(List<Point> points) {
+    return new Point(
+        points.stream().mapToDouble(Point::x).average().orElseThrow(),
+        points.stream().mapToDouble(Point::y).average().orElseThrow());
   }
 
   private static CardPlan plan(GraphWorld world, Map<String, double[]> positions) {

@@ -60,18 +60,6 @@ class CutMarksTest {
         .matches(mark -> mark.overlapArea(plan.requestLabels()) == 0);
   }
 
-  @Test
-  void aClickOnAWallHitsNoneOfTheLinksThatItReplaces() {
-    var world = GraphWorld.mesh(12).split(6);
-    var frame = frame(world, plan(world, 1366));
-    var wall = frame.walls().getFirst().segment();
-
-    assertThat(frame.marks()).isEmpty();
-    for (var percent = 0; percent <= 100; percent++) {
-      assertThat(LinkHits.at(frame, wall.at(percent / 100.0))).isEmpty();
-    }
-  }
-
   private static CardPlan plan(GraphWorld world, int width) {
     return ClusterLayout.plan(
         width, 530, world.snapshot(), Map.of(), TextSize.of(DetailLevel.LECTURE, false, 1));
@@ -79,6 +67,6 @@ class CutMarksTest {
 
   private static LinkFrame frame(GraphWorld world, CardPlan plan) {
     var now = world.snapshot();
-    return DrawnLinks.of(now, plan, now.sides(), LinkFrames.Emphasis.NONE);
+    return DrawnLinks.of(now, plan, LinkFrames.Emphasis.NONE);
   }
 }

@@ -40,7 +40,7 @@ class LinkAppearanceTest {
             LinkDegradation.NONE);
     var surface = new PixelSurface(SIZE, SIZE, 1);
     new LinkPainter(palette, em, isProjector)
-        .paint(surface, new LinkFrame(List.of(line), Set.of(), List.of(), Set.of(), Map.of()));
+        .paint(surface, new LinkFrame(List.of(line), Set.of(), Set.of(), Map.of()));
     var sideFill = mix(palette.muted(), palette.background(), isDark ? 0.11 : 0.09);
 
     for (var x = 10; x < SIZE - 10; x++) {

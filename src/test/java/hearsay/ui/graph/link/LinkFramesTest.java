@@ -1,13 +1,11 @@
 package hearsay.ui.graph.link;
 
 import static hearsay.base.text.Wording.EVENT_TEXT;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
-import hearsay.journal.event.Topology;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelSurface;
 import hearsay.ui.draw.SvgSurface;
@@ -90,7 +88,7 @@ class LinkFramesTest {
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
     var interest = new LinkFrames.Emphasis("", ways, false, false);
 
-    assertThat(DrawnLinks.of(world.snapshot(), world.plan(), List.of(), interest).lines())
+    assertThat(DrawnLinks.of(world.snapshot(), world.plan(), interest).lines())
         .extracting(line -> line.pair() + " " + line.weight())
         .containsExactlyInAnyOrder("n1→n4 TREE", "n4→n6 TREE", "n8→n9 FAINT");
   }
@@ -164,26 +162,15 @@ class LinkFramesTest {
     world.fault("n1", "n2", new LinkFaults(false, 0, 0, 0.99, 0, 0));
     var hunt = new LinkFrames.Emphasis("", BroadcastPaths.NONE, false, true);
 
-    assertThat(DrawnLinks.of(world.snapshot(), world.plan(), List.of(), hunt).lines())
+    assertThat(DrawnLinks.of(world.snapshot(), world.plan(), hunt).lines())
         .extracting(LinkLine::degradation)
         .containsExactly(LinkDegradation.NONE);
-  }
-
-  @Test
-  void moreThanTwelveCutsBetweenTwoGroupsAreAWall() {
-    assertThat(frame(halves(3, 4), "").walls()).isEmpty();
-    assertThat(frame(halves(3, 5), "").walls()).extracting(Wall::cuts).isEqualTo(List.of(15));
-    assertThat(frame(halves(3, 5), "").walled()).hasSize(15);
-  }
-
-  private static GraphWorld halves(int left, int right) {
-    return GraphWorld.mesh(left + right).split(left);
   }
 
   private static LinkFrame frame(GraphWorld world, String selected) {
     var snapshot = world.snapshot();
     var interest = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false);
-    return DrawnLinks.of(snapshot, world.plan(), List.copyOf(snapshot.groups()), interest);
+    return DrawnLinks.of(snapshot, world.plan(), interest);
   }
 
   @Test
@@ -194,7 +181,7 @@ class LinkFramesTest {
     world.names.subList(1, 39).forEach(node -> world.tree("n1", node, "n1", true));
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
     var interest = new LinkFrames.Emphasis("n9", ways, false, false);
-    var frame = DrawnLinks.of(world.snapshot(), world.plan(), List.of(), interest);
+    var frame = DrawnLinks.of(world.snapshot(), world.plan(), interest);
 
     var kept = Set.of("n1", "n9", "n40");
     assertThat(frame.lines())
@@ -204,18 +191,6 @@ class LinkFramesTest {
         .filteredOn(pair -> !kept.contains(pair.from()) && !kept.contains(pair.to()))
         .containsExactly(new Link("n2", "n3"));
     assertThat(frame.count()).as("the others can be cut still").isEqualTo(780);
-  }
-
-  @Test
-  void theCutsOfANodeThatIsDownLieBehindTheWallWithTheOthers() {
-    var world = GraphWorld.mesh(20).crash("n3");
-    world.split(10);
-    var now = world.snapshot();
-
-    var frame = DrawnLinks.of(now, world.plan(), now.sides(), LinkFrames.Emphasis.NONE);
-
-    assertThat(frame.walls()).hasSize(1);
-    assertThat(frame.shown()).noneMatch(LinkLine::isSevered);
   }
 
   @Test
@@ -232,30 +207,5 @@ class LinkFramesTest {
     var alphas =
         IntStream.of(surface.pixels()).map(pixel -> pixel >>> 24).filter(alpha -> alpha > 0);
     assertThat(alphas.average().orElse(0)).isBetween(5.0, 50.0);
-  }
-
-  @Test
-  void manyCutsOfOneDirectionAreAWallThatSaysWhichWayIsOpen() {
-    var world = GraphWorld.mesh(10);
-    world.sever(world.names.subList(5, 10), world.names.subList(0, 5));
-
-    var frame = frame(world, "");
-
-    assertThat(frame.shown()).noneMatch(LinkLine::isCut);
-    var open = requireNonNull(frame.walls().getFirst().open());
-    var speaker = world.plan().box("n3").center();
-    assertThat(open.start().distance(speaker)).isLessThan(open.end().distance(speaker));
-  }
-
-  @Test
-  void aGridShowsItsCutsWhereTheyAre() {
-    var world = GraphWorld.of(Topology.GRID, 150);
-    var upper = Set.copyOf(world.names.subList(0, 70));
-    world.snapshot().links().keySet().stream()
-        .filter(link -> upper.contains(link.from()) != upper.contains(link.to()))
-        .forEach(link -> world.sever(link.from(), link.to()));
-
-    assertThat(frame(world, "").shown().filter(LinkLine::isSevered))
-        .hasSizeGreaterThan(LinkFrame.MAX_CUTS);
   }
 }

@@ -21,7 +21,7 @@ class LinkHitsTest {
   private static final LinkLine CUT = line("n5", "n6", 40, LinkState.SEVERED, LinkWeight.EAGER);
   private static final LinkLine FAINT = line("n7", "n8", 13, LinkState.OPEN, LinkWeight.FAINT);
   private static final LinkFrame FRAME =
-      new LinkFrame(List.of(UPPER, LOWER, CUT, FAINT), Set.of(), List.of(), Set.of(), Map.of());
+      new LinkFrame(List.of(UPPER, LOWER, CUT, FAINT), Set.of(), Set.of(), Map.of());
 
   private static final CardPlan NOWHERE = new CardPlan(CardMetrics.full(16), Map.of());
 
@@ -59,7 +59,7 @@ class LinkHitsTest {
   @Test
   void knifeCutsAlsoLinksThatAreNotDrawn() {
     var idle = new Link("n1", "n2");
-    var frame = new LinkFrame(List.of(), Set.of(idle), List.of(), Set.of(), Map.of());
+    var frame = new LinkFrame(List.of(), Set.of(idle), Set.of(), Map.of());
     var plan =
         new CardPlan(
             CardMetrics.full(16),

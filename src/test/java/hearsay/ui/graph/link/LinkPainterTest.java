@@ -25,7 +25,7 @@ class LinkPainterTest {
     var plan =
         CardLayout.plan(
             SIZE, SIZE, world.names, "mesh", Map.of(), TextSize.of(DetailLevel.LECTURE, false, 1));
-    var frame = DrawnLinks.of(world.snapshot(), plan, List.of(), LinkFrames.Emphasis.NONE);
+    var frame = DrawnLinks.of(world.snapshot(), plan, LinkFrames.Emphasis.NONE);
     var palette = Palette.of(false);
     var surface = new PixelSurface(SIZE, SIZE, 1);
 

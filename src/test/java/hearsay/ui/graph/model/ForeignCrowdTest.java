@@ -143,9 +143,7 @@ class ForeignCrowdTest {
 
   private static LinkLine line(GraphWorld world, CardPlan plan) {
     var pair = new Link("n1", CollapsedNodes.NAME).undirected();
-    return DrawnLinks.of(world.snapshot(), plan, List.of(), LinkFrames.Emphasis.NONE)
-        .lines()
-        .stream()
+    return DrawnLinks.of(world.snapshot(), plan, LinkFrames.Emphasis.NONE).lines().stream()
         .filter(line -> line.pair().equals(pair))
         .reduce(
             (one, other) -> {

@@ -39,7 +39,7 @@ class KnifeTest {
                 "n4",
                 new Box(600, 600, 200, 100)));
     var lines = List.of(line(plan, "n1", "n2"), line(plan, "n3", "n4"));
-    var frame = new LinkFrame(lines, Set.of(), List.of(), Set.of(), Map.of());
+    var frame = new LinkFrame(lines, Set.of(), Set.of(), Map.of());
 
     assertThat(LinkHits.crossed(frame, plan, new Segment(new Point(x, fromY), new Point(x, toY))))
         .as(stroke)

@@ -1,0 +1,134 @@
+package hearsay.ui.graph.group;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.snapshot.Group;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.draw.TextWidth;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.link.LinkPainter;
+import hearsay.ui.graph.model.Island;
+
+/// The painter of a [SidesPicture], which lies behind the links. It needs no JavaFX.
+public record SidesPainter(Palette palette, SidesPicture picture) {
+  private static final Texts TEXTS = Texts.of(SidesPainter.class);
+
+  // Font sizes and padding, in the em of an island.
+  private static final double NAME_EMS = 1.6;
+  private static final double VALUE_EMS = 3.6;
+  private static final double WORDS_EMS = 2.2;
+  private static final double PADDING_EMS = 0.9;
+
+  /// The most of a heading's width that the value takes.
+  private static final double VALUE_SHARE = 0.55;
+
+  /// The height from which a tinted card or disc gets its side's letter, in pixels.
+  private static final double LETTERED_HEIGHT = 26;
+
+  public void paint(Surface surface) {
+    for (var it : picture.islands()) {
+      surface.named(it.heading()::sentence, () -> paint(surface, it.island(), it.heading()));
+    }
+    picture.healMark().ifPresent(mark -> paintGaps(surface, mark));
+    picture.cards().forEach(card -> paintTint(surface, card.card(), card.side()));
+  }
+
+  private void paint(Surface surface, Island island, SideHeading heading) {
+    var frame = island.frame();
+    var em = island.em();
+    fill(surface, frame, em, palette.side(island.side()));
+    var padding = Math.min(PADDING_EMS * em, frame.width() / 16);
+    var left = frame.x() + padding;
+    var width = frame.width() - 2 * padding;
+    var value = heading.value();
+    // The value's room is kept while the nodes differ, so that the name does not change its size.
+    var room = value.length() < 2 ? "0" : value;
+    var largest = (room.chars().anyMatch(Character::isLetter) ? WORDS_EMS : VALUE_EMS) * em;
+    var size = TextWidth.fittingSize(room, largest, VALUE_SHARE * width);
+    var rest = width - TextWidth.of(room, size) - padding / 2;
+    var y = frame.y() + (Island.TITLE_EMS - 0.35) * em;
+    var valueY = Math.max(y, frame.y() + 0.65 * em + 0.73 * size);
+    if (!value.isEmpty()) {
+      surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
+    }
+    var nameSize = TextWidth.fittingSize(heading.name(), NAME_EMS * em, rest);
+    surface.text(heading.name(), left, y, Anchor.START, nameSize, true, palette.ink());
+    for (var note : heading.notes()) {
+      y += Island.NOTE_EMS * em;
+      var line = y - 1.2 * em > valueY ? width : rest;
+      var text = TextWidth.of(note.text(), 0.9 * em) <= line ? note.text() : note.brief();
+      var colour = note.isWarning() ? palette.cutText() : palette.ink();
+      var noteSize = TextWidth.fittingSize(text, em, line);
+      surface.text(text, left, y, Anchor.START, noteSize, note.isWarning(), colour);
+    }
+  }
+
+  /// Draws a crack along each gap, and the mark with the number of cuts at the start of one.
+  private void paintGaps(Surface surface, Box mark) {
+    var text = TEXTS.get(picture.isOneWay() ? "gap.one_way" : "gap", picture.cuts());
+    var em = picture.islands().getFirst().island().em();
+    var at = mark.center();
+    for (var gap : picture.gaps()) {
+      var isUpright = gap.height() > gap.width();
+      var middle = gap.center();
+      var start = isUpright ? new Point(middle.x(), gap.y()) : new Point(gap.x(), middle.y());
+      if (gap.contains(at) && isUpright) {
+        var size = TextWidth.fittingSize(text, em, 0.96 * gap.width());
+        var y = mark.bottom() + 1.15 * size;
+        surface.text(text, at.x(), y, Anchor.MIDDLE, size, true, palette.cutText());
+        start = new Point(middle.x(), y + 0.5 * em);
+      } else if (gap.contains(at)) {
+        var x = mark.right() + 0.4 * em;
+        surface.text(text, x, at.y() + 0.36 * em, Anchor.START, em, true, palette.cutText());
+        start = new Point(x + TextWidth.of(text, em) + 0.5 * em, middle.y());
+      }
+      var end =
+          isUpright ? new Point(middle.x(), gap.bottom()) : new Point(gap.right(), middle.y());
+      paintCrack(
+          surface,
+          new Segment(start, end),
+          Math.min(0.5 * em, 0.2 * Math.min(gap.width(), gap.height())));
+    }
+    LinkPainter.paintMark(surface, palette, mark);
+  }
+
+  private void paintCrack(Surface surface, Segment along, double amplitude) {
+    var bends = (int) Math.min(40, along.length() / Math.max(1, 5 * amplitude));
+    var width = Math.max(2, 0.35 * amplitude);
+    var from = along.start();
+    for (var i = 1; i <= bends; i++) {
+      var to =
+          along.offset(i == bends ? 0 : i % 2 == 0 ? amplitude : -amplitude).at((double) i / bends);
+      new Segment(from, to).draw(surface, width, palette.cut());
+      surface.disc(to.x(), to.y(), width / 2, palette.cut());
+      from = to;
+    }
+  }
+
+  private void paintTint(Surface surface, Box card, int side) {
+    var isDisc = card.width() == card.height();
+    var margin = Math.min(12, 0.14 * card.height());
+    var halo = card.grown(margin);
+    var colour = palette.sideEdge(side);
+    fill(surface, halo, isDisc ? halo.width() / 2 : 2 * margin, colour);
+    if (card.height() >= LETTERED_HEIGHT) {
+      var radius = Math.min(15, 0.24 * card.height());
+      var inset = isDisc ? 0.04 * card.width() : -0.45 * radius;
+      var at = new Point(card.x() + inset, card.y() + inset);
+      surface.disc(at.x(), at.y(), radius, palette.ink());
+      var letter = Group.letter(side);
+      var size = TextWidth.fittingSize(letter, 1.3 * radius, 1.7 * radius);
+      surface.text(
+          letter, at.x(), at.y() + 0.36 * size, Anchor.MIDDLE, size, true, palette.background());
+    }
+  }
+
+  private static void fill(Surface surface, Box box, double radius, int argb) {
+    var at = box.center();
+    var corner = Math.min(radius, Math.min(box.width(), box.height()) / 2);
+    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, corner, 0, argb);
+  }
+}

@@ -1,0 +1,42 @@
+package hearsay.ui.graph.model;
+
+import hearsay.ui.graph.geometry.Box;
+import java.util.Set;
+
+/// The tinted area on which the cards of one side of a partition stand.
+///
+/// @param side the side's index
+/// @param cards the side's nodes, and any that belong to no side but stand here, such as a crashed
+///   one
+/// @param em the font size of the notes in the heading, from which its other sizes are derived
+/// @param notes the number of lines for which the heading has room under the side's name
+public record Island(int side, Set<String> cards, Box frame, double em, int notes) {
+  /// With more sides, islands would be too narrow, so the cards stay where they are.
+  public static final int MAX_SIDES = 4;
+
+  /// The heights of the name with the padding above it, and of a note, in em.
+  public static final double TITLE_EMS = 2.3;
+
+  public static final double NOTE_EMS = 1.3;
+
+  public Island {
+    cards = Set.copyOf(cards);
+  }
+
+  /// The part below the heading.
+  public Box body() {
+    var heading = Math.min(frame.height() / 2, (TITLE_EMS + notes * NOTE_EMS) * em);
+    return new Box(frame.x(), frame.y() + heading, frame.width(), frame.height() - heading);
+  }
+
+  public Island in(Box other) {
+    return new Island(side, cards, other, em, notes);
+  }
+
+  /// The space between this island and the next, which is to its right or below it.
+  public Box gapTo(Island next) {
+    return next.frame.x() > frame.x()
+        ? new Box(frame.right(), frame.y(), next.frame.x() - frame.right(), frame.height())
+        : new Box(frame.x(), frame.bottom(), frame.width(), next.frame.y() - frame.bottom());
+  }
+}

@@ -1,0 +1,120 @@
+package hearsay.ui.graph.group;
+
+import static hearsay.base.text.Wording.GRAPH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Lag;
+import hearsay.run.PlayedStory;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.graph.DrawnLinks;
+import hearsay.ui.graph.Splits;
+import hearsay.ui.graph.Stages;
+import hearsay.ui.graph.link.LinkFrames;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SidesPictureTest {
+  private static final String SPLIT = "nodes 5; split n1 n4 n5 | n2 n3; ";
+
+  @Test
+  void anIslandShowsItsValueOnceItsNodesAgree() {
+    assertThat(headings(SPLIT + "n1+1; n1>n4")).map(SideHeading::value).containsExactly("", "0");
+    assertThat(headings(SPLIT + "n1+1; n1>n4; n1>n5"))
+        .map(SideHeading::value)
+        .containsExactly("1", "0");
+  }
+
+  @Test
+  void anIslandSaysWhatItsWholeSideLacks() {
+    var headings = headings("names Ana Ben Cem Dee Eve; " + SPLIT + "n2+1; n2+1");
+
+    assertThat(headings.getFirst().notes())
+        .map(SideHeading.Note::text)
+        .containsExactly(GRAPH.text("side.lacks.from", GRAPH.text("side.lacks.count", 2), "Ben"));
+    assertThat(headings.getLast().notes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PN, +1", "VERSIONED, +1", "OR_SET, +milk", "LWW, +milk", "SIBLINGS, +milk"})
+  void aNodeIsBehindOnlyItsOwnSide(Rule rule, String update) {
+    var story = SPLIT + "n1%s; n1>n4; n2%s; n2>n3".formatted(update, update);
+    var now = PlayedStory.of(rule, story).latest();
+    var lag = Lag.of(now).withSides();
+
+    assertThat(now.nodes().keySet())
+        .filteredOn(node -> lag.onSideOf(node).isBehind(node))
+        .containsExactly("n5");
+    assertThat(lag.onSideOf("n5").count(now.node("n5").orElseThrow())).hasValue(1);
+  }
+
+  @Test
+  void aNodeIsBehindASideThatReachesItOneWay() {
+    var now = PlayedStory.of("nodes 2; cut n1>n2; n1+1; n2+1").latest();
+    var lag = Lag.of(now).withSides();
+
+    assertThat(lag.onSideOf("n1").isBehind("n1")).isTrue();
+    assertThat(lag.onSideOf("n2").isBehind("n2")).isFalse();
+    assertThat(picture(now, lag).isOneWay()).isTrue();
+    assertThat(picture(now, lag).islands())
+        .map(it -> it.heading().notes().size())
+        .containsExactly(2, 1);
+  }
+
+  @Test
+  void aQuestionHidesWhatASideLacksAndWhetherItCanConfirm() {
+    var now = PlayedStory.of("manual off; consistency majority; " + SPLIT + "n1+1").latest();
+
+    assertThat(picture(now, Lag.of(now)).islands().getLast().heading().notes())
+        .map(SideHeading.Note::brief)
+        .containsExactly(GRAPH.text("side.quorum.none"), GRAPH.text("side.lacks.count", 1));
+    assertThat(picture(now, Lag.NONE).islands()).allMatch(it -> it.heading().notes().isEmpty());
+  }
+
+  @Test
+  void aCrashThatSplitsALineLeavesNothingToHeal() {
+    var now = PlayedStory.of("nodes 5; topology line; crash n3").latest();
+
+    assertThat(picture(now, Lag.NONE).islands()).hasSize(2);
+    assertThat(picture(now, Lag.NONE).healMark()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"aabbb", "abccc", "abcdd"})
+  void theHealMarkIsInAGap(String split) {
+    var picture = picture(Splits.world(split).snapshot(), Lag.NONE);
+
+    assertThat(picture.gaps()).anyMatch(gap -> gap.contains(picture.healMark().orElseThrow()));
+  }
+
+  @Test
+  void moreThanFourSidesAreTintedAndLettered() {
+    var picture = picture(Splits.world("abcdea").snapshot(), Lag.NONE);
+
+    var drawn =
+        String.join("", SvgSurface.elements(new SidesPainter(Palette.of(false), picture)::paint));
+
+    assertThat(picture.islands()).isEmpty();
+    assertThat(picture.cards())
+        .hasSize(6)
+        .map(SidesPicture.Tinted::side)
+        .containsOnly(0, 1, 2, 3, 4);
+    assertThat(drawn).contains(">A<", ">E<");
+  }
+
+  private static List<SideHeading> headings(String story) {
+    var now = PlayedStory.of(story).latest();
+    return picture(now, Lag.of(now)).islands().stream()
+        .map(SidesPicture.Labelled::heading)
+        .toList();
+  }
+
+  private static SidesPicture picture(ClusterSnapshot now, Lag lag) {
+    var plan = Splits.plan(now, Stages.WHOLE.get(1));
+    return SidesPicture.of(now, plan, DrawnLinks.of(now, plan, LinkFrames.Emphasis.NONE), lag);
+  }
+}

@@ -1,0 +1,84 @@
+package hearsay.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.journal.event.Link;
+import hearsay.ui.graph.GraphView;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.group.SidesPicture;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.geometry.Point2D;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("long")
+class IslandsOnScreenTest {
+  private static final List<Link> BETWEEN_SIDES =
+      Stream.of("n1", "n2", "n4")
+          .flatMap(one -> Stream.of("n3", "n5").map(other -> new Link(one, other)))
+          .toList();
+
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+  private final Set<Link> cut = new HashSet<>();
+
+  @Test
+  void everyClickTogglesTheLinkUnderThePointerAndASecondOneUndoesIt() {
+    var usual = centers();
+
+    BETWEEN_SIDES.forEach(this::clickThreeTimes);
+    assertThat(sides().islands()).hasSize(2);
+    assertThat(centers()).isNotEqualTo(usual);
+    BETWEEN_SIDES.forEach(this::clickThreeTimes);
+
+    assertThat(sides().islands()).isEmpty();
+    assertThat(centers()).isEqualTo(usual);
+  }
+
+  @Test
+  void theMarkInTheGapHealsTheLinksBetweenTheSidesOnly() {
+    var within = new Link("n1", "n2");
+    lab.run(() -> lab.viewModel().links().cut(Set.of(within)));
+    lab.run(() -> lab.viewModel().links().cut(Set.copyOf(BETWEEN_SIDES)));
+    lab.until(() -> graph().sides().cuts() == BETWEEN_SIDES.size());
+
+    lab.click(onScreen(sides().healMark().orElseThrow().center()));
+
+    lab.until(() -> lab.severed().equals(Set.of(within, within.reversed())));
+  }
+
+  /// The cards come to rest between the clicks, while the pointer stays where it is.
+  private void clickThreeTimes(Link link) {
+    var _ = centers();
+    var place = lab.onFx(() -> graph().links().line(link).orElseThrow().segment().at(0.37));
+    var pointer = onScreen(place);
+    for (var click = 0; click < 3; click++) {
+      lab.click(pointer);
+      if (!cut.removeAll(Set.of(link, link.reversed()))) {
+        cut.addAll(Set.of(link, link.reversed()));
+      }
+      lab.until(() -> lab.severed().equals(cut));
+      var _ = centers();
+    }
+  }
+
+  private List<Point2D> centers() {
+    lab.until(() -> !graph().areCardsMoving());
+    return LabOnScreen.NODES.stream().map(lab::center).toList();
+  }
+
+  private Point2D onScreen(Point point) {
+    return lab.onFx(() -> graph().localToScreen(point.x(), point.y()));
+  }
+
+  private SidesPicture sides() {
+    return lab.onFx(() -> graph().sides());
+  }
+
+  private GraphView graph() {
+    return (GraphView) lab.node("#graph");
+  }
+}
