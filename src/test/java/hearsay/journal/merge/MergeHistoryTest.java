@@ -1,0 +1,140 @@
+package hearsay.journal.merge;
+
+import static hearsay.journal.merge.Merges.heal;
+import static hearsay.journal.merge.Merges.healAll;
+import static hearsay.journal.merge.Merges.isolated;
+import static hearsay.journal.merge.Merges.rows;
+import static hearsay.journal.merge.Merges.step;
+import static hearsay.journal.merge.Merges.table;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Journal;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class MergeHistoryTest {
+  private static Story deliver(Story story, String from, String to) {
+    return step(story, new Step.Merge(from, to, 1), () -> story.tell(from, to));
+  }
+
+  private static Story complete(Story story) {
+    return story.tell("n3", "n1").tell("n1", "n2").tell("n1", "n3");
+  }
+
+  private static Journal randomRun(Rule rule, long seed) {
+    var random = new Random(seed);
+    var story = isolated(rule, 1, 2, 3, 4);
+    for (int i = 0; i < 30; i++) {
+      int first = random.nextInt(4);
+      var one = "n" + (first + 1);
+      var other = "n" + ((first + 1 + random.nextInt(3)) % 4 + 1);
+      switch (random.nextInt(10)) {
+        case 0 -> story.click(one, 1);
+        case 1 -> story.cut(one, other);
+        case 2, 3, 4 -> heal(story, one, other);
+        default -> deliver(story, one, other);
+      }
+    }
+    return story.spread(1);
+  }
+
+  @Test
+  void theTableStaysThroughDeliveriesUntilTheStepAfterTheLast() {
+    var story = healAll(Merges.diverged());
+    assertThat(table(deliver(story, "n1", "n2"))).isPresent();
+    assertThat(table(deliver(story, "n3", "n1"))).isPresent();
+    assertThat(table(deliver(story, "n1", "n2"))).isPresent();
+    assertThat(table(deliver(story, "n1", "n3"))).isPresent();
+    assertThat(table(story.tell("n1", "n3"))).isPresent();
+    assertThat(table(deliver(story, "n1", "n3"))).isEmpty();
+  }
+
+  @Test
+  void healingTheRemainingLinksKeepsACompleteTable() {
+    var story = complete(heal(Merges.diverged(), "n1", "n3"));
+    var shown = table(story);
+    assertThat(shown).isPresent().isEqualTo(table(heal(story, "n2", "n3")));
+  }
+
+  @Test
+  void anUpdateACutOrACrashEndsTheMergeAtOnce() {
+    assertThat(table(healAll(Merges.diverged()).click("n1", 1))).isEmpty();
+    assertThat(table(healAll(Merges.diverged()).sever("n1", "n2"))).isEmpty();
+    assertThat(table(complete(healAll(Merges.diverged())).crash("n2").recover("n2"))).isEmpty();
+  }
+
+  @Test
+  void healAllShowsEverySideEvenIfTheFirstTwoAreEqual() {
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").cut("n1", "n2").cut("n1", "n3").cut("n2", "n3");
+    assertThat(rows(healAll(story.click("n3", 1)))).hasSize(4);
+  }
+
+  @Test
+  void aThirdSideJoinsAMergeThatIsUnderWay() {
+    var story = heal(isolated(Rule.PN, 1, 2, 3), "n1", "n2").tell("n1", "n2");
+    assertThat(rows(story)).hasSize(3).endsWith("[1] [2] = 3");
+    assertThat(rows(heal(story, "n2", "n3"))).hasSize(4).endsWith("[1] [2] _ =");
+  }
+
+  @Test
+  void aThirdSideBeginsANewMergeOnceTheFirstIsComplete() {
+    var story = heal(isolated(Rule.PN, 1, 2, 3), "n1", "n2").tell("n1", "n2").tell("n2", "n1");
+    assertThat(rows(heal(story, "n2", "n3")))
+        .containsExactlyInAnyOrder("1 2 0 = 3", "0 0 3 = 3", "_ _ _ =");
+  }
+
+  @Test
+  void idleTrafficKeepsTheSameTableAfterTheJournalHasDiscardedTheHeal() {
+    var journal = new Journal(() -> 0, 1);
+    complete(healAll(Merges.diverged())).entries().forEach(it -> journal.append(it.event()));
+    var history = new MergeHistory(journal);
+    var shown = history.at(journal.latest()).orElseThrow();
+    while (journal.begin() < 4_000) {
+      for (int i = 0; i < 100; i++) {
+        journal.append(new JournalEvent.RoundStarted("n1", List.of("n2"), journal.end()));
+      }
+      assertThat(history.at(journal.latest())).containsSame(shown);
+    }
+  }
+
+  @Test
+  void discardedEntriesThatWereNeverReadEndTheMerge() {
+    var journal = new Journal(() -> 0, 1);
+    complete(healAll(Merges.diverged())).entries().forEach(it -> journal.append(it.event()));
+    var history = new MergeHistory(journal);
+    assertThat(history.at(journal.latest())).isPresent();
+    while (journal.begin() == 0) {
+      journal.append(new JournalEvent.RoundStarted("n1", List.of("n2"), 0));
+    }
+    assertThat(history.at(journal.latest())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PN", "VERSIONED"})
+  void seekingBackShowsWhatWasShownLive(Rule rule) {
+    var all = new ArrayList<MergeTable>();
+    for (int seed = 0; seed < 5; seed++) {
+      var journal = randomRun(rule, seed);
+      var live = new MergeHistory(journal);
+      var shown = new ArrayList<Optional<MergeTable>>();
+      for (long at = 0; at <= journal.end(); at++) {
+        shown.add(live.at(journal.snapshotAt(at)));
+      }
+      var seeking = new MergeHistory(journal);
+      for (int at = shown.size() - 1; at >= 0; at--) {
+        assertThat(seeking.at(journal.snapshotAt(at))).as("seed %d", seed).isEqualTo(shown.get(at));
+        shown.get(at).ifPresent(all::add);
+      }
+    }
+    assertThat(all).isNotEmpty();
+  }
+}
