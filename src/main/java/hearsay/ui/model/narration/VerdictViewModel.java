@@ -4,6 +4,7 @@ import static hearsay.ui.model.narration.StatusFollower.setIfChanged;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.engine.node.gossip.GossipMode;
+import hearsay.journal.merge.MergeHistory;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Topic;
@@ -15,6 +16,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import org.jspecify.annotations.Nullable;
 
 /// View model of the status bar, the request badges and "Why?". Application thread only.
 public final class VerdictViewModel {
@@ -41,6 +43,7 @@ public final class VerdictViewModel {
   private final BooleanProperty lineBorrowed = new SimpleBooleanProperty();
   private Status shown = Status.NONE;
   private String spoken = "";
+  private @Nullable MergeHistory merges;
   private boolean isExplained;
   private long explainedAtNanos;
 
@@ -135,7 +138,12 @@ public final class VerdictViewModel {
       explainedAtNanos = showing.wallNanos();
       var names = status.names();
       var millis = showing.wallNanos() / 1_000_000;
-      var draft = names.draft(() -> WhyText.of(showing.snapshot(), times, millis).withStep(status));
+      var now = showing.snapshot();
+      var history = MergeHistory.of(times.journal(), merges);
+      merges = history;
+      var draft =
+          names.draft(
+              () -> WhyText.of(now, times, millis).withMerge(history.at(now)).withStep(status));
       why.set(new WhyText(draft.lines().stream().map(names::in).toList(), draft.nodes()));
     }
   }

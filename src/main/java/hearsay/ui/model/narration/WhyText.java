@@ -8,6 +8,7 @@ import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.event.StoredText;
+import hearsay.journal.merge.MergeTable;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -144,6 +145,12 @@ public record WhyText(List<String> lines, List<String> nodes) {
     all.add(OperationClaim.principle(facts.broadcasts().order()));
     return new WhyText(
         all, Mentions.all(Stream.concat(claims.stream().map(Claim::nodes), Stream.of(nodes))));
+  }
+
+  /// Puts the explanation of the table above the graph first.
+  WhyText withMerge(Optional<MergeTable> merge) {
+    var first = merge.map(MergeTable::text).stream();
+    return new WhyText(Stream.concat(first, lines.stream()).toList(), nodes);
   }
 
   /// Puts what the status says of a manual step first, followed by the general reason for it.

@@ -8,7 +8,7 @@ public enum Concealed {
   PREDICTIONS,
   /// Conclusions, such as the order of two events, while any question is open.
   CONCLUSIONS,
-  /// The message bar's status, and the verdicts on a partition's sides.
+  /// The message bar's status, the verdicts on a partition's sides, and the table of their merge.
   STATUS,
   /// Whether a result is right or wrong, while a story's question is open.
   VERDICTS,

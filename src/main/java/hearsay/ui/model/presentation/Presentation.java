@@ -230,6 +230,11 @@ public record Presentation(
     return concealed.contains(part);
   }
 
+  /// Whether the table of a merge may be shown. Even without its result, it names the rule.
+  public boolean showsMerge() {
+    return !hides(STATUS);
+  }
+
   /// Whether a story has planned what *Next* will do.
   public boolean hasNext() {
     return next != Next.UNPLANNED;
