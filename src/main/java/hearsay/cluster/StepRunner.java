@@ -16,6 +16,7 @@ import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -141,7 +142,7 @@ public final class StepRunner {
       case Step.Round(var node) ->
           (node == null ? engine.nodes() : List.of(node)).forEach(engine.asCluster()::runRound);
       case Step.Cut(var links) -> engine.linkEditor().sever(links);
-      case Step.Split(var groups) -> engine.linkEditor().partition(groups);
+      case Step.Split it -> split(it);
       case Step.Isolate(var node) -> engine.linkEditor().partition(List.of(Set.of(node)));
       case Step.Heal(var links) when links.isEmpty() -> engine.linkEditor().healAll();
       case Step.Heal(var links) -> engine.linkEditor().heal(links);
@@ -255,6 +256,22 @@ public final class StepRunner {
       }
     }
     return Optional.empty();
+  }
+
+  private void split(Step.Split step) {
+    if (step.names() != null) {
+      // A refused step must name nothing.
+      step.nodes().forEach(engine.linkEditor()::requireNode);
+      var names = new HashMap<String, String>();
+      for (int i = 0; i < step.groups().size(); i++) {
+        for (var node : step.groups().get(i)) {
+          names.put(node, step.name(i));
+        }
+      }
+      names.values().removeIf(String::isEmpty);
+      engine.journal().append(new JournalEvent.SidesNamed(names));
+    }
+    engine.linkEditor().partition(step.groups());
   }
 
   private void lose(double loss, Collection<Link> links) {

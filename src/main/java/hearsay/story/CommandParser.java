@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Item;
@@ -94,14 +95,20 @@ public final class CommandParser {
   /// Parses a command, or throws a [SyntaxException] that explains the error. It does not check the
   /// condition of `wait until`.
   public static Command parse(String text) {
-    var line = new TokenStream(text);
+    SideLabels labels;
+    try {
+      labels = SideLabels.read(text, ProcessNames.NONE);
+    } catch (StoryException malformed) {
+      throw new SyntaxException(1, String.valueOf(malformed.getMessage()));
+    }
+    var line = new TokenStream(labels.command());
     var command = new CommandParser(text, line, Token::text).command(line.oneOf(VERBS));
     if (line.peek().is(",")) {
       throw new SyntaxException(
           line.peek().column(), "put multiple commands in a list, such as [join, pause]");
     }
     line.expectEnd();
-    return command;
+    return labels.addTo(command);
   }
 
   /// Parses a line of short steps that continues a run, such as `n1+1>m1 m1>n2`. It may let
@@ -287,7 +294,12 @@ public final class CommandParser {
     var groups = new ArrayList<Set<String>>();
     var all = new HashSet<String>();
     do {
-      groups.add(Set.copyOf(nodes(all)));
+      var group = new HashSet<>(nodes(all));
+      // In a lesson, a comma before a verb is an attempt to write two commands.
+      while (!VERBS.contains(line.peekSecond().text()) && line.takeIf(",")) {
+        group.addAll(nodes(all));
+      }
+      groups.add(group);
     } while (line.takeIf("|"));
     if (groups.size() < 2) {
       throw line.unexpected("'|' and the nodes on the other side");

@@ -20,6 +20,10 @@ final class LineSlips {
   private static final Pattern STEP =
       Pattern.compile("(?i)[\\p{Sm}@]|:restart|^\\S+\\h?-\\h?\\S+$|\\bn\\d+-");
 
+  /// The name of a side, whose colon is no slip.
+  private static final Pattern SIDE_NAME =
+      Pattern.compile("(?iU)(?<=\\bsplit\\h|\\|)\\h*+\\w++\\h*+:");
+
   private LineSlips() {}
 
   /// Returns the better error, without the number of its line.
@@ -28,7 +32,7 @@ final class LineSlips {
     if (typed.length() > Story.MAX_CHARS) {
       return Optional.empty();
     }
-    var text = ShortNotation.plain(typed).strip();
+    var text = SIDE_NAME.matcher(ShortNotation.plain(typed).strip()).replaceAll(" _ ");
     var start = START.matcher(text);
     var word = start.lookingAt() && names.node(start.group(1)).isEmpty() ? start.group(1) : "";
     var verb = ShortNotation.lowerCase(word);

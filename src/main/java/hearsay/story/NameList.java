@@ -53,7 +53,8 @@ final class NameList {
     return SHORT.matcher(name).matches();
   }
 
-  private static void check(String name, List<String> verbs) throws StoryException {
+  /// Refuses the name of a process or a side unless it is one short word.
+  static void checkSpelling(String name) throws StoryException {
     var shown = Printable.shortened(name);
     var foreign = FOREIGN.matcher(name);
     if (foreign.find()) {
@@ -65,10 +66,19 @@ final class NameList {
     if (!isShort(name)) {
       throw StoryException.of("story.names.long", shown, Story.MAX_NAME_CHARS);
     }
+  }
+
+  /// Whether a word looks like the ID of a node or a message.
+  static boolean isId(String word) {
+    return word.matches("(?i)[nm]\\d+");
+  }
+
+  private static void check(String name, List<String> verbs) throws StoryException {
+    checkSpelling(name);
     var alone = new ProcessNames(List.of(name));
     var items = Stream.of(Item.values()).map(Item::keyword).toList();
     var reserved = Stream.of(verbs, KEYWORDS, items).flatMap(List::stream);
-    if (name.matches("(?i)[nm]\\d+") || reserved.anyMatch(it -> alone.node(it).isPresent())) {
+    if (isId(name) || reserved.anyMatch(it -> alone.node(it).isPresent())) {
       throw StoryException.of("story.names.taken", name);
     }
   }

@@ -287,7 +287,8 @@ final class StoryParser {
   private void readCommand(Story.Place place, boolean isConcurrent) throws StoryException {
     var shown = Printable.shortened(place.command());
     try {
-      var text = ARROW.matcher(ShortNotation.lowerCase(place.command())).replaceAll("->");
+      var labels = SideLabels.read(place.command(), opening.names());
+      var text = ARROW.matcher(ShortNotation.lowerCase(labels.command())).replaceAll("->");
       var tokens = new TokenStream(text);
       var parser = new CommandParser(text, tokens, this::node);
       var verb = tokens.oneOf(VERBS);
@@ -300,7 +301,7 @@ final class StoryParser {
       } else if (CommandParser.VERBS.contains(verb)) {
         var command = parser.command(verb);
         tokens.expectEnd();
-        steps.add(new Story.Source(command, place, ""), isConcurrent);
+        steps.add(new Story.Source(labels.addTo(command), place, ""), isConcurrent);
       } else {
         throw StoryException.of("story.opening", shown);
       }

@@ -52,18 +52,22 @@ public record ProcessNames(List<String> list) {
     return list.isEmpty();
   }
 
-  /// Returns the name to display for a node, which is its ID if it has no other. A Hebrew or Arabic
-  /// name gets direction marks, or the two names in "n1→n2" would change places on the screen.
+  /// Returns the name to display for a node, which is its ID if it has no other.
   public String name(String node) {
     for (int i = 0; i < list.size(); i++) {
       if (node.equals(id(i))) {
-        var name = list.get(i);
-        return Bidi.requiresBidi(name.toCharArray(), 0, name.length())
-            ? LEFT_TO_RIGHT + name + LEFT_TO_RIGHT
-            : name;
+        return displayed(list.get(i));
       }
     }
     return node;
+  }
+
+  /// Prepares the name of a node or a side for a sentence. A Hebrew or Arabic name gets direction
+  /// marks, or the two names in "n1→n2" would change places on the screen.
+  public static String displayed(String name) {
+    return Bidi.requiresBidi(name.toCharArray(), 0, name.length())
+        ? LEFT_TO_RIGHT + name + LEFT_TO_RIGHT
+        : name;
   }
 
   /// Returns the ID of the node with this name, in any case and Unicode normal form. IŞIK finds

@@ -7,8 +7,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.text.FaultText;
+import hearsay.journal.text.SideNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -184,9 +183,7 @@ public record FaultsPreview(String caption, List<String> lines) {
                 .toList());
     if (!after.groups().equals(now.groups())) {
       lines.add(
-          after.groups().size() == 1
-              ? TEXTS.get("groups.one")
-              : TEXTS.get("groups", text(after.groups())));
+          after.groups().size() == 1 ? TEXTS.get("groups.one") : TEXTS.get("groups", text(after)));
     }
   }
 
@@ -195,20 +192,14 @@ public record FaultsPreview(String caption, List<String> lines) {
   }
 
   /// Describes the sides of a partition, for example "A: n1, n2 | B: n3 (hears A)".
-  private static String text(Collection<Group> groups) {
-    var letters = new TreeMap<Integer, String>();
-    groups.forEach(group -> letters.put(group.index(), group.letter()));
-    return groups.stream()
+  private static String text(ClusterSnapshot snapshot) {
+    return snapshot.groups().stream()
         .map(
             group -> {
-              var heard =
-                  group.reachableFrom().stream()
-                      .sorted()
-                      .map(letters::get)
-                      .collect(Collectors.joining(", "));
+              var heard = String.join(", ", SideNames.heardBy(snapshot, group));
               return TEXTS.get(
                   heard.isEmpty() ? "group" : "group.hears",
-                  group.letter(),
+                  SideNames.brief(snapshot, group),
                   NodeNames.list(group.members()),
                   heard);
             })

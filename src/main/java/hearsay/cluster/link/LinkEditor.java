@@ -117,6 +117,11 @@ public final class LinkEditor {
     commands.run(() -> set(each(links.faultyLinks(), link -> LinkFaults.NONE)));
   }
 
+  /// Throws [IllegalArgumentException], with a message for the user, if there is no such node.
+  public void requireNode(String node) {
+    links.requireNode(node);
+  }
+
   /// Cuts every link between different groups of local or external nodes, including links that
   /// external nodes could open later. Nodes that are not in `groups` form one additional group. If
   /// there are none, external nodes that come later belong to the last group.

@@ -175,6 +175,15 @@ public sealed interface JournalEvent {
   /// @param target the journal position of that update, send or arrival
   record EventNamed(long target, String name) implements ClusterEvent {}
 
+  /// A split gives names to its sides. Its cuts follow, so the sides never exist without them.
+  ///
+  /// @param names the name of each node's side, for the nodes whose side has one
+  record SidesNamed(Map<String, String> names) implements ClusterEvent {
+    public SidesNamed {
+      names = Collections.unmodifiableMap(new TreeMap<>(names));
+    }
+  }
+
   /// Manual mode executes a move, which is a step or a part of one. Its effects follow.
   record Moved(Step.Move move) implements ClusterEvent {}
 

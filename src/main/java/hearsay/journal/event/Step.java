@@ -11,6 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One thing that the user does to a cluster. A run is a setup and a list of steps. A step names
@@ -240,17 +243,39 @@ public sealed interface Step extends Command {
     }
   }
 
-  /// Partitions the network: `split n1 n2 | n3 n4 n5`. Nodes in no group form one more side.
-  record Split(List<Set<String>> groups) implements Step {
+  /// Partitions the network: `split n1 n2 | n3 n4 n5`, or `split America: n1 n2 | Europe: n3`.
+  /// Nodes in no group form one more side.
+  ///
+  /// @param names one for each group, and empty for a group without a name; null if none has one
+  record Split(List<Set<String>> groups, @Nullable List<String> names) implements Step {
     public Split {
       groups = groups.stream().map(Set::copyOf).toList();
+      names = names == null || names.stream().allMatch(String::isEmpty) ? null : List.copyOf(names);
+      require(names == null || names.size() == groups.size(), "each side needs one name");
+    }
+
+    public Split(List<Set<String>> groups) {
+      this(groups, null);
+    }
+
+    /// Returns the name of the group at an index, which is empty if it has none.
+    public String name(int index) {
+      return names == null ? "" : names.get(index);
+    }
+
+    /// Lists the groups as in "America: n1 n2 | n3", with the given spelling of names and nodes.
+    public String sides(UnaryOperator<String> name, Function<Set<String>, String> nodes) {
+      return IntStream.range(0, groups.size())
+          .mapToObj(
+              i ->
+                  (name(i).isEmpty() ? "" : name.apply(name(i)) + ": ")
+                      + nodes.apply(groups.get(i)))
+          .collect(joining(" | "));
     }
 
     @Override
     public String toString() {
-      return groups.stream()
-          .map(group -> String.join(" ", NodeNames.sorted(group)))
-          .collect(joining(" | ", "split ", ""));
+      return "split " + sides(name -> name, group -> String.join(" ", NodeNames.sorted(group)));
     }
   }
 

@@ -128,7 +128,7 @@ final class StepNotation {
       case Step.Read(var node) -> List.of(node);
       case Step.Round(var node) -> node == null ? List.of() : List.of(node);
       case Step.Cut(var links) -> ends(links);
-      case Step.Split(var groups) -> groups.stream().flatMap(Set::stream).toList();
+      case Step.Split(var groups, _) -> groups.stream().flatMap(Set::stream).toList();
       case Step.Isolate(var node) -> List.of(node);
       case Step.Heal(var links) -> ends(links);
       case Step.Lose it -> ends(it.links());

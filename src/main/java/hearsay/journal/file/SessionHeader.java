@@ -52,10 +52,13 @@ record SessionHeader(
   /// The first version with gossip in rounds.
   static final int ROUNDS_VERSION = 13;
 
+  /// The first version with named sides of a partition.
+  static final int SIDES_VERSION = 14;
+
   /// The newest format version. Whatever older releases cannot read gets the next number, either
   /// above or in the entry of a [Rule].
   static final int VERSION =
-      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(ROUNDS_VERSION, Math::max);
+      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(SIDES_VERSION, Math::max);
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);

@@ -253,6 +253,7 @@ public final class StoredNames {
   static {
     subtype(JournalEvent.Stepped.class, "Stepped", "step begin");
     subtype(JournalEvent.EventNamed.class, "EventNamed", "target name");
+    subtype(JournalEvent.SidesNamed.class, "SidesNamed", "names");
     subtype(Step.Local.class, "Local", "node name");
     subtype(Step.Operate.class, "Operate", "node operation clockMillis");
     subtype(Step.Together.class, "Together", "operations clockMillis");
@@ -262,7 +263,7 @@ public final class StoredNames {
     subtype(Step.Read.class, "ReadAt", "node");
     subtype(Step.Round.class, "Round", "node");
     subtype(Step.Cut.class, "Cut", "links");
-    subtype(Step.Split.class, "Split", "groups");
+    subtype(Step.Split.class, "Split", "groups names");
     subtype(Step.Isolate.class, "Isolate", "node");
     subtype(Step.Heal.class, "Heal", "links");
     subtype(Step.Lose.class, "Lose", "loss links");
@@ -338,7 +339,7 @@ public final class StoredNames {
     members(
         Environment.class,
         "isLogged isAmnesiac discovery begunWith tuned departed ruleName ruleFaults manualSince"
-            + " names");
+            + " names sideNames");
     members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed");
     members(DiscoverySnapshot.Contact.class, "errand isOk detail atNanos isRegistered");
     members(Environment.Departed.class, "address name position");

@@ -39,6 +39,9 @@ final class StoredRules {
     if (journal.base().environment().names() != null) {
       version = Math.max(version, SessionHeader.NAMES_VERSION);
     }
+    if (journal.base().environment().sideNames() != null) {
+      version = Math.max(version, SessionHeader.SIDES_VERSION);
+    }
     if (journal.base().trackedRounds() != null) {
       version = Math.max(version, SessionHeader.ROUNDS_VERSION);
     }
@@ -65,6 +68,7 @@ final class StoredRules {
           Math.max(
               started.rule().recordingVersion(),
               started.names() == null ? 0 : SessionHeader.NAMES_VERSION);
+      case JournalEvent.SidesNamed _ -> SessionHeader.SIDES_VERSION;
       case JournalEvent.RoundEvent _, JournalEvent.Stepped(Step.SetGossip _, _) ->
           SessionHeader.ROUNDS_VERSION;
       case JournalEvent.EventNamed _, JournalEvent.Stepped(Step.Local _, _) ->
@@ -102,6 +106,8 @@ final class StoredRules {
     }
     checkName(base.rule(), base.environment().ruleName());
     StoredSteps.checkNames(base.environment().names());
+    var sideNames = base.environment().sideNames();
+    StoredSteps.checkSideNames(sideNames == null ? null : sideNames.values());
     require(base.rule().isCustom() || base.environment().ruleFaults() == null, base.rule());
     base.nodes().values().stream()
         .map(NodeSnapshot::state)

@@ -1,11 +1,13 @@
 package hearsay.journal.file;
 
 import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +36,9 @@ final class StoredSteps {
     } else if (entry.event() instanceof JournalEvent.EventNamed(long position, var name)) {
       require(position >= 0 && position < entry.position(), "an event must precede its name");
       checkNames(List.of(name));
+    } else if (entry.event() instanceof JournalEvent.SidesNamed(var names)) {
+      checkNames(List.copyOf(names.keySet()));
+      checkSideNames(names.values());
     } else if (entry.event() instanceof JournalEvent.ClusterStarted started) {
       checkNames(started.names());
     }
@@ -57,6 +62,7 @@ final class StoredSteps {
         names.add(it.message());
       }
       case Step.Local it -> names.add(it.name());
+      case Step.Split it -> checkSideNames(it.names());
       case Step.OnMessage it -> names.add(it.message());
       case Step.DeliverCopy it -> names.add(it.message());
       case Step.Merge it ->
@@ -81,6 +87,15 @@ final class StoredSteps {
       require(
           !name.isEmpty() && name.length() <= MAX_NAME_CHARS && Printable.isPlain(name),
           "a node, message or event has a name that cannot exist");
+    }
+  }
+
+  /// A side without a name has an empty one.
+  static void checkSideNames(@Nullable Collection<String> names) {
+    for (var name : Objects.requireNonNullElse(names, List.<String>of())) {
+      require(
+          name.isEmpty() || (name.length() <= MAX_NAME_CHARS && name.matches(ProcessNames.WORD)),
+          "a side has a name that cannot exist");
     }
   }
 

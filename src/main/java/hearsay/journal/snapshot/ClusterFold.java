@@ -161,6 +161,7 @@ final class ClusterFold {
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
       case JournalEvent.DeliveryChanged event -> deliveryChanged(event.isManual());
       case JournalEvent.Stepped _, JournalEvent.Moved _, JournalEvent.EventNamed _ -> {}
+      case JournalEvent.SidesNamed event -> environment.sidesNamed(event, nodes.nodes().keySet());
       case JournalEvent.DiscoveryStarted event -> environment.discoveryStarted(event);
       case JournalEvent.DiscoveryStopped _ -> environment.discoveryStopped();
       case JournalEvent.DiscoveryContacted event ->

@@ -5,6 +5,7 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
@@ -21,6 +22,8 @@ import org.pcollections.PVector;
 /// @param manualSince the journal position at which manual delivery began, or null while delivery
 ///   is automatic
 /// @param names what figures call n1, n2 and so on, or null
+/// @param sideNames the name that a split last gave to each node's side, or null if no split has
+///   named one. It is empty for a node of another side, and missing for one that joined later.
 public record Environment(
     boolean isLogged,
     boolean isAmnesiac,
@@ -31,7 +34,8 @@ public record Environment(
     @Nullable String ruleName,
     @Nullable RuleFaults ruleFaults,
     @Nullable Long manualSince,
-    @Nullable List<String> names) {
+    @Nullable List<String> names,
+    @Nullable Map<String, String> sideNames) {
   public static final Environment NONE = new Environment(false, false, null, null);
 
   public Environment(
@@ -39,7 +43,7 @@ public record Environment(
       boolean isAmnesiac,
       @Nullable DiscoverySnapshot discovery,
       @Nullable InjectedBug initialBug) {
-    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null, null, null);
+    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null, null, null, null);
   }
 
   static Environment of(JournalEvent.ClusterStarted start) {
@@ -53,7 +57,8 @@ public record Environment(
         start.ruleName(),
         null,
         null,
-        start.names());
+        start.names(),
+        null);
   }
 
   /// An external node that left at the given journal position. Another node may reuse the address.

@@ -3,7 +3,12 @@ package hearsay.journal.snapshot;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -29,6 +34,32 @@ final class EnvironmentFold {
     update(isOn, environment.discovery(), environment.departed());
   }
 
+  /// An earlier name stays unless the event uses it again, or renames one of its nodes.
+  void sidesNamed(JournalEvent.SidesNamed event, Set<String> nodes) {
+    var earlier = Objects.requireNonNullElse(environment.sideNames(), Map.<String, String>of());
+    var replaced = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    replaced.addAll(event.names().values());
+    event.names().keySet().forEach(node -> replaced.add(earlier.getOrDefault(node, "")));
+    var names = new TreeMap<>(event.names());
+    for (var node : nodes) {
+      var name = earlier.getOrDefault(node, "");
+      names.putIfAbsent(node, replaced.contains(name) ? "" : name);
+    }
+    environment =
+        new Environment(
+            environment.isLogged(),
+            environment.isAmnesiac(),
+            environment.discovery(),
+            environment.initialBug(),
+            environment.customGossip(),
+            environment.departed(),
+            environment.ruleName(),
+            environment.ruleFaults(),
+            environment.manualSince(),
+            environment.names(),
+            Collections.unmodifiableMap(names));
+  }
+
   /// The new cluster reports its own discovery server, which it stops if the old one was stopped.
   void continued(GossipSettings gossip) {
     var discovery = environment.discovery();
@@ -43,7 +74,8 @@ final class EnvironmentFold {
             environment.ruleName(),
             environment.ruleFaults(),
             environment.manualSince(),
-            environment.names());
+            environment.names(),
+            environment.sideNames());
   }
 
   void discoveryStarted(JournalEvent.DiscoveryStarted event) {
@@ -161,7 +193,8 @@ final class EnvironmentFold {
             environment.ruleName(),
             environment.ruleFaults(),
             environment.manualSince(),
-            environment.names());
+            environment.names(),
+            environment.sideNames());
   }
 
   private RuleFaults faults() {
@@ -188,6 +221,7 @@ final class EnvironmentFold {
             environment.ruleName(),
             faults,
             manualSince,
-            environment.names());
+            environment.names(),
+            environment.sideNames());
   }
 }

@@ -3,6 +3,7 @@ package hearsay.journal.spacetime;
 import hearsay.base.text.Detail;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class Bands {
 
   private static final Detail CUT = Detail.of("cut");
 
-  private final LongFunction<List<Group>> groupsAt;
+  private final LongFunction<ClusterSnapshot> snapshotAt;
   private final List<Interval> bands = new ArrayList<>();
 
   /// The positions of losses on a cut link, and those of the cuts. A link loses its messages just
@@ -53,19 +54,19 @@ public final class Bands {
   private long changeMillis;
   private long changeNanos;
 
-  Bands(ClusterSnapshot base, LongFunction<List<Group>> groupsAt) {
-    this.groupsAt = groupsAt;
+  Bands(ClusterSnapshot base, LongFunction<ClusterSnapshot> snapshotAt) {
+    this.snapshotAt = snapshotAt;
     if (base.isPaused()) {
       begin(Interval.Kind.PAUSE, base.position(), base.atNanos(), PartitionSummary.NONE);
     }
-    latestSides = PartitionSummary.of(groups(base));
+    latestSides = PartitionSummary.of(groups(base), base);
     if (!latestSides.equals(PartitionSummary.NONE)) {
       begin(Interval.Kind.PARTITION, base.position(), base.atNanos(), latestSides);
     }
   }
 
   /// Returns the groups of connected nodes, or an empty list if the cluster has no links yet.
-  static List<Group> groups(ClusterSnapshot snapshot) {
+  private static List<Group> groups(ClusterSnapshot snapshot) {
     return snapshot.links().isEmpty() ? List.of() : snapshot.groups();
   }
 
@@ -88,6 +89,11 @@ public final class Bands {
           changed(entry, false);
       case JournalEvent.NodeStarted _, JournalEvent.NodeCrashed _, JournalEvent.NodeFailed _ ->
           changed(entry, true);
+      case JournalEvent.Stepped(Step.Split split, _) when split.names() != null -> {
+        // The step may name sides that exist, and then changes no link.
+        changed(entry, false);
+        completeChange();
+      }
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
@@ -148,8 +154,9 @@ public final class Bands {
   }
 
   private void completeChange() {
-    var groups = groupsAt.apply(changeEnd);
-    var sides = PartitionSummary.of(groups);
+    var snapshot = snapshotAt.apply(changeEnd);
+    var groups = groups(snapshot);
+    var sides = PartitionSummary.of(groups, snapshot);
     var open = indexOfOpen(Interval.Kind.PARTITION);
     var goesOn =
         open >= 0

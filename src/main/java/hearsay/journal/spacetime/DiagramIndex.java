@@ -92,7 +92,7 @@ public final class DiagramIndex {
   public DiagramIndex(ClusterSnapshot base, LongFunction<ClusterSnapshot> snapshotAt) {
     lifetimes = new NodeLifetimes(base);
     departures = new DepartureTracker(lifetimes, snapshotAt);
-    bands = new Bands(base, at -> Bands.groups(snapshotAt.apply(at)));
+    bands = new Bands(base, snapshotAt);
     grouping = new EventGrouping(base.nodes().isEmpty());
     states = new EventStates(snapshotAt);
     this.snapshotAt = snapshotAt;

@@ -2,22 +2,29 @@ package hearsay.journal.spacetime;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// The sides of a network partition. The diagram starts a new band when they change.
-record PartitionSummary(List<Group> sides) {
-  static final PartitionSummary NONE = new PartitionSummary(List.of());
+///
+/// @param given the names that a story gave to the sides, by their index
+record PartitionSummary(List<Group> sides, Map<Integer, String> given) {
+  static final PartitionSummary NONE = new PartitionSummary(List.of(), Map.of());
 
   private static final Texts TEXTS = Texts.of(PartitionSummary.class);
 
   /// The most sides, and the most nodes of a side, that are named.
   private static final int MAX_NAMED = 5;
 
-  static PartitionSummary of(List<Group> groups) {
-    return groups.size() < 2 ? NONE : new PartitionSummary(List.copyOf(groups));
+  static PartitionSummary of(List<Group> groups, ClusterSnapshot snapshot) {
+    var given = new HashMap<Integer, String>();
+    groups.forEach(side -> side.givenName(snapshot).ifPresent(it -> given.put(side.index(), it)));
+    return groups.size() < 2 ? NONE : new PartitionSummary(List.copyOf(groups), Map.copyOf(given));
   }
 
   /// Whether each of the groups lies within a side of its own, as after a crash or a restart.
@@ -29,7 +36,8 @@ record PartitionSummary(List<Group> sides) {
     return matched.count() == groups.size();
   }
 
-  /// Names the sides by their nodes, as in "n1 n4 | n2 n3", or counts them if there are many.
+  /// Names the sides by their nodes, as in "America (n1 n4) | n2 n3", or counts them if there are
+  /// many.
   String shortText(UnaryOperator<String> titles) {
     return sides.size() > MAX_NAMED
         ? TEXTS.get("partition.many", sides.size())
@@ -62,8 +70,11 @@ record PartitionSummary(List<Group> sides) {
     return sides.stream().filter(chosen).map(side -> name(side, titles)).toList();
   }
 
-  private static String name(Group side, UnaryOperator<String> titles) {
+  private String name(Group side, UnaryOperator<String> titles) {
     var nodes = NodeNames.sorted(side.members()).stream().map(titles).toList();
-    return nodes.size() > MAX_NAMED ? NodeNames.joinTruncated(nodes, 3) : String.join(" ", nodes);
+    var list =
+        nodes.size() > MAX_NAMED ? NodeNames.joinTruncated(nodes, 3) : String.join(" ", nodes);
+    var name = given.get(side.index());
+    return name == null ? list : name + " (" + list + ")";
   }
 }

@@ -82,8 +82,8 @@ public final class EventText {
       case JournalEvent.DeliveryChanged(var isManual) ->
           TEXTS.get(isManual ? "delivery.manual" : "delivery.automatic");
       case JournalEvent.Stepped(var step, _) -> TEXTS.get("step", StepText.of(step));
-      case JournalEvent.EventNamed(_, var name) ->
-          TEXTS.get("event.named", ProcessNames.verbatim(name));
+      case JournalEvent.SidesNamed named -> sidesNamed(named);
+      case JournalEvent.EventNamed it -> TEXTS.get("event.named", ProcessNames.verbatim(it.name()));
       case JournalEvent.Moved(var move) -> StepText.of(move);
       case JournalEvent.OperationEvent operation -> operation(operation);
       case JournalEvent.ConsistencyChanged changed -> RequestText.of(changed.consistency());
@@ -128,6 +128,11 @@ public final class EventText {
           withReason(
               TEXTS.get("rule.failed", node), Detail.literal(ProcessNames.verbatim(reason.text())));
     };
+  }
+
+  private static String sidesNamed(JournalEvent.SidesNamed event) {
+    var names = event.names().values().stream().distinct().map(ProcessNames::displayed).toList();
+    return TEXTS.get("sides.named", NodeNames.joinTruncated(names));
   }
 
   /// Describes the entry for people, with a story's names and with display names for addresses.

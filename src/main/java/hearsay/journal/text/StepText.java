@@ -63,8 +63,8 @@ public final class StepText {
           case Step.Round(var node) ->
               node == null ? TEXTS.get("move.round.any") : TEXTS.get("move.round", node);
           case Step.Cut(var links) -> TEXTS.get("move.cut", links(links));
-          case Step.Split(var groups) ->
-              TEXTS.get("move.split", groups.stream().map(NodeNames::list).collect(joining(" | ")));
+          case Step.Split it ->
+              TEXTS.get("move.split", it.sides(ProcessNames::displayed, NodeNames::list));
           case Step.Isolate(var node) -> TEXTS.get("move.isolate", node);
           case Step.Heal(var links) ->
               links.isEmpty() ? TEXTS.get("move.heal.all") : TEXTS.get("move.heal", links(links));

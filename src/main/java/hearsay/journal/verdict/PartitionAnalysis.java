@@ -25,11 +25,13 @@ final class PartitionAnalysis {
     long countMissing(int group, BitSet others);
   }
 
+  private final ClusterSnapshot snapshot;
   private final List<Group> groups;
   private final List<BitSet> reachableFrom;
   private final HealPlan plan;
 
   PartitionAnalysis(ClusterSnapshot snapshot, Predicate<BitSet> isComplete) {
+    this.snapshot = snapshot;
     groups = snapshot.groups();
     var places = new HashMap<Integer, Integer>();
     var placeOf = new HashMap<String, Integer>();
@@ -68,15 +70,18 @@ final class PartitionAnalysis {
       long count = comparison.countMissing(one, unreachable);
       if (count > 0) {
         // Use one total, because pairwise counts would repeat shared operations.
-        var letter = groups.get(one).letter();
         lines.add(
             unreachable.cardinality() > 1
-                ? TEXTS.get("group.lacks.all", letter, count)
-                : TEXTS.get(
-                    "group.lacks", letter, count, groups.get(unreachable.nextSetBit(0)).letter()));
+                ? TEXTS.get("group.lacks.all", name(one), count)
+                : TEXTS.get("group.lacks", name(one), count, name(unreachable.nextSetBit(0))));
       }
     }
     return lines;
+  }
+
+  private String name(int place) {
+    var side = groups.get(place);
+    return side.givenName(snapshot).orElseGet(side::letter);
   }
 
   /// Returns the verdict to use if only the given external nodes have the missing operations.

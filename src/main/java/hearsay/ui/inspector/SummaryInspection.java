@@ -10,9 +10,9 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.text.GossipText;
+import hearsay.journal.text.SideNames;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.InspectorFormat;
 import hearsay.ui.inspector.content.Row;
@@ -188,9 +188,10 @@ final class SummaryInspection {
   private static Section groups(InspectionContext context) {
     var rows = new ArrayList<Row>();
     for (var group : context.snapshot().groups()) {
-      rows.add(Row.labelled(group.letter(), NodeNames.list(group.members())));
-      for (var heard :
-          NodeNames.sorted(group.reachableFrom().stream().map(Group::letter).toList())) {
+      rows.add(
+          Row.labelled(
+              SideNames.brief(context.snapshot(), group), NodeNames.list(group.members())));
+      for (var heard : SideNames.heardBy(context.snapshot(), group)) {
         rows.add(Row.labelled("", TEXTS.get("groups.hears", heard)));
       }
     }

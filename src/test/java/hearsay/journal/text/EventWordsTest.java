@@ -239,6 +239,9 @@ class EventWordsTest {
             new JournalEvent.Stepped(new Step.Crash("n1"), 0),
             EVENT_TEXT.text("step", StepText.of(new Step.Crash("n1")))),
         arguments(new JournalEvent.EventNamed(0, "a"), EVENT_TEXT.text("event.named", "a")),
+        arguments(
+            new JournalEvent.SidesNamed(Map.of("n1", "West", "n2", "West")),
+            EVENT_TEXT.text("sides.named", "West")),
         arguments(new JournalEvent.AmnesiaChanged(true), EVENT_TEXT.text("amnesia.on")),
         arguments(
             new JournalEvent.PeerChanged(

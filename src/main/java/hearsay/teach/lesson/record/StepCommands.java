@@ -39,7 +39,7 @@ record StepCommands(ClusterSnapshot before) {
       case Step.DeliverCopy(var message, var to) ->
           List.of(new Step.Duplicate(message, to), of(new Step.Deliver(message, to)).getFirst());
       case Step.Reset(var node) -> List.of(new Step.Crash(node), new Step.Restart(node));
-      case Step.Split(var groups) -> split(groups);
+      case Step.Split it -> split(it);
       case Step.Cut(var links) -> local(links, Step.Cut::new);
       case Step.Heal(var links) -> local(links, Step.Heal::new);
       case Step.Lose(double loss, var links) -> local(links, some -> new Step.Lose(loss, some));
@@ -64,17 +64,23 @@ record StepCommands(ClusterSnapshot before) {
     return commands;
   }
 
-  /// Names every side, including that of the nodes in no group.
-  private List<Command> split(List<Set<String>> groups) {
+  /// Lists every side, including that of the nodes in no group.
+  private List<Command> split(Step.Split step) {
     var rest = new HashSet<>(before.nodes().keySet());
     before.down().forEach(node -> rest.add(node.name()));
-    groups.forEach(rest::removeAll);
-    var sides = new ArrayList<>(groups);
-    sides.add(rest);
-    sides.replaceAll(
-        side -> side.stream().filter(it -> !NodeNames.isAddress(it)).collect(Collectors.toSet()));
-    sides.removeIf(Set::isEmpty);
-    return sides.size() < 2 ? List.of() : List.of(new Step.Split(sides));
+    step.groups().forEach(rest::removeAll);
+    var sides = new ArrayList<Set<String>>();
+    var names = new ArrayList<String>();
+    for (int i = 0; i <= step.groups().size(); i++) {
+      boolean isRest = i == step.groups().size();
+      var local = new HashSet<>(isRest ? rest : step.groups().get(i));
+      local.removeIf(NodeNames::isAddress);
+      if (!local.isEmpty()) {
+        sides.add(local);
+        names.add(isRest ? "" : step.name(i));
+      }
+    }
+    return sides.size() < 2 ? List.of() : List.of(new Step.Split(sides, names));
   }
 
   /// An empty set of links stands for all links, and stays empty.

@@ -5,7 +5,6 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.style.AddressText;
 import java.util.List;
@@ -29,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
+/// @param spokenSide the brief name of that side; empty if there is no partition
 /// @param hasQuorums whether reads or writes wait for other nodes
 /// @param armed the queued update, if any
 /// @param lost the node's lost updates, without those that were never confirmed
@@ -51,6 +51,7 @@ public record CardModel(
     double timeLeft,
     String recoveryText,
     int group,
+    String spokenSide,
     NodeSnapshot.Lifecycle lifecycle,
     boolean isPaused,
     boolean hasQuorums,
@@ -114,6 +115,7 @@ public record CardModel(
         timeLeft,
         hasConclusions || !isDown() ? recoveryText : "",
         group,
+        spokenSide,
         lifecycle,
         isPaused,
         hasQuorums,
@@ -251,7 +253,7 @@ public record CardModel(
                 role.text(),
                 content.spoken(),
                 accessibleState(),
-                group < 0 ? "" : TEXTS.get("spoken.side", Group.letter(group)),
+                spokenSide.isEmpty() ? "" : TEXTS.get("spoken.side", spokenSide),
                 armedText(),
                 lostText(),
                 unconfirmedText(),

@@ -17,6 +17,7 @@ import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.text.SideNames;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.model.narration.Badge;
@@ -88,7 +89,7 @@ public final class CardModels {
         snapshot.nodes().values().stream()
             .filter(node -> !collapsed.members().contains(node.name()))
             .toList();
-    var groupOf = sides(groups);
+    var sides = sides(snapshot, groups);
     var isHidden = uiState.marks().isStateHidden();
     var pies = isHidden ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
     var unconfirmed = isHidden ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
@@ -134,7 +135,8 @@ public final class CardModels {
               line.kind(),
               timeLeft(uiState.badges().get(node.name()), line, snapshot, clusterNanos),
               recoveryText(snapshot, node),
-              groupOf.getOrDefault(node.name(), -1),
+              sides.getOrDefault(node.name(), Side.NONE).index(),
+              sides.getOrDefault(node.name(), Side.NONE).name(),
               node.lifecycle(),
               snapshot.isPaused(),
               !snapshot.consistency().isEventual(),
@@ -174,11 +176,18 @@ public final class CardModels {
     return snapshot.names().name(snapshot.displayName(node));
   }
 
-  /// Returns the index of each node's side; empty if there is no partition.
-  private static Map<String, Integer> sides(List<Group> groups) {
-    var sides = new HashMap<String, Integer>();
+  private record Side(int index, String name) {
+    static final Side NONE = new Side(-1, "");
+  }
+
+  /// Returns each node's side; empty if there is no partition.
+  private static Map<String, Side> sides(ClusterSnapshot snapshot, List<Group> groups) {
+    var sides = new HashMap<String, Side>();
     if (groups.size() > 1) {
-      groups.forEach(group -> group.members().forEach(node -> sides.put(node, group.index())));
+      for (var group : groups) {
+        var side = new Side(group.index(), SideNames.brief(snapshot, group));
+        group.members().forEach(node -> sides.put(node, side));
+      }
     }
     return sides;
   }

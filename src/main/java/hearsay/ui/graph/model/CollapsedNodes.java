@@ -105,6 +105,7 @@ public record CollapsedNodes(Set<String> members) {
         0,
         "",
         -1,
+        "",
         NodeSnapshot.Lifecycle.FOREIGN,
         false,
         false,

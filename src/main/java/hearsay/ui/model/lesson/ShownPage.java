@@ -81,7 +81,7 @@ public record ShownPage(View view) {
         && progress.phase() == Phase.TURN
         && playing.pages().get(progress.shownPage()).task() instanceof Turn turn) {
       for (var command : turn.solution()) {
-        if (command instanceof Step.Split(var groups)
+        if (command instanceof Step.Split(var groups, _)
             && groups.size() == 2
             && Math.abs(groups.getFirst().size() - groups.getLast().size()) <= 1) {
           return groups;

@@ -9,6 +9,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.text.SideNames;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
@@ -44,20 +45,21 @@ public final class PartitionStatus {
         side.members().stream()
             .flatMap(name -> snapshot.node(name).stream())
             .map(NodeSnapshot::state);
+    var name = SideNames.brief(snapshot, side);
     return switch (snapshot.rule().type()) {
-      case PN, VERSIONED, CUSTOM_COUNTER -> describeCounters(side, states);
-      case CART -> describeCarts(side, states);
+      case PN, VERSIONED, CUSTOM_COUNTER -> describeCounters(name, states);
+      case CART -> describeCarts(name, states);
     };
   }
 
-  private static String describeCounters(Group side, Stream<ReplicaState> states) {
+  private static String describeCounters(String name, Stream<ReplicaState> states) {
     var values = states.map(RuleValue::number).distinct().sorted().map(NodeNames::number).toList();
     return values.size() == 1
-        ? TEXTS.get("verdict.side", side.letter(), values.getFirst())
-        : TEXTS.get("verdict.side.range", side.letter(), values.getFirst(), values.getLast());
+        ? TEXTS.get("verdict.side", name, values.getFirst())
+        : TEXTS.get("verdict.side.range", name, values.getFirst(), values.getLast());
   }
 
-  private static String describeCarts(Group side, Stream<ReplicaState> states) {
+  private static String describeCarts(String name, Stream<ReplicaState> states) {
     var texts = Texts.of(PartitionStatus.class, "cart");
     var carts =
         states
@@ -66,7 +68,7 @@ public final class PartitionStatus {
             .distinct()
             .toList();
     return carts.size() == 1
-        ? texts.get("side", side.letter(), CartNames.items(carts.getFirst()))
-        : texts.get("side.mixed", side.letter());
+        ? texts.get("side", name, CartNames.items(carts.getFirst()))
+        : texts.get("side.mixed", name);
   }
 }

@@ -1,0 +1,92 @@
+package hearsay.story;
+
+import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The names in `split America: n1 n4 | Europe: n2 n3`. They are read before the rest of the
+/// command, because they keep their capitals.
+///
+/// @param command the command with spaces in place of the names and their colons
+/// @param names one for each side, and empty for a side without a name
+record SideLabels(String command, List<String> names) {
+  private static final Pattern SPLIT = Pattern.compile("(?i)\\h*+split\\h");
+
+  /// A side that begins with a word, which is followed by more.
+  private static final Pattern FIRST_WORD =
+      Pattern.compile("\\h*+(" + ProcessNames.WORD + ")[\\h=-]++[^\\h=-]");
+
+  /// The letters that stand for nodes in steps, and for sides without a name.
+  private static final Pattern LETTER = Pattern.compile("(?i)[a-l]");
+
+  /// Takes the names out of a `split`. Any other command stays as it is.
+  static SideLabels read(String command, ProcessNames nodes) throws StoryException {
+    var verb = SPLIT.matcher(command);
+    if (!verb.lookingAt()) {
+      return new SideLabels(command, List.of());
+    }
+    var sides = new ArrayList<String>();
+    var names = new ArrayList<String>();
+    var used = new HashSet<String>();
+    for (var side : command.substring(verb.end()).split("\\|", -1)) {
+      int colon = side.indexOf(':');
+      var name = colon < 0 ? "" : side.substring(0, colon).strip();
+      if (colon < 0) {
+        checkUnnamed(side, nodes);
+      } else {
+        checkNamed(name, side.substring(colon + 1), nodes);
+        if (!used.add(ShortNotation.lowerCase(name))) {
+          throw StoryException.of("side.twice", name);
+        }
+      }
+      names.add(name);
+      sides.add(" ".repeat(colon + 1) + side.substring(colon + 1));
+    }
+    return new SideLabels(verb.group() + String.join("|", sides), names);
+  }
+
+  /// Gives the names to what was parsed from [#command].
+  Command addTo(Command parsed) {
+    return parsed instanceof Step.Split split ? new Step.Split(split.groups(), names) : parsed;
+  }
+
+  private static void checkUnnamed(String side, ProcessNames nodes) throws StoryException {
+    var first = FIRST_WORD.matcher(side);
+    if (first.lookingAt()
+        && !isTaken(first.group(1), nodes)
+        && !LETTER.matcher(first.group(1)).matches()) {
+      throw StoryException.of("side.colon", Printable.shortened(first.group(1)));
+    }
+  }
+
+  private static void checkNamed(String name, String members, ProcessNames nodes)
+      throws StoryException {
+    if (name.isEmpty()) {
+      throw StoryException.of("side.unnamed");
+    }
+    // In `n1 n2 Europe: n3`, the first word is a node and no part of the name.
+    var words = name.split("[\\h,]+", -1);
+    if (members.contains(":") || (words.length > 1 && isTaken(words[0], nodes))) {
+      throw StoryException.of("side.bar");
+    }
+    NameList.checkSpelling(name);
+    if (isTaken(name, nodes)) {
+      throw StoryException.of("side.taken", name);
+    }
+    if (LETTER.matcher(name).matches()) {
+      throw StoryException.of("side.letter", name);
+    }
+    if (members.isBlank()) {
+      throw StoryException.of("side.empty", name);
+    }
+  }
+
+  private static boolean isTaken(String word, ProcessNames nodes) {
+    return NameList.isId(word) || nodes.node(word).isPresent();
+  }
+}

@@ -1,0 +1,62 @@
+package hearsay.journal.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Journal;
+import hearsay.journal.text.SideNames;
+import hearsay.story.Stories;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoredSidesTest {
+  private static final String NAMED = "nodes 3; split West: n1 n2 | n3";
+
+  private static List<String> names(Journal journal) {
+    var now = journal.latest();
+    return now.groups().stream().map(side -> SideNames.brief(now, side)).toList();
+  }
+
+  @Test
+  void splitWithoutNamesIsWrittenAsInVersion11() throws Exception {
+    var lines = SessionFixtures.lines(Stories.record(Rule.PN, "nodes 3; split n1 n2 | n3"));
+
+    assertThat(lines.getFirst()).contains("\"version\":11");
+    assertThat(lines).noneMatch(line -> line.contains("ames\""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void namesAreReadBackFromEventsOrFromTheBase(boolean isCompacted) throws Exception {
+    var whole = Stories.record(Rule.PN, NAMED).journal();
+    var journal = isCompacted ? Journal.recorded(whole.latest(), List.of()) : whole;
+
+    var lines = SessionFixtures.lines(SessionFixtures.of(journal));
+
+    assertThat(lines.getFirst()).contains("\"version\":14");
+    assertThat(names(SessionFixtures.read(lines).journal())).containsExactly("West", "B");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"n1\":\"West\"", "[\"West\""})
+  void nameThatNoStoryCanGiveIsRefused(String place) throws Exception {
+    var lines =
+        SessionFixtures.lines(Stories.record(Rule.PN, NAMED)).stream()
+            .map(line -> line.replace(place, place.replace("West", "<b>")))
+            .toList();
+
+    assertThatThrownBy(() -> SessionFixtures.read(lines)).hasMessageContaining("a side has a name");
+  }
+
+  @Test
+  void storedSampleHasItsNames() throws Exception {
+    var file = Path.of("src/test/resources/hearsay/released/format-14/sides.hearsay");
+
+    assertThat(names(SessionFile.read(file, _ -> {}).journal()))
+        .containsExactlyInAnyOrder("Europe", "America", "C");
+  }
+}
