@@ -1,11 +1,13 @@
 package hearsay.cluster.link;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +100,44 @@ public final class Partitions {
         link -> touches(link, node),
         TEXTS.get("cut.isolated", node),
         new Step.Isolate(node));
+  }
+
+  /// Selects the links between some nodes and all others.
+  public static Cut apart(Set<String> side, Collection<Link> links) {
+    return between(List.of(side), links, TEXTS.get("cut.apart", NodeNames.list(side)));
+  }
+
+  /// Whether the nodes can all reach each other over the given links, without any other node.
+  public static boolean areConnected(Set<String> nodes, List<Link> links, Predicate<Link> isOpen) {
+    var inner = links.stream().filter(link -> isWithin(link, nodes)).toList();
+    return nodes.size() < 2 || new Sides(inner, isOpen).isOneSide(nodes);
+  }
+
+  /// Returns the one step that makes `side` a side of its own. That is a split, unless cuts keep
+  /// its nodes apart: those are then healed too. Links among the other nodes stay as they are.
+  public static Step makeSide(Set<String> side, Map<Link, LinkFaults> links) {
+    var cut = apart(side, links.keySet());
+    var severed =
+        links.entrySet().stream()
+            .filter(it -> it.getValue().isSevered())
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    if (severed.stream().noneMatch(link -> isWithin(link, side))
+        || areConnected(side, List.copyOf(links.keySet()), link -> !severed.contains(link))) {
+      return cut.step();
+    }
+    var changed = new HashMap<Link, LinkFaults>();
+    links.forEach(
+        (link, faults) -> {
+          if (faults.isSevered() ? isWithin(link, side) : cut.links().contains(link)) {
+            changed.put(link, faults.withSevered(!faults.isSevered()));
+          }
+        });
+    return Step.SetFaults.of(changed);
+  }
+
+  private static boolean isWithin(Link link, Set<String> nodes) {
+    return nodes.contains(link.from()) && nodes.contains(link.to());
   }
 
   public static Cut mute(String node, Collection<Link> links) {

@@ -30,7 +30,7 @@ final class Sides {
 
   private final Map<String, Side> sideOf = new HashMap<>();
 
-  /// Finds the sides of a non-empty, symmetric set of links.
+  /// Finds the sides of a symmetric set of links.
   Sides(List<Link> links, Predicate<Link> isPassable) {
     var forward = neighbours(links.stream().filter(isPassable));
     var backward = neighbours(links.stream().filter(isPassable).map(Link::reversed));
@@ -45,7 +45,8 @@ final class Sides {
     }
   }
 
-  /// Assigns each new node of a topology to the largest side among its neighbours.
+  /// Assigns each new node of a topology to the largest side among its neighbours. There must be a
+  /// side.
   void admit(Set<Link> topology) {
     var neighbours = neighbours(topology.stream());
     var largest = Collections.min(sideOf.values(), LARGEST_FIRST);
@@ -65,6 +66,17 @@ final class Sides {
     return from == null || to == null || from.reached().contains(to.first())
         ? Optional.empty()
         : Optional.of(new Link(from.first(), to.first()));
+  }
+
+  /// Whether some side holds all of these nodes. A node without links is on no side.
+  boolean isOneSide(Set<String> nodes) {
+    return sideOf.keySet().containsAll(nodes)
+        && nodes.stream()
+                .flatMap(node -> Stream.ofNullable(sideOf.get(node)))
+                .map(Side::first)
+                .distinct()
+                .count()
+            == 1;
   }
 
   private static Map<String, List<String>> neighbours(Stream<Link> links) {

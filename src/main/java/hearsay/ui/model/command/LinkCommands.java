@@ -98,6 +98,27 @@ public final class LinkCommands {
     act(partitions, cut.caption(), sides -> sever(sides, cut));
   }
 
+  /// Makes some nodes one side of a partition; see [Partitions#makeSide].
+  public void makeSide(Set<String> side) {
+    var healing = heals.refusal();
+    act(
+        partitions,
+        TEXTS.get("links.cutting"),
+        sides -> {
+          if (!healing.isEmpty() && sideStep(side, sides.main()) instanceof Step.SetFaults) {
+            return healing;
+          }
+          sides.takeEach(cluster -> sideStep(side, cluster));
+          return "";
+        });
+  }
+
+  private static Step sideStep(Set<String> side, Engine cluster) {
+    var faults = new HashMap<Link, LinkFaults>();
+    cluster.journal().latest().links().forEach((link, now) -> faults.put(link, now.faults()));
+    return Partitions.makeSide(side, faults);
+  }
+
   public void isolate(String node) {
     partition(TEXTS.get("links.isolating", node), all -> Partitions.isolate(node, all));
   }

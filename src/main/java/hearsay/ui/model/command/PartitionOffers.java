@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 public final class PartitionOffers {
   private static final Texts TEXTS = Texts.of(PartitionOffers.class);
 
-  /// Maximum number of "isolate" menu items. Any node can also be isolated from its node card.
+  /// Maximum number of "isolate" menu items. A [SideChoice] offers every node.
   private static final int MAX_ISOLATIONS = 9;
 
   /// Nodes look aligned if their x positions differ by less than this fraction of the graph's
@@ -81,8 +81,9 @@ public final class PartitionOffers {
         .toList();
   }
 
-  public boolean areMoreToIsolate() {
-    return snapshot.get().nodes().size() > MAX_ISOLATIONS;
+  /// Begins a choice among all nodes, with none picked.
+  public SideChoice choice() {
+    return new SideChoice(snapshot.get());
   }
 
   /// Sorts the nodes by x position, then by name. Nodes that are not drawn come first. The node

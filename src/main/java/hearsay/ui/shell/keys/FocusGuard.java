@@ -66,7 +66,7 @@ public final class FocusGuard {
     var menu = overlays.partitionShownProperty();
     if (menu.get() && "partition".equals(now.getId())) {
       // The menu's own button would open it again on release.
-      scene.lookup("#halves").requestFocus();
+      scene.lookup(".partition-panel .first").requestFocus();
     } else if (menu.get()) {
       menu.set(isWithin(now, scene.lookup(".partition-panel")));
     }
@@ -108,13 +108,15 @@ public final class FocusGuard {
     }
   }
 
-  /// Whether the node is in the lesson pane or in practice, which manage their own focus.
+  /// Whether the node is in the lesson pane, practice or the side picker, which manage their own
+  /// focus.
   private static boolean managesOwnFocus(Node node) {
     return Stream.iterate(node, each -> each != null, Node::getParent)
         .anyMatch(
             each ->
                 each.getStyleClass().contains("lesson-pane")
-                    || each.getStyleClass().contains("practice"));
+                    || each.getStyleClass().contains("practice")
+                    || each.getStyleClass().contains("side-picker"));
   }
 
   static boolean isWithin(@Nullable Node node, Node container) {

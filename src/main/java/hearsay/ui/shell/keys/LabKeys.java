@@ -144,6 +144,10 @@ public final class LabKeys {
     if (Modifiers.isShortcut(event) && actions.find(Shortcut.of(event, code)).isPresent()) {
       closeMenus();
     }
+    if (isForSidePicker(scene, code)) {
+      isHandled = false;
+      return;
+    }
     if (panels.unblank()
         || isMenuOpen()
         || isForMenuBar(scene, code)
@@ -270,6 +274,16 @@ public final class LabKeys {
     return panels.partitionShownProperty().get()
         && !code.isArrowKey()
         && !Set.of(KeyCode.TAB, KeyCode.ENTER, KeyCode.ESCAPE).contains(code);
+  }
+
+  /// Whether the Partition menu is asking for the nodes of a side, and uses this key.
+  private boolean isForSidePicker(Scene scene, KeyCode code) {
+    return panels.partitionShownProperty().get()
+        && (code.isArrowKey()
+            || code.isDigitKey()
+            || code == KeyCode.SPACE
+            || code == KeyCode.ENTER)
+        && scene.lookup(".side-picker") != null;
   }
 
   private static boolean isEditingText(Scene scene) {

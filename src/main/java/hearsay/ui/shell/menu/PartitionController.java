@@ -38,11 +38,12 @@ public final class PartitionController {
   private final Overlays panels;
 
   @FXML private VBox root;
+  @FXML private VBox offers;
+  @FXML private Button pick;
   @FXML private Button halves;
   @FXML private Button oneWay;
   @FXML private Button random;
   @FXML private Label isolate;
-  @FXML private Label others;
   @FXML private Label knife;
   @FXML private FlowPane isolations;
 
@@ -61,13 +62,13 @@ public final class PartitionController {
 
   @FXML
   private void initialize() {
-    List.of(halves, oneWay, random).forEach(this::installHandlers);
+    List.of(halves, oneWay, random, pick).forEach(this::installHandlers);
+    pick.setOnAction(event -> showPicker());
+    LocalizedBindings.bind(pick.textProperty(), () -> TEXTS.get("partition.pick"));
     LocalizedBindings.bind(isolate.textProperty(), () -> TEXTS.get("isolate"));
-    LocalizedBindings.bind(others.textProperty(), () -> TEXTS.get("isolate.others"));
-    others.managedProperty().bind(others.visibleProperty());
     LocalizedBindings.bind(knife.textProperty(), () -> TEXTS.get("partition.knife"));
     Visibility.bind(oneWay, supportsOneWay);
-    root.addEventFilter(KeyEvent.KEY_PRESSED, this::navigate);
+    offers.addEventFilter(KeyEvent.KEY_PRESSED, this::navigate);
     var shown = panels.partitionShownProperty();
     Visibility.bind(root, shown);
     root.widthProperty().addListener(changed -> place());
@@ -86,7 +87,7 @@ public final class PartitionController {
         };
     if (step != 0) {
       var items =
-          Stream.concat(Stream.of(halves, oneWay, random), isolations.getChildren().stream())
+          Stream.concat(Stream.of(halves, oneWay, random, pick), isolations.getChildren().stream())
               .filter(Node::isVisible)
               .toList();
       int focused = items.indexOf(root.getScene().getFocusOwner());
@@ -104,14 +105,29 @@ public final class PartitionController {
 
   private void opened(boolean isOpen) {
     clearPreview();
+    root.getChildren().setAll(offers);
     if (isOpen) {
       refreshOffers();
       offer(random, partitions.random());
       isolations.getChildren().setAll(isolationButtons(partitions));
       fitIsolations();
-      others.setVisible(partitions.areMoreToIsolate());
       halves.requestFocus();
     }
+  }
+
+  private void showPicker() {
+    var picker =
+        new SidePicker(
+            partitions.choice(),
+            choice -> preview(choice.cut()),
+            choice -> {
+              panels.partitionShownProperty().set(false);
+              links.makeSide(choice.side());
+            });
+    // The focus must move first, because the menu closes when it loses the focus.
+    root.getChildren().add(picker);
+    picker.open();
+    root.getChildren().remove(offers);
   }
 
   /// Shrinks the row of node buttons to its content, because a `FlowPane` is otherwise as wide as
@@ -173,9 +189,15 @@ public final class PartitionController {
   private void preview(Button button) {
     refreshOffers();
     if (button.getUserData() instanceof Cut cut) {
-      links.showPreview(cut);
-      twin.preview(cut);
+      preview(cut);
+    } else {
+      clearPreview();
     }
+  }
+
+  private void preview(Cut cut) {
+    links.showPreview(cut);
+    twin.preview(cut);
   }
 
   private void clearPreview() {

@@ -80,12 +80,12 @@ class PartitionOffersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"9, false", "10, true"})
-  void whoIsNotOfferedForIsolationIsHintedAt(int nodes, boolean areMore) {
+  @CsvSource({"9", "10"})
+  void nineNodesAreOfferedForIsolationAndAllForASide(int nodes) {
     var names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
     var offers = new PartitionOffers(Story.of(Rule.PN, names)::snapshot, 1);
 
     assertThat(offers.isolations()).hasSize(9);
-    assertThat(offers.areMoreToIsolate()).isEqualTo(areMore);
+    assertThat(offers.choice().titles()).hasSize(nodes);
   }
 }
