@@ -67,6 +67,8 @@ public final class GraphView extends Region {
   private final LabViewModel model;
 
   private final PixelLayer pixels = new PixelLayer();
+  private final MergeLayer merge = new MergeLayer();
+  private final PointerActivity pointer;
   private final CardLayer nodes;
   private final MessageLayer messages;
   private final WaitingLayer waiting;
@@ -116,7 +118,7 @@ public final class GraphView extends Region {
     setId("graph");
     GraphDescription.describe(this, snapshots);
     getChildren().addAll(gestures.hovered(), pixels, gestures.crossed());
-    getChildren().addAll(server, notes);
+    getChildren().addAll(server, notes, merge);
     getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.labels());
     getChildren().addAll(viewportPane, waiting.controls(), gestures, nodes.popover);
     var viewportGestures = new ViewportGestures(camera, this);
@@ -133,6 +135,7 @@ public final class GraphView extends Region {
             new GraphHitTester(),
             viewportGestures);
     getChildren().add(linkGestures.shield());
+    pointer = new PointerActivity(this, model::frameNanos, linkGestures::keyPressed);
     addListeners();
     sizeText();
     model.pulses().add(this::isVisible, this::show);
@@ -218,9 +221,15 @@ public final class GraphView extends Region {
     pseudoClassStateChanged(UPDATES_LOCKED, model.operations().isLocked());
     messages.addEffects(showing);
     var isServerChanged = server.onFrame(showing);
+    var isReleased = merge.isVacant() && !pointer.isClicking();
+    if (isReleased) {
+      model.onInput(model.frameNanos()); // the cards slide back, which needs the full frame rate
+    }
     var isStale =
-        // A jump may also change the discovery registrations.
-        (showing.isJump() && (server.isVisible() || LayoutChanges.differ(before, next)))
+        merge.update(model.timeline().journal(), next)
+            || isReleased
+            // A jump may also change the discovery registrations.
+            || (showing.isJump() && (server.isVisible() || LayoutChanges.differ(before, next)))
             || wasLive != showing.isLive()
             || before.isPaused() != next.isPaused()
             || places.areMoving()
@@ -310,7 +319,11 @@ public final class GraphView extends Region {
     var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
-    plan = places.at(now, textSize(), 0, model.frameNanos());
+    // The table would cover the cards of a zoomed graph.
+    var showsMerge = model.presentation().get().showsMerge() && camera.viewport().showsAll();
+    var isHeld = pointer.isClicking() && snapshot.groups().size() < 2 && !now.isJump();
+    var top = merge.reserveSpace(area, textSize().notes(), showsMerge, isHeld);
+    plan = places.at(now, textSize(), top, model.frameNanos());
     viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
     nodes.cards.setClip(camera.clip(area));
@@ -325,7 +338,8 @@ public final class GraphView extends Region {
     links.plan(snapshot, plan);
     planLinks();
 
-    waiting.plan(plan, area, model.presentation().hides(Concealed.STATE));
+    var below = new Box(area.x(), area.y() + top, area.width(), area.height() - top);
+    waiting.plan(plan, below, model.presentation().hides(Concealed.STATE));
   }
 
   private void planLinks() {
@@ -346,7 +360,11 @@ public final class GraphView extends Region {
 
   private void paintLinks() {
     links.draw(
-        now, palette(), messages.serverPainter(), model.appearance().projectorProperty().get());
+        now,
+        palette(),
+        messages.serverPainter(),
+        model.appearance().projectorProperty().get(),
+        merge.picture(palette()));
   }
 
   private void previewUpdate() {
@@ -387,7 +405,7 @@ public final class GraphView extends Region {
         model.gate().canAct(),
         isTimePassing && !model.appearance().reducedMotionProperty().get());
     var taken =
-        Stream.of(links.sides().taken(), server.taken(), waiting.boxes())
+        Stream.of(links.sides().taken(), List.of(merge.taken()), server.taken(), waiting.boxes())
             .<Box>flatMap(Collection::stream)
             .toList();
     messages.paint(now, links.frame(), highlights, taken);

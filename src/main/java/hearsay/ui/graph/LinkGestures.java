@@ -29,7 +29,6 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.ContextMenuEvent;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
@@ -120,15 +119,6 @@ final class LinkGestures {
     surface.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::drag);
     surface.addEventHandler(MouseEvent.MOUSE_RELEASED, this::release);
     surface.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::openMenu);
-    // A key may change what is shown, and a click then means what is under the pointer.
-    surface
-        .sceneProperty()
-        .subscribe(
-            scene -> {
-              if (scene != null) {
-                scene.addEventFilter(KeyEvent.KEY_PRESSED, this::keyPressed);
-              }
-            });
     links.previewProperty().subscribe((before, cut) -> feedback.preview(hitTester.links(), cut));
   }
 
@@ -141,11 +131,10 @@ final class LinkGestures {
     return lastClick.shield();
   }
 
-  private void keyPressed(KeyEvent event) {
-    if (!event.getCode().isModifierKey()) {
-      lastClick.forget();
-      linksChanged();
-    }
+  /// A key may change what is shown, so the next click means whatever is under the pointer then.
+  void keyPressed() {
+    lastClick.forget();
+    linksChanged();
   }
 
   private boolean isOnBackground(MouseEvent event) {

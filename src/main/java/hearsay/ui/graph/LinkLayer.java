@@ -100,7 +100,12 @@ final class LinkLayer {
   }
 
   /// Draws the links and calls if their appearance has changed.
-  void draw(ShownMoment now, Palette palette, ServerPainter serverPainter, boolean isProjector) {
+  void draw(
+      ShownMoment now,
+      Palette palette,
+      ServerPainter serverPainter,
+      boolean isProjector,
+      MergeLayer.Picture merge) {
     var arrows = treeDisplay.calls(now.snapshot());
     var calls = new CallPainter(palette, plan, arrows, frame.marks().keySet());
     // Hundreds of wide links would hide the nodes.
@@ -109,9 +114,10 @@ final class LinkLayer {
     pixels.drawBase(
         server.isVisible()
             ? new Object()
-            : List.of(frame.drawn(), isWide, palette, plan, arrows, sides),
+            : List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge),
         surface -> {
           new SidesPainter(palette, sides).paint(surface);
+          merge.paint(surface);
           server.paintRoutes(surface, serverPainter);
           painter.paintLines(surface, frame, now.snapshot().names());
           calls.paint(surface, now.snapshot().names());

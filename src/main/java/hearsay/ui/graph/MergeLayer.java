@@ -8,7 +8,6 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.merge.MergePainter;
-import hearsay.ui.model.presentation.Presentation;
 import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Region;
@@ -45,15 +44,27 @@ final class MergeLayer extends Region {
     return !found.equals(before);
   }
 
-  /// Takes the table's height off the top of `area`, and returns the rest.
-  Box reserveSpace(Box area, double em, Presentation presentation) {
-    shown = found.filter(_ -> presentation.showsMerge());
-    double height = shown.map(it -> MergePainter.height(it, area, em)).orElse(0.0);
+  /// Returns the height to leave free at the top of `area`. Once the table has gone, its room stays
+  /// while `isHeld`, so that no card moves away between two clicks.
+  double reserveSpace(Box area, double em, boolean isAllowed, boolean isHeld) {
+    shown = found.filter(_ -> isAllowed);
+    double height =
+        shown.map(it -> MergePainter.height(it, area, em)).orElse(isHeld ? box.height() : 0);
     box = new Box(area.x(), area.y(), area.width(), height);
     setVisible(shown.isPresent());
     setAccessibleText(shown.map(MergeTable::text).orElse(""));
     resizeRelocate(box.x(), box.y(), box.width(), height);
-    return new Box(area.x(), box.bottom(), area.width(), area.height() - height);
+    return height;
+  }
+
+  /// Whether room is reserved for a table that has gone.
+  boolean isVacant() {
+    return shown.isEmpty() && box.height() > 0;
+  }
+
+  /// The room of the table, which labels of messages must not cover.
+  Box taken() {
+    return box;
   }
 
   Picture picture(Palette palette) {

@@ -30,9 +30,7 @@ class MergeLayerTest {
     assertThat(layer.update(journal, healed)).isTrue();
     assertThat(layer.update(journal, idle)).isFalse();
     assertThat(layer.update(journal, journal.latest())).isTrue();
-    var rest = layer.reserveSpace(AREA, 16, Presentation.PLAIN);
-    assertThat(rest.y()).isPositive();
-    assertThat(rest.bottom()).isEqualTo(AREA.bottom());
+    assertThat(layer.reserveSpace(AREA, 16, true, false)).isBetween(100.0, AREA.height() / 3);
     assertThat(layer.getAccessibleText()).contains("2 + 2 = 4");
     assertThat(SvgSurface.elements(layer.picture(Palette.of(false))::paint)).isNotEmpty();
   }
@@ -44,7 +42,7 @@ class MergeLayerTest {
     var hunt = LessonLibrary.open().find("which-rule", 0).orElseThrow().lesson().orElseThrow();
     var place = new ShownPlace(null, new Lessons.View.Starting(hunt), false, false);
     var asking = Presentation.of(new WindowMode.InLesson(false, hunt.setup()), place);
-    assertThat(layer.reserveSpace(AREA, 16, asking)).isEqualTo(AREA);
+    assertThat(layer.reserveSpace(AREA, 16, asking.showsMerge(), false)).isZero();
     assertThat(layer.getAccessibleText()).isEmpty();
     assertThat(SvgSurface.elements(layer.picture(Palette.of(false))::paint)).isEmpty();
   }

@@ -50,6 +50,25 @@ class IslandsOnScreenTest {
     lab.until(() -> lab.severed().equals(Set.of(within, within.reversed())));
   }
 
+  @Test
+  void theMergeCoversNoCardAndItsRoomStaysBetweenTwoClicks() {
+    var usual = centers();
+    lab.run(() -> lab.viewModel().links().isolate("n2"));
+    lab.increment();
+    lab.run(() -> lab.viewModel().links().healAll());
+    lab.until(() -> lab.isShown("#merge") && lab.now().isAgreed());
+    var belowTable = centers();
+    assertThat(LabOnScreen.NODES).allMatch(node -> lab.areApart("#merge", "#node-" + node));
+
+    lab.click("#plus-n1");
+    lab.until(() -> !lab.isShown("#merge") && lab.values().getLast() == 2);
+    assertThat(centers()).isEqualTo(belowTable).isNotEqualTo(usual);
+    lab.robot().moveTo("#words");
+
+    lab.until(() -> lab.node("#merge").getLayoutBounds().getHeight() == 0);
+    assertThat(centers()).isEqualTo(usual);
+  }
+
   /// The cards come to rest between the clicks, while the pointer stays where it is.
   private void clickThreeTimes(Link link) {
     var _ = centers();

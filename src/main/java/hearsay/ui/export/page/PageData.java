@@ -4,6 +4,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
+import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.series.QuickRun;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -54,6 +55,7 @@ final class PageData {
   private final ArrayNode bookmarks = scene.putArray("bookmarks");
   private final Track silences = new Track();
   private final Queue<Bookmark> unreadMarks;
+  private final MergeHistory merges;
   private final PageClock time;
   private final PageMessages messages;
   private final PageCaptions captions;
@@ -94,6 +96,7 @@ final class PageData {
             origin, begin, QuickRun.changes(journal, presses.getFirst().position(), last));
     messages = new PageMessages(nodes, time, entries);
     captions = new PageCaptions(journal);
+    merges = new MergeHistory(journal);
     rounds = new PageRounds(earlier, nodes, pictures);
     diagram =
         new PageDiagram(
@@ -240,7 +243,7 @@ final class PageData {
     }
     messages.sample(shown);
     waits.sample(shown, millis);
-    graph.sample(shown, lag, millis);
+    graph.sample(shown, lag, merges.at(shown).filter(_ -> !press.isConcealed()), millis);
     rounds.sample(shown, millis);
   }
 

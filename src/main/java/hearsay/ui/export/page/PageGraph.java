@@ -3,6 +3,7 @@ package hearsay.ui.export.page;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
+import hearsay.journal.merge.MergeTable;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.TextSize;
@@ -17,6 +18,7 @@ import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkPainter;
+import hearsay.ui.graph.merge.MergePainter;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
@@ -31,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -59,7 +62,12 @@ final class PageGraph {
   private Map<Integer, SideHeading> headings = Map.of();
 
   /// What the picture behind the cards shows from some time on.
-  private record Moment(ClusterSnapshot snapshot, Lag lag) {}
+  private record Moment(ClusterSnapshot snapshot, Lag lag, Optional<MergeTable> merge) {
+    Box mergeRoom(Box area) {
+      var height = merge.map(table -> MergePainter.height(table, area, TEXT.notes())).orElse(0.0);
+      return new Box(0, 0, area.width(), height);
+    }
+  }
 
   void add(JournalEvent event) {
     areSocketsChanged |= event instanceof JournalEvent.LinkEvent;
@@ -71,16 +79,17 @@ final class PageGraph {
   }
 
   /// @param lag that of the cards, which may be older than `now` if no node has changed since
-  void sample(ClusterSnapshot now, Lag lag, long millis) {
+  void sample(ClusterSnapshot now, Lag lag, Optional<MergeTable> merge, long millis) {
     boolean isDue =
         millis - drawnMillis >= SOCKET_MILLIS * now.nodes().size() && !now.rounds().isOn();
     var before = headings;
     headings = now.groups().size() > 1 ? SideHeading.ofSides(now, lag) : Map.of();
     if (areLinksChanged
         || !headings.equals(before)
+        || !merge.equals(moments.lastEntry().getValue().merge())
         || (isDue && (areSocketsChanged || now.hasSeenExternal()))) {
-      moments.put(millis, new Moment(now, lag));
-      descriptions.set(millis, describe(now));
+      moments.put(millis, new Moment(now, lag, merge));
+      descriptions.set(millis, describe(now) + merge.map(table -> ". " + table.text()).orElse(""));
       drawnMillis = millis;
       areLinksChanged = false;
       areSocketsChanged = false;
@@ -126,7 +135,7 @@ final class PageGraph {
       var now = moment.getValue().snapshot();
       var plan =
           known.computeIfAbsent(
-              Arrangement.of(now, usual, 0),
+              Arrangement.of(now, usual, moment.getValue().mergeRoom(area).height()),
               it -> it.apply(usual, area.width(), area.height(), now, Map.of(), TEXT).snapped());
       if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
         plans.put(moment.getKey(), plan);
@@ -169,6 +178,7 @@ final class PageGraph {
                 millis,
                 links(
                     moment,
+                    area,
                     Objects.requireNonNull(plans.floorEntry(millis)).getValue(),
                     pictures)));
     var layout = JsonNodeFactory.instance.objectNode();
@@ -196,8 +206,9 @@ final class PageGraph {
     }
   }
 
-  /// Returns the picture of the sides and the links, and the legend's keys for their faults.
-  private static List<?> links(Moment moment, CardPlan plan, PagePictures pictures) {
+  /// Returns the picture of the sides, the merge and the links, and the legend's keys for their
+  /// faults.
+  private static List<?> links(Moment moment, Box area, CardPlan plan, PagePictures pictures) {
     var now = moment.snapshot();
     var frame = LinkFrames.of(now, LinkFrames.pairs(now, plan), plan, LinkFrames.Emphasis.NONE);
     var sides = SidesPicture.of(now, plan, frame, moment.lag());
@@ -206,6 +217,12 @@ final class PageGraph {
         pictures.add(
             surface -> {
               new SidesPainter(PagePictures.PALETTE, sides).paint(surface);
+              moment
+                  .merge()
+                  .ifPresent(
+                      table ->
+                          new MergePainter(table, PagePictures.PALETTE)
+                              .paint(surface, moment.mergeRoom(area)));
               painter.paintLines(surface, frame, now.names());
               painter.paintMarks(surface, frame, plan.boxes().values());
             });

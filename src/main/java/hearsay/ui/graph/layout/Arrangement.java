@@ -97,7 +97,7 @@ public record Arrangement(Map<Integer, Set<String>> sides, int notes, double top
     for (var islands : IslandFrames.candidates(sides, notes, usual, free)) {
       var parts =
           islands.isEmpty()
-              ? List.of(whole(usual, free))
+              ? List.of(whole(usual, free, topology))
               : islands.stream().map(it -> part(it, islands, usual, topology)).toList();
       var plan =
           new CardLayout(area, parts, topology, text, CardForm.of(snapshot))
@@ -108,9 +108,12 @@ public record Arrangement(Map<Integer, Set<String>> sides, int notes, double top
     return Collections.min(plans, Comparator.comparing(CardPlan::metrics, CardMetrics.LARGEST));
   }
 
-  private static Part whole(CardPlan usual, Box area) {
+  /// A few cards in a lower area need other places for their links to stay visible.
+  private static Part whole(CardPlan usual, Box area, String topology) {
     var names = List.copyOf(usual.boxes().keySet());
-    return new Part(area, names, Shape.stretching(centers(names, usual)));
+    var isFew = names.size() <= CardSizes.MAX_PRESENTED;
+    var shape = isFew ? Shape.of(topology, names.size()) : Shape.stretching(centers(names, usual));
+    return new Part(area, names, shape);
   }
 
   private static Part part(Island island, List<Island> all, CardPlan usual, String topology) {
