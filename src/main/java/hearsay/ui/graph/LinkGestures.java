@@ -300,7 +300,7 @@ final class LinkGestures {
 
   private void click(@Nullable Link link, Point mouse, boolean isShiftDown) {
     if (link == null && heals(mouse)) {
-      links.heal(hitTester.links().gap());
+      links.healPartition(hitTester.links().gap());
     } else if (link == null) {
       hitTester.clickBackground();
     } else if (isLinkAskedFor()) {

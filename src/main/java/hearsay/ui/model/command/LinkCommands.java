@@ -184,6 +184,24 @@ public final class LinkCommands {
     act(heals, TEXTS.get("links.healing"), sides -> heal(sides, links));
   }
 
+  /// Heals the links between the sides of a partition. The step is *Heal all* if that does the same.
+  public void healPartition(Set<Link> between) {
+    act(
+        heals,
+        TEXTS.get("links.healing"),
+        sides ->
+            sides.all().stream().allMatch(side -> areOnlyFaults(between, side.journal().latest()))
+                ? take(sides, new Step.Heal(Set.of()))
+                : heal(sides, between));
+  }
+
+  private static boolean areOnlyFaults(Set<Link> cuts, ClusterSnapshot snapshot) {
+    return hasFaults(snapshot)
+        && snapshot.links().values().stream()
+            .filter(it -> !it.faults().equals(LinkFaults.NONE))
+            .allMatch(it -> it.faults().equals(LinkFaults.SEVERED) && cuts.contains(it.link().undirected()));
+  }
+
   /// Changes the faults of all directed links as one step. `change` runs on another thread.
   public void applyFaults(BiFunction<Link, LinkFaults, LinkFaults> change, String caption) {
     act(
