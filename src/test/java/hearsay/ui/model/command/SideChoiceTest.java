@@ -21,6 +21,7 @@ class SideChoiceTest {
   @Test
   void rangeFollowsTheNodeThatWasToggledLast() {
     choice.extendTo(3);
+    choice.extendTo(4);
     choice.extendTo(0);
     assertThat(choice.side()).containsExactlyInAnyOrder("n1", "n2", "n3", "n4");
 
