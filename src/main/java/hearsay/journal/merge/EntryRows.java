@@ -149,7 +149,7 @@ final class EntryRows {
       cells.add(new Cell(NumberText.of(count), isDecided ? fate : Fate.OPEN));
     }
     return new Row(
-        SideNames.title(merge.before(), side.group()),
+        SideNames.alone(merge.before(), side.group()),
         side.group().index(),
         cells,
         Description.value(side.state(), NumberText::of));

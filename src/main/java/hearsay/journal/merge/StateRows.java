@@ -60,7 +60,7 @@ record StateRows(Merge merge, Replicas replicas) {
       cells.add(new Cell(TEXTS.get("lost", NodeNames.signed(lost)), Fate.LOST));
     }
     return new Row(
-        SideNames.title(merge.before(), side.group()),
+        SideNames.alone(merge.before(), side.group()),
         side.group().index(),
         cells,
         value(side.state()));

@@ -1,5 +1,6 @@
 package hearsay.journal.merge;
 
+import hearsay.run.PlayedStory;
 import static hearsay.journal.merge.Merges.healAll;
 import static hearsay.journal.merge.Merges.isolated;
 import static hearsay.journal.merge.Merges.rows;
@@ -47,6 +48,15 @@ class MergeTableTest {
         .map(Row::name)
         .isEqualTo(before.groups().stream().map(it -> SideNames.title(before, it)).toList());
     assertThat(sides).map(Row::side).containsExactly(0, 1);
+  }
+
+  @Test
+  void aSideOfOneNamedNodeHasItsName() {
+    var journal = PlayedStory.of("names Ana Ben Cem; split Ana | Ben Cem; Ana+1; heal all");
+
+    assertThat(new MergeHistory(journal).at(journal.latest()).orElseThrow().sides())
+        .map(Row::name)
+        .containsExactlyInAnyOrder("Ana", Texts.of(SideNames.class).get("side", "A"));
   }
 
   @Test

@@ -76,10 +76,7 @@ public record SideHeading(String name, String value, List<Note> notes) {
   /// Names the sides from which `side` can receive, but to which it cannot send.
   private static Optional<String> oneWay(ClusterSnapshot now, Group side) {
     var heard =
-        now.groups().stream()
-            .filter(other -> side.reachableFrom().contains(other.index()))
-            .map(other -> SideNames.title(now, other))
-            .toList();
+        SideNames.heardBy(now, side);
     if (heard.isEmpty()) {
       return Optional.empty();
     }
