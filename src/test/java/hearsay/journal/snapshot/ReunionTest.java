@@ -27,11 +27,8 @@ class ReunionTest {
 
   @Test
   void eachSideBringsWhatOnlyItHeld() {
-    var snapshot = healed().snapshot();
-
-    assertThat(snapshot.partitionMerge().sides())
-        .extracting(side -> snapshot.partitionMerge().contributedBy(side))
-        .containsExactlyInAnyOrder(Map.of("n1", new Tally(2, 0)), Map.of("n3", new Tally(1, 0)));
+    assertThat(healed().snapshot().partitionMerge().contributions())
+        .isEqualTo(Map.of("A", Map.of("n1", new Tally(2, 0)), "B", Map.of("n3", new Tally(1, 0))));
   }
 
   @Test
