@@ -449,7 +449,10 @@ public final class RunController implements AutoCloseable {
                 launcher.launch(slotToRepeat(scene), Replay.startOf(scene), _ -> {}),
                 () -> listener.say(TEXTS.phrase("scene.rewound")));
           } else {
-            begin(Scene.of(setup()), launcher.reporting(() -> {}));
+            // After Back, the scene shown may have another seed than the running cluster.
+            var rounds = basis().rounds();
+            var setup = rounds.isOn() ? setup().withSeed(rounds.seed()) : setup();
+            begin(Scene.of(setup), launcher.reporting(() -> {}));
           }
         });
   }

@@ -35,6 +35,15 @@ public record SpreadCurve(long position, PVector<Point> points) {
     return points.getLast();
   }
 
+  /// Returns the last round after which more nodes were up to date than before; 0 if there is none.
+  public int lastUsefulRound() {
+    int round = rounds();
+    while (round > 0 && points.get(round).informed() <= points.get(round - 1).informed()) {
+      round--;
+    }
+    return round;
+  }
+
   public List<Integer> informed() {
     return points.stream().map(Point::informed).toList();
   }

@@ -16,8 +16,8 @@ public final class SideNames {
     return side.givenName(snapshot).orElseGet(() -> TEXTS.get("side", side.letter()));
   }
 
-  /// Returns the title for a place that does not show the side's nodes. An unnamed side of one named
-  /// node has that node's name.
+  /// Returns the title for a place that does not show the side's nodes. An unnamed side of one
+  /// named node has that node's name.
   public static String alone(ClusterSnapshot snapshot, Group side) {
     var node = side.members().iterator().next();
     var name = snapshot.names().name(node);

@@ -7,8 +7,10 @@ import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.SpreadCurve;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Optional;
 
 /// Tells when the consequences of a step are over.
 public final class Settling {
@@ -44,6 +46,11 @@ public final class Settling {
       return cluster.nodes().values().stream().noneMatch(rounds::isSpreading);
     }
     return cluster.isAgreed() || !canAnyCallUpdate(cluster);
+  }
+
+  /// Returns the curve of the latest update, if rounds have spread it and the gossip is over.
+  public static Optional<SpreadCurve> finishedCurve(ClusterSnapshot cluster) {
+    return cluster.rounds().curve().filter(it -> it.lastUsefulRound() > 0 && isGossipOver(cluster));
   }
 
   /// Views ask this of meshes with thousands of links, so the cheapest tests come first.

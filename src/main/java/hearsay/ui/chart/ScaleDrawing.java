@@ -5,6 +5,7 @@ import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.verify.simulation.scale.Dissemination;
 import hearsay.verify.simulation.scale.ScalePoint;
 import hearsay.verify.simulation.scale.ScaleSweep;
@@ -81,9 +82,9 @@ record ScaleDrawing(List<ScalePoint> points, int maxNodes) implements Experiment
   private static int color(Dissemination strategy, Palette colors) {
     return switch (strategy) {
       case HEARSAY -> colors.ink();
-      case PUSH_PULL -> SpreadDrawing.color(GossipStyle.PUSH_PULL, colors);
-      case PUSH -> SpreadDrawing.color(GossipStyle.PUSH, colors);
-      case PULL -> SpreadDrawing.color(GossipStyle.PULL, colors);
+      case PUSH_PULL -> colors.gossip(ShownCurve.colour(GossipStyle.PUSH_PULL));
+      case PUSH -> colors.gossip(ShownCurve.colour(GossipStyle.PUSH));
+      case PULL -> colors.gossip(ShownCurve.colour(GossipStyle.PULL));
     };
   }
 

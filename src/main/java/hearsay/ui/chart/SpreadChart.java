@@ -3,6 +3,7 @@ package hearsay.ui.chart;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
+import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.Surface;
@@ -63,8 +64,8 @@ public final class SpreadChart extends VBox {
     sample.paint(content.em, surface -> content.drawing.drawSample(index, surface, content.colors));
     var name = FormControls.label(curve.label(), "spread-name");
     name.setGraphic(sample);
-    int argb = SpreadDrawing.color(curve.modes().getFirst().style(), content.colors);
-    name.setStyle("-fx-text-fill: #%06x;".formatted(argb & 0xFFFFFF));
+    int argb = content.colors.gossip(ShownCurve.colour(curve.modes().getFirst().style()));
+    name.setStyle("-fx-text-fill: " + Argb.css(argb) + ";");
     var result = FormControls.label(curve.result(), "spread-result");
     name.maxWidthProperty().bind(widthProperty());
     result.maxWidthProperty().bind(widthProperty());

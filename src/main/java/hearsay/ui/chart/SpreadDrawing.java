@@ -2,7 +2,6 @@ package hearsay.ui.chart;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.gossip.GossipMode;
-import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.snapshot.SpreadCurve;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
@@ -126,15 +125,7 @@ public record SpreadDrawing(List<ShownCurve> curves, int nodes) {
     var style = curves.get(index).modes().getFirst().style();
     boolean isSuperseded =
         curves.stream().skip(index + 1L).anyMatch(it -> it.modes().getFirst().style() == style);
-    return Argb.faded(color(mode.style(), colors), isSuperseded ? SUPERSEDED_OPACITY : 1);
-  }
-
-  static int color(GossipStyle style, Palette colors) {
-    return switch (style) {
-      case TREE -> colors.ink();
-      case PUSH -> colors.node(0);
-      case PULL -> colors.node(4);
-      case PUSH_PULL -> colors.node(1);
-    };
+    return Argb.faded(
+        colors.gossip(ShownCurve.colour(mode.style())), isSuperseded ? SUPERSEDED_OPACITY : 1);
   }
 }

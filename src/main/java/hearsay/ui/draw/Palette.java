@@ -71,6 +71,9 @@ public record Palette(
     0xFF2F8FEF, 0xFFC45BE0, 0xFF17B5A6, 0xFF7F8CA3, 0xFFF0609E, 0xFF6BBE45, 0xFF6F5BF0, 0xFF2BC8F0
   };
 
+  private static final int[] GOSSIP_LIGHT = {0xFF0556AE, 0xFFB01A81, 0xFF00696F};
+  private static final int[] GOSSIP_DARK = {0xFF5AAEF5, 0xFFF07FC8, 0xFF4FD6CC};
+
   public static Palette of(boolean isDark) {
     return isDark ? DARK : LIGHT;
   }
@@ -115,6 +118,17 @@ public record Palette(
   /// The colour of a node that spreads an update in gossip rounds, and of a useful call.
   public int spreading() {
     return hop(isDark() ? 2 : 1);
+  }
+
+  /// The colour of the style of gossip with this index: that of its curve, its heading and the
+  /// nodes that heard first.
+  public int gossip(int index) {
+    return (isDark() ? GOSSIP_DARK : GOSSIP_LIGHT)[index];
+  }
+
+  /// Returns a style's colour at a `strength` from 0, which is the colour of a card, to 1.
+  public int gossip(int index, double strength) {
+    return Argb.mixed(gossip(index), surface, strength);
   }
 
   public int cutText() {

@@ -18,6 +18,7 @@ import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.graph.model.Shades;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.ShownPage;
@@ -42,6 +43,7 @@ final class CardLayer {
   final AnswerPane answers;
   final NameTags tags;
 
+  private final Shades shades = new Shades();
   private Lag lag = Lag.NONE;
 
   /// @param refresh calls [#show] with the current arguments
@@ -160,6 +162,7 @@ final class CardLayer {
                         now.timerNanos(),
                         new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
                     .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
+                    .withShades(shades.at(journal, now.snapshot()))
                     .withLag(lag(now.snapshot())),
             badges());
     var models =

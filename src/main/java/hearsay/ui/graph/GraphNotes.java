@@ -4,6 +4,7 @@ import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Settling;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.flight.FlightTable;
@@ -15,6 +16,8 @@ import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.style.Styles;
+import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.pulse.ShownMessages;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -67,9 +70,14 @@ final class GraphNotes extends HBox {
       Journal journal,
       ClusterSnapshot now,
       ShownMessages shown,
-      boolean isSetupHidden,
+      Presentation presentation,
       boolean hasServer) {
-    legend.show(seen.drawn(now, journal, shown), now, isSetupHidden, hasServer);
+    var isSetupHidden = presentation.hides(Concealed.STATE);
+    Settling.finishedCurve(now)
+        .filter(_ -> !presentation.hides(Concealed.STATUS))
+        .ifPresentOrElse(
+            curve -> legend.showResult(curve, now),
+            () -> legend.show(seen.drawn(now, journal, shown), now, isSetupHidden, hasServer));
   }
 
   /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root.

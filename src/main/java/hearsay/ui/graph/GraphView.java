@@ -102,6 +102,7 @@ public final class GraphView extends Region {
     waiting = new WaitingLayer(messageCommands, messageMenu, model.animateArrivals());
     camera = new Camera(appearance);
     places = new CardPositions(model.positions(), appearance, camera);
+    places.comparedProperty().bind(model.verdict().comparedProperty());
     nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::refresh);
     nodes.cards.trackMouse(this);
     server = new ServerView(model.discovery(), operations, gestures);
@@ -245,7 +246,9 @@ public final class GraphView extends Region {
     }
     if ((isServerChanged || areLinksDue) && !isStale) {
       drawLinks();
-    } else if (!isStale && before.rounds().calls() != next.rounds().calls()) {
+    } else if (!isStale
+        && (before.rounds().calls() != next.rounds().calls()
+            || before.rounds().curves() != next.rounds().curves())) {
       paintLinks();
     }
     // Countdowns and highlights on cards expire; discs change only with their node.
@@ -277,12 +280,11 @@ public final class GraphView extends Region {
   }
 
   private void showLegend() {
-    var isHidden = model.presentation().hides(Concealed.STATE);
     notes.showLegend(
         model.timeline().journal(),
         now.snapshot(),
         model.shownMessages(),
-        isHidden,
+        model.presentation().get(),
         server.isVisible());
   }
 

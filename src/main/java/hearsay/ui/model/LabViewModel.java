@@ -48,6 +48,7 @@ import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
+import hearsay.ui.model.race.Races;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
@@ -115,6 +116,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Amnesia amnesia;
   private final Twin twin;
   private final GossipViewModel gossip;
+  private final Races races;
   private final StartChoice start;
   private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
@@ -201,6 +203,7 @@ public final class LabViewModel implements AutoCloseable {
     choice = new ClusterChoice(run, twin, gate, captions, notices, pace, savedRule);
     gossip =
         new GossipViewModel(panes, twin, presentation, links, run.settings().host().scheduler());
+    races = new Races(run, twin, presentation, choice, operations, captions);
     delivery = new DeliveryMode(run, gate, captions);
     storyPlayer = new StoryPlayer(run, modes, presentation, timeline, choice, notices, captions);
     rules = new RuleFiles(run, modes, choice, storyPlayer, captions, notices);
@@ -284,6 +287,7 @@ public final class LabViewModel implements AutoCloseable {
     appearance.allMessagesPreference().choose(false);
     panes.reset();
     gossip.endSeries();
+    races.forgetWins();
     positions.clear();
   }
 
@@ -424,6 +428,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public GossipViewModel gossip() {
     return gossip;
+  }
+
+  public Races races() {
+    return races;
   }
 
   public Steps steps() {
@@ -567,7 +575,8 @@ public final class LabViewModel implements AutoCloseable {
   /// 6. Update the view models that describe the displayed moment, which waits for a message that
   ///    is still on its way to its receiver.
   /// 7. Notify the views, now that their view models are up to date.
-  /// 8. Update the comparison view, which follows the moment displayed in the main view.
+  /// 8. Update the comparison view, which follows the moment displayed in the main view, and then
+  ///    the race, which reads both.
   /// 9. Choose the frame rate last, since any earlier step may have started work.
   ///
   /// @param realNanos the time of the frame, on the scale of [System#nanoTime]
@@ -595,6 +604,9 @@ public final class LabViewModel implements AutoCloseable {
     updateShownParts(paced);
     pulses.dispatch(paced);
     twin.onFrame(showing, realNanos);
+    if (updater != null) {
+      races.onFrame(showing.snapshot());
+    }
     var isActive = isBusy() || timeline.playingProperty().get();
     rate.onFrame(paced, isActive, discovery.shownProperty().get(), realNanos);
   }
@@ -673,7 +685,9 @@ public final class LabViewModel implements AutoCloseable {
     filterMessages(showing);
     var narrated =
         status.onFrame(showing, audience(showing), messages.shown(), diagram.latest(showing));
-    verdict.onFrame(narrated, showing, timeline.times());
+    // The result is that of the previous frame, and a question may have begun since.
+    var result = races.resultProperty().get().filter(_ -> !presentation.hides(Concealed.STATUS));
+    verdict.onFrame(result.map(narrated::replacedBy).orElse(narrated), showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
     var wasMerging = isMerging;
     isMerging = showing.snapshot().partitionMerge() != null && narrated.showsMerge();

@@ -8,6 +8,7 @@ import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.Twin;
+import hearsay.ui.model.race.RaceResult;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
@@ -17,9 +18,7 @@ import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
 import javafx.css.PseudoClass;
 import javafx.geometry.Insets;
-import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -28,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The stage and the message bar of the main cluster and, during a comparison, those of a second
 /// cluster beside them. Headings name the setting in which the two clusters differ. One strip runs
-/// across the whole width, between the stages and the message bars, and so do a story's words.
-/// JavaFX thread only.
+/// across the whole width, between the stages and the message bars, and so do a story's words and
+/// the result of a race. JavaFX thread only.
 final class TwinFrame extends Region {
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
@@ -45,9 +44,10 @@ final class TwinFrame extends Region {
   private final WordsBar words;
   private final Region statusBar;
   private final BooleanExpression isLineBorrowed;
-  private final Label mainHeading;
+  private final TwinHeading mainHeading;
   private final Region mainColumn;
   private final Region mainVerdict;
+  private @Nullable TwinHeading twinHeading;
   private @Nullable Region twinColumn;
   private @Nullable Region twinVerdict;
   private Subscription sharedLabels = Subscription.EMPTY;
@@ -60,7 +60,7 @@ final class TwinFrame extends Region {
     this.strip = strip;
     first = viewModel;
     mainVerdict = (Region) view.getBottom();
-    mainHeading = heading("twinHere");
+    mainHeading = new TwinHeading("twinHere", viewModel, twin::mainTitle, RaceResult::left);
     Visibility.bind(mainHeading, twin.shownProperty().isNotNull().and(twin.visibleProperty()));
     viewModel.verdict().comparedProperty().bind(mainHeading.visibleProperty());
     mainColumn = new VBox(mainHeading, view);
@@ -78,6 +78,8 @@ final class TwinFrame extends Region {
                         .flatMap(it -> it.verdict().lineBorrowedProperty())
                         .orElse(false)));
     isLineBorrowed.subscribe((_, _) -> requestLayout());
+    viewModel.races().resultProperty().subscribe((_, _) -> showResult());
+    viewModel.pulses().add(mainHeading::isVisible, _ -> refreshHeadings());
     getChildren().addAll(mainColumn, strip, words);
     setMinSize(0, 0);
     twin.shownProperty().subscribe(this::show);
@@ -89,23 +91,52 @@ final class TwinFrame extends Region {
     var right = twin.visibleProperty().get() ? twinColumn : null;
     var line = right == null ? 0 : right.snappedLeftInset();
     var width = right == null ? getWidth() : Math.floor((getWidth() - line) / 2);
+    var isShared = right != null && isBarShared();
+    var barWidth = isShared ? getWidth() : width;
     var bars =
-        Stream.concat(Stream.of(mainVerdict), Stream.ofNullable(right == null ? null : twinVerdict))
+        Stream.concat(
+                Stream.of(mainVerdict),
+                Stream.ofNullable(right == null || isShared ? null : twinVerdict))
             .toList();
-    var barHeight = bars.stream().mapToDouble(bar -> bar.prefHeight(width)).reduce(0, Math::max);
+    var barHeight = bars.stream().mapToDouble(bar -> bar.prefHeight(barWidth)).reduce(0, Math::max);
     var stripHeight = snapSizeY(strip.prefHeight(getWidth()));
     for (var bar : bars) {
       bar.setMinHeight(barHeight);
-      BorderPane.setMargin(bar, new Insets(stripHeight, 0, 0, 0));
-    }
-    mainColumn.resizeRelocate(0, 0, width, getHeight());
-    if (right != null) {
-      right.resizeRelocate(width, 0, width + line, getHeight());
+      BorderPane.setMargin(bar, new Insets(stripHeight, width - barWidth, 0, 0));
     }
     var stripTop = getHeight() - snapSizeY(barHeight) - stripHeight;
+    mainColumn.resizeRelocate(0, 0, width, getHeight());
+    if (right != null) {
+      right.resizeRelocate(width, 0, width + line, isShared ? stripTop : getHeight());
+    }
     strip.resizeRelocate(0, stripTop, getWidth(), stripHeight);
     words.cover(
         getWidth(), getHeight(), snapSizeY(statusBar.prefHeight(width)), isLineBorrowed.get());
+  }
+
+  /// The result of a race concerns both clusters, so the main one's bar spans the whole width.
+  private boolean isBarShared() {
+    return twinVerdict != null && !twinVerdict.isVisible();
+  }
+
+  private void showResult() {
+    var other = twin.shownProperty().get();
+    if (twinVerdict != null && other != null) {
+      // Progress appears in both bars, but feedback on the other side only in its own.
+      var hasFeedback =
+          other.verdict().lineBorrowedProperty().get()
+              && first.gate().progressProperty().get().isEmpty();
+      Visibility.set(twinVerdict, first.races().resultProperty().get().isEmpty() || hasFeedback);
+      requestLayout();
+    }
+    refreshHeadings();
+  }
+
+  private void refreshHeadings() {
+    if (twinHeading != null) {
+      mainHeading.refresh();
+      twinHeading.refresh();
+    }
   }
 
   private static void markWhenWrong(Region column, LabViewModel model) {
@@ -118,29 +149,27 @@ final class TwinFrame extends Region {
 
   private void show(@Nullable LabViewModel model) {
     getChildren().remove(twinColumn);
+    twinHeading = null;
     twinColumn = null;
     twinVerdict = null;
     sharedLabels.unsubscribe();
     sharedLabels = Subscription.EMPTY;
     if (model != null) {
-      LocalizedBindings.bind(
-          mainHeading.textProperty(),
-          twin::mainTitle,
-          first.timeline().liveProperty(),
-          first.timeline().positionProperty(),
-          first.snapshotProperty());
+
       var labels = model.panes().diagramLabelsProperty();
       labels.bindBidirectional(first.panes().diagramLabelsProperty());
       sharedLabels = () -> labels.unbindBidirectional(first.panes().diagramLabelsProperty());
       twinColumn = side(model);
       getChildren().add(1, twinColumn);
+      model.verdict().lineBorrowedProperty().subscribe((_, _) -> showResult());
+      refreshHeadings();
     }
   }
 
   private Region side(LabViewModel model) {
-    var name = heading("twinThere");
+
     model.verdict().comparedProperty().set(true);
-    LocalizedBindings.bind(name.textProperty(), twin::otherTitle, model.snapshotProperty());
+
     var side = new BorderPane(new StagePane(model, new GraphView(model)));
     side.getStyleClass().add("middle");
     side.setMinSize(0, 0);
@@ -152,22 +181,13 @@ final class TwinFrame extends Region {
     Tooltips.install(end, () -> TEXTS.get("beside.end"));
     LocalizedBindings.bind(end.accessibleTextProperty(), () -> TEXTS.get("beside.end"));
     end.setMinWidth(USE_PREF_SIZE);
-    HBox.setHgrow(name, Priority.ALWAYS);
-    var head = new HBox(name, end);
-    head.getStyleClass().add("twin-head");
-    var column = new VBox(head, side);
+    twinHeading = new TwinHeading("twinThere", first, twin::otherTitle, RaceResult::right, end);
+    var column = new VBox(twinHeading, side);
     column.setId("twin");
     markWhenWrong(column, model);
     column.getStyleClass().add("twin");
     VBox.setVgrow(side, Priority.ALWAYS);
     Visibility.bind(column, twin.visibleProperty());
     return column;
-  }
-
-  private static Label heading(String id) {
-    var heading = new Label();
-    heading.setId(id);
-    heading.getStyleClass().add("twin-name");
-    return heading;
   }
 }

@@ -1,6 +1,5 @@
 package hearsay.journal.merge;
 
-import hearsay.run.PlayedStory;
 import static hearsay.journal.merge.Merges.healAll;
 import static hearsay.journal.merge.Merges.isolated;
 import static hearsay.journal.merge.Merges.rows;
@@ -18,6 +17,7 @@ import hearsay.journal.merge.MergeTable.Column;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
 import hearsay.journal.text.SideNames;
+import hearsay.run.PlayedStory;
 import java.math.BigInteger;
 import java.util.Set;
 import java.util.function.BinaryOperator;

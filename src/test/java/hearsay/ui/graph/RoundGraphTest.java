@@ -67,7 +67,7 @@ class RoundGraphTest {
     var pictures = onFx(() -> picturesAfterRoundsAndAtTheEnd(journal));
 
     assertThat(pictures.get(0)).contains(useful).doesNotContain(useless, stopped);
-    assertThat(pictures.get(1)).contains(useless, stopped).doesNotContain(useful);
+    assertThat(pictures.get(1)).contains(stopped).doesNotContain(useful, useless);
     assertThat(pictures.get(2)).doesNotContain(useful, useless);
   }
 

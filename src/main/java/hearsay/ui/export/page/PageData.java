@@ -238,7 +238,7 @@ final class PageData {
     if (isChanged || isAtRest || !status.badges().equals(badges)) {
       badges = status.badges();
       lag = press.isConcealed() ? Lag.NONE : Lag.of(shown).withSides();
-      states.sample(shown, badges, press.isConcealed(), lag, millis);
+      states.sample(session.journal(), shown, badges, press.isConcealed(), lag, millis);
       isChanged = false;
     }
     messages.sample(shown);

@@ -59,6 +59,8 @@ public final class PageExport {
           "buffered",
           "released",
           "behind",
+          "early",
+          "late",
           "useful",
           "call",
           "asked",

@@ -1,8 +1,10 @@
 package hearsay.ui.export.page;
 
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.model.gossip.ShownCurve;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -53,6 +55,8 @@ final class PagePictures {
     colours.put("behind", palette.behind());
     colours.put("behind-edge", palette.behindEdge());
     colours.put("spreading", palette.spreading());
+    GossipStyle.IN_ROUNDS.forEach(
+        it -> colours.put("by-" + it.keyword(), palette.gossip(ShownCurve.colour(it))));
     colours.put("partition", palette.diagramPartition());
     colours.put("grid", palette.chartGrid());
     for (var i = 0; i < Palette.NODE_COLORS; i++) {

@@ -4,10 +4,12 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.chart.ChartSurface;
 import hearsay.ui.chart.SpreadDrawing;
 import hearsay.ui.graph.model.CallArrow;
-import hearsay.ui.model.gossip.ShownCurve;
+import hearsay.ui.model.gossip.SceneCurves;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,17 +23,25 @@ final class PageRounds {
   private static final int EM = 16;
   private static final int SAMPLE_WIDTH = 2 * EM;
 
-  private final List<ClusterSnapshot> earlier;
+  /// The curves of the previous scenes, by their number of nodes.
+  private final Map<Integer, List<SceneCurves>> earlier;
+
   private final Pool<String> nodes;
   private final PagePictures pictures;
   private final Track calls = new Track();
   private final Track charts = new Track();
   private final Pool<List<?>> arrows = new Pool<>();
+  private SceneCurves curves = SceneCurves.NONE;
   private @Nullable SpreadDrawing drawn;
 
   /// @param earlier the ends of the previous scenes, whose curves stay in the chart
   PageRounds(List<ClusterSnapshot> earlier, Pool<String> nodes, PagePictures pictures) {
-    this.earlier = List.copyOf(earlier);
+    this.earlier =
+        earlier.stream()
+            .collect(
+                Collectors.groupingBy(
+                    it -> it.nodes().size(),
+                    Collectors.mapping(SceneCurves.NONE::at, Collectors.toList())));
     this.nodes = nodes;
     this.pictures = pictures;
   }
@@ -39,12 +49,9 @@ final class PageRounds {
   void sample(ClusterSnapshot now, long millis) {
     calls.set(millis, CallArrow.of(now).stream().map(this::indexOf).toList());
     int size = now.nodes().size();
-    var alike =
-        earlier.stream().filter(it -> it.nodes().size() == size).map(ClusterSnapshot::rounds);
-    var drawing =
-        now.rounds().isOn()
-            ? new SpreadDrawing(ShownCurve.latest(alike, now.rounds()), size)
-            : null;
+    var alike = earlier.getOrDefault(size, List.of()).stream();
+    curves = curves.at(now);
+    var drawing = now.rounds().isOn() ? new SpreadDrawing(curves.latestAfter(alike), size) : null;
     if (!Objects.equals(drawing, drawn)) {
       drawn = drawing;
       charts.set(millis, drawing == null ? List.of() : chart(drawing));

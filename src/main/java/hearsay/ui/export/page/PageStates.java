@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.journal.Journal;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -11,6 +12,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.graph.model.Shades;
 import hearsay.ui.model.narration.Badge;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +36,7 @@ final class PageStates {
   private final Pool<List<?>> cards = new Pool<>();
   private final Map<String, Track> states = new HashMap<>();
   private final Map<String, Track> titles = new HashMap<>();
+  private final Shades shades = new Shades();
 
   PageStates(PageEntries entries, Pool<String> nodes) {
     this.entries = entries;
@@ -50,10 +53,18 @@ final class PageStates {
   }
 
   void sample(
-      ClusterSnapshot now, Map<String, Badge> requests, boolean isConcealed, Lag lag, long millis) {
+      Journal journal,
+      ClusterSnapshot now,
+      Map<String, Badge> requests,
+      boolean isConcealed,
+      Lag lag,
+      long millis) {
     var badges = new HashMap<>(requests);
     badges.replaceAll((_, it) -> isConcealed ? it.asSeenByClient() : it);
-    var marks = CardMarks.NONE.withLag(lag);
+    var marks =
+        isConcealed
+            ? CardMarks.NONE
+            : CardMarks.NONE.withLag(lag).withShades(shades.at(journal, now));
     var models =
         CardModels.of(
             now,
@@ -85,12 +96,15 @@ final class PageStates {
     boolean isPlotted = now.rule().type().isCounter() && node.hasKnownValue() && !isDown;
     boolean hasRequest =
         card.lineKind().isRequest() || card.lineKind() == CardModel.LineKind.EARLIER;
+    var shade = card.shade();
     var classes =
         Stream.of(
             isDown ? "down" : "",
             card.isBehind() ? "behind" : "",
             card.harmText().isEmpty() ? "" : "harmed",
             card.role() == GossipRole.NONE ? "" : card.role().name(),
+            shade == null ? "" : "heard by-" + shade.style().keyword(),
+            shade != null && shade.isStrong() ? "strong" : "",
             hasRequest ? "request-" + card.lineKind() : "");
     return List.of(
         card.shortValue(),
@@ -105,7 +119,8 @@ final class PageStates {
             : card.badgeText(CardSize.FULL),
         hasRequest ? card.line() : card.statusText(),
         isPlotted ? node.shownValue() : "",
-        now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "");
+        now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "",
+        shade == null ? List.of() : List.of(Math.round(100 * shade.strength()), shade.shortText()));
   }
 
   void writeTo(ObjectNode scene, ClusterSnapshot end) {

@@ -77,7 +77,7 @@ final class DiscFace implements CardFace {
     value.setText(model.shortValue());
     Visibility.set(name, metrics.fit() == CardFit.ROOMY);
     value.setStyle(valueSize > 0 && valueSize != metrics.em() ? Styles.fontSize(valueSize) : "");
-    Styles.toggle(disc, "blank", valueSize == 0 && !model.isDown() && !model.isGone());
+    Styles.toggle(disc, "without-value", valueSize == 0 && !model.isDown() && !model.isGone());
     Visibility.set(value, !model.isDown() && valueSize > 0);
     Visibility.set(down, model.isDown());
     disc.setAccessibleText(model.accessibleText());

@@ -22,6 +22,7 @@ import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -43,6 +44,7 @@ public final class NodeCard extends Region {
   private static final PseudoClass SPREADING = PseudoClass.getPseudoClass("spreading");
   private static final PseudoClass STOPPED = PseudoClass.getPseudoClass("stopped");
 
+  private static final PseudoClass HEARD = PseudoClass.getPseudoClass("heard");
   private static final PseudoClass HARMED = PseudoClass.getPseudoClass("harmed");
 
   /// The pseudo-class of a node that is harmed, or whose request has gone wrong.
@@ -135,8 +137,9 @@ public final class NodeCard extends Region {
       current = faceOf(size.size(), next.title(), next.content().cart() != null);
       replaceFace(current);
     }
-    if (!size.equals(metrics)) {
-      setStyle(Styles.fontSize(size.em()));
+    var shade = next.shade();
+    if (!size.equals(metrics) || shown == null || !Objects.equals(shade, shown.shade())) {
+      setStyle((shade == null ? "" : shade.css()) + Styles.fontSize(size.em()));
     }
     showBuffer(next, size, isSameLanguage && size.equals(metrics));
     shown = next;
@@ -210,6 +213,7 @@ public final class NodeCard extends Region {
     pseudoClassStateChanged(BEHIND, next.isBehind());
     pseudoClassStateChanged(SPREADING, next.role() == GossipRole.SPREADING && next.hasRoleColour());
     pseudoClassStateChanged(STOPPED, next.role() == GossipRole.STOPPED);
+    pseudoClassStateChanged(HEARD, next.shade() != null);
     pseudoClassStateChanged(HARMED, !next.harmText().isEmpty());
     pseudoClassStateChanged(
         ALARM, !next.harmText().isEmpty() || next.lineKind() == CardModel.LineKind.WARNING);
@@ -251,10 +255,10 @@ public final class NodeCard extends Region {
     Styles.toggle(line, "request-warning", kind == CardModel.LineKind.WARNING);
     var font = kind == CardModel.LineKind.WARNING ? LOUD_FONT : kind.isRequest() ? 1 : 0.9;
     var text = hasLine ? next.line() : "";
-    var showsRole = text.isEmpty() && !isDot && next.role() != GossipRole.NONE;
+    var showsRole = text.isEmpty() && !isDot && !next.gossipText().isEmpty();
     Styles.toggle(line, "role", showsRole);
     line.show(
-        highlightBadge.isVisible() ? "" : showsRole ? next.role().text() : text,
+        highlightBadge.isVisible() ? "" : showsRole ? next.gossipText() : text,
         size == CardSize.FULL ? font : QUIET_FONT,
         card);
     timer.setVisible(line.isVisible() && next.timeLeft() > 0);

@@ -11,8 +11,10 @@ import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
+import hearsay.ui.graph.model.Shade;
 import hearsay.ui.graph.model.Slice;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A node disc that looks like [DiscFace] but is painted as pixels, because controls are too slow
 /// for large clusters. [CardModel] documents the record components.
@@ -26,6 +28,7 @@ record PaintedDisc(
     List<Slice> slices,
     boolean isBehind,
     GossipRole role,
+    @Nullable Shade shade,
     boolean hasUnconfirmed,
     boolean isArmed) {
   /// The radius within which slices are paler, so that text is legible, as a fraction of the
@@ -70,6 +73,7 @@ record PaintedDisc(
         card.discSlices(),
         card.isBehind(),
         card.role(),
+        card.shade(),
         card.hasUnconfirmed(),
         card.armed() != null);
   }
@@ -90,8 +94,9 @@ record PaintedDisc(
           case SPREADING -> palette.spreading();
           case STOPPED -> palette.muted();
         };
-    fill(surface, 0, isBehind ? palette.behindEdge() : palette.muted());
-    fill(surface, LINE, isBehind ? palette.behind() : face);
+    var edge = isBehind ? palette.behindEdge() : palette.muted();
+    fill(surface, 0, shade == null ? edge : shade.edge(palette));
+    fill(surface, LINE, shade != null ? shade.fill(palette) : isBehind ? palette.behind() : face);
     for (var slice : slices) {
       var colour = slice.colour() < 0 ? palette.ink() : palette.node(slice.colour());
       surface.wedge(at.x(), at.y(), radius, slice.from(), slice.to(), colour);
@@ -101,7 +106,8 @@ record PaintedDisc(
         var core = Argb.faded(current, hasUnconfirmed ? 1 : CORE_OPACITY);
         surface.disc(at.x(), at.y(), CORE * radius, core);
       }
-      var onFace = role == GossipRole.NONE || isBehind ? palette.ink() : palette.onNode();
+      var isStrong = shade == null ? role != GossipRole.NONE && !isBehind : shade.isStrong();
+      var onFace = isStrong ? palette.onNode() : palette.ink();
       var ink = hasUnconfirmed ? palette.cutText() : onFace;
       var baseline = at.y() + BASE_LINE * valueSize;
       surface.text(value, at.x(), baseline, Surface.Anchor.MIDDLE, valueSize, true, ink);

@@ -75,8 +75,7 @@ public record SideHeading(String name, String value, List<Note> notes) {
 
   /// Names the sides from which `side` can receive, but to which it cannot send.
   private static Optional<String> oneWay(ClusterSnapshot now, Group side) {
-    var heard =
-        SideNames.heardBy(now, side);
+    var heard = SideNames.heardBy(now, side);
     if (heard.isEmpty()) {
       return Optional.empty();
     }

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import org.jspecify.annotations.Nullable;
 
 /// The on-screen card positions: the cached layout with animation and zoom applied. JavaFX thread
@@ -28,7 +30,7 @@ public final class CardPositions {
 
   private final CardAnimation animation = new CardAnimation();
   private final StableLayout layout = new StableLayout();
-
+  private final BooleanProperty compared = new SimpleBooleanProperty();
   private @Nullable LayoutKey layoutKey;
   private CardPlan usual = CardPlan.EMPTY;
   private Arrangement arrangement = Arrangement.USUAL;
@@ -53,6 +55,7 @@ public final class CardPositions {
       Map<String, double[]> positions,
       TextSize text,
       Rule rule,
+      boolean isCompared,
       boolean isInRounds) {}
 
   private record ZoomKey(CardPlan whole, double zoom, TextSize text) {}
@@ -87,6 +90,11 @@ public final class CardPositions {
               : SemanticZoom.metrics(whole, zoom, graphBounds, text, CardForm.of(snapshot));
     }
     return SemanticZoom.transform(isMotionReduced() ? whole : animated, metrics, zoom, graphBounds);
+  }
+
+  /// Whether the graph is one half of a comparison, and must be laid out as the other is.
+  public BooleanProperty comparedProperty() {
+    return compared;
   }
 
   public boolean areMoving() {
@@ -136,11 +144,15 @@ public final class CardPositions {
             drags,
             text,
             snapshot.rule(),
+            compared.get(),
             snapshot.rounds().isOn());
     if (wanted.equals(layoutKey)) {
       return false;
     }
     layoutKey = wanted;
+    if (compared.get()) {
+      layout.forgetHistory(snapshot, text);
+    }
     usual = layout.plan(area, snapshot, drags, text);
     return true;
   }

@@ -27,8 +27,19 @@ final class StableLayout {
 
   private record Basis(double width, double height, TextSize text, Set<String> nodes) {}
 
+  /// The usual size of one half of a comparison, in pixels.
+  private static final double HALF_WIDTH = 480;
+
+  private static final double HALF_HEIGHT = 420;
+
   private @Nullable Basis basis;
   private @Nullable Basis latest;
+
+  /// Makes the next plan stretch a fixed arrangement, so that two graphs of one size get the same
+  /// plan whatever sizes they had before.
+  void forgetHistory(ClusterSnapshot snapshot, TextSize text) {
+    basis = new Basis(HALF_WIDTH, HALF_HEIGHT, text, snapshot.nodes().keySet());
+  }
 
   /// See [CardLayout#plan] for the parameters.
   CardPlan plan(

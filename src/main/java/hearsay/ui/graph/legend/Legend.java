@@ -15,15 +15,19 @@ import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.SpreadCurve;
+import hearsay.journal.verdict.Settling;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
+import hearsay.ui.graph.model.Shade;
 import hearsay.ui.graph.style.Styles;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -33,12 +37,20 @@ import org.jspecify.annotations.Nullable;
 public final class Legend extends Pane {
   private static final Texts TEXTS = Texts.of(Legend.class, "symbols");
 
+  /// The steps between the first and the last sample of the key to the shades.
+  private static final int KEY_STEPS = 3;
+
   /// One item.
   ///
   /// @param name selects the text
   /// @param style selects the style class of the sample
   /// @param sample the text in the sample; empty for a plain shape
-  private record Item(String name, String style, String sample) {
+  /// @param shades the samples of a key to the rounds; empty for any other item
+  private record Item(String name, String style, String sample, List<Shade> shades) {
+    Item(String name, String style, String sample) {
+      this(name, style, sample, List.of());
+    }
+
     Item(String name, String sample) {
       this(name, name, sample);
     }
@@ -72,12 +84,33 @@ public final class Legend extends Pane {
           cluster.rounds().curves().stream()
               .flatMap(curve -> curve.points().stream())
               .map(SpreadCurve.Point::mode);
-      legend.setItems(
-          roundItems(symbols, Stream.concat(earlier, Stream.of(cluster.rounds().mode())).toList()));
+      var modes = Stream.concat(earlier, Stream.of(cluster.rounds().mode())).toList();
+      // An animation has one legend, which must not tell the number of rounds in advance.
+      var key = Settling.finishedCurve(cluster).map(curve -> key("shades.order", curve));
+      legend.setItems(Stream.concat(key.stream(), roundItems(symbols, modes).stream()).toList());
     } else {
       legend.show(symbols, cluster, false, false);
     }
     return Styles.styled(new StackPane(legend), "legend-row");
+  }
+
+  /// Explains the nodes at the end of gossip in rounds, when they show their [Shade]s.
+  public void showResult(SpreadCurve curve, ClusterSnapshot cluster) {
+    var items = new ArrayList<>(List.of(key("shades", curve)));
+    if (!cluster.isAgreed()) {
+      items.add(new Item("behind", ""));
+    }
+    if (cluster.rounds().mode().stops()) {
+      items.add(new Item("stopped", ""));
+    }
+    setItems(items);
+  }
+
+  private static Item key(String name, SpreadCurve curve) {
+    int last = curve.lastUsefulRound();
+    var rounds =
+        IntStream.rangeClosed(0, KEY_STEPS).map(step -> step * last / KEY_STEPS).distinct();
+    return new Item(name, "heard", "", rounds.mapToObj(round -> Shade.of(round, curve)).toList());
   }
 
   /// Lists the `seen` symbols as they look in this cluster.
@@ -199,7 +232,22 @@ public final class Legend extends Pane {
     return sample.has(Kind.SIBLING) ? Stream.of(vector) : Stream.empty();
   }
 
+  private static Label keyLabel(Item key) {
+    var scale =
+        Styles.styled(new HBox(new Label(TEXTS.get("legend." + key.name()))), "legend-shades");
+    for (var shade : key.shades()) {
+      var sign = Styles.styled(new Region(), "legend-sign", "legend-" + key.style());
+      sign.setStyle(shade.css());
+      scale.getChildren().add(sign);
+    }
+    var end = TEXTS.get("legend." + key.name() + ".end", key.shades().getLast().round());
+    return Styles.styled(new Label(end, scale), "legend-word");
+  }
+
   private static Label label(Item item) {
+    if (!item.shades().isEmpty()) {
+      return keyLabel(item);
+    }
     var sign =
         item.sample().isEmpty()
             ? Styles.styled(new Region(), "legend-sign")

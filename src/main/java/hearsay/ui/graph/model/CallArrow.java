@@ -5,6 +5,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipCall;
 import hearsay.journal.snapshot.GossipCall.Progress;
+import hearsay.journal.verdict.Settling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,11 +37,12 @@ public record CallArrow(Link link, Kind kind, boolean isReply, double lane) {
   }
 
   /// Returns an arrow for every call, and for every reply that was useful or lost, back to front. A
-  /// moving message counts as useful for as long as it would change its receiver.
+  /// moving message counts as useful for as long as it would change its receiver. Once an update
+  /// has finished spreading, there are none, because the nodes show their [Shade]s.
   public static List<CallArrow> of(ClusterSnapshot snapshot) {
     var rounds = snapshot.rounds();
     if (!rounds.isOpen()) {
-      return of(rounds.calls());
+      return Settling.finishedCurve(snapshot).isPresent() ? List.of() : of(rounds.calls());
     }
     var calls = new HashMap<>(rounds.calls());
     for (var flight : snapshot.flights().values()) {

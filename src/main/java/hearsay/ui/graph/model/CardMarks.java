@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The input that decides which entries the cards emphasise.
 ///
@@ -19,13 +20,15 @@ import java.util.Set;
 /// @param pointedAt the nodes whose entries a lesson points at
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
 /// @param clockMillis the time on a correct clock; empty if cards show no running clock
-/// @param lag the nodes to show as behind; [Lag#NONE] also hides their [GossipRole]s
+/// @param lag the nodes to show as behind; [Lag#NONE] also hides their [GossipRole]s and shades
+/// @param shades see [Shades#at]
 public record CardMarks(
     Map<String, ReplicaState> earlierStates,
     Set<String> pointedAt,
     boolean isStateHidden,
     OptionalLong clockMillis,
-    Lag lag) {
+    Lag lag,
+    Map<String, Shade> shades) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
@@ -37,7 +40,7 @@ public record CardMarks(
 
   public CardMarks(
       Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
-    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty(), Lag.NONE);
+    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty(), Lag.NONE, Map.of());
   }
 
   /// Whether cards show how far updates have spread, which a lesson may hide.
@@ -46,11 +49,20 @@ public record CardMarks(
   }
 
   public CardMarks withClock(long millis) {
-    return new CardMarks(earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), lag);
+    return new CardMarks(
+        earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), lag, shades);
   }
 
   public CardMarks withLag(Lag shown) {
-    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, shown);
+    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, shown, shades);
+  }
+
+  public CardMarks withShades(Map<String, Shade> shown) {
+    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, lag, shown);
+  }
+
+  @Nullable Shade shade(String node) {
+    return showsSpread() ? shades.get(node) : null;
   }
 
   /// Reads the recent changes from the journal, so that history and exports match the live view.

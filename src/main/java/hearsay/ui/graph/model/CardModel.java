@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param port the TCP port on which the node listens; 0 if it is down or external
 /// @param slices the updates that this node has and another running node lacks
 /// @param behindText for example "lacks 2 updates"; empty unless the node is behind
+/// @param shade when the node heard the latest update; null until the gossip is over
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
 /// @param timeLeft the fraction of its timeout that a waiting request has left; otherwise 0
@@ -45,6 +46,7 @@ public record CardModel(
     List<Slice> slices,
     String behindText,
     GossipRole role,
+    @Nullable Shade shade,
     Tally unconfirmed,
     String line,
     LineKind lineKind,
@@ -109,6 +111,7 @@ public record CardModel(
         hasConclusions ? slices : List.of(),
         behindText,
         role,
+        shade,
         unconfirmed,
         newLine.text(),
         newLine.kind(),
@@ -199,9 +202,14 @@ public record CardModel(
     return role != GossipRole.NONE && !isBehind();
   }
 
-  /// The slices on the node's disc. They would hide a role's colour or square.
+  /// What gossip writes on the card's edge: the round in which it heard, or else its role.
+  public String gossipText() {
+    return shade == null ? role.text() : shade.shortText();
+  }
+
+  /// The slices on the node's disc. They would hide a shade, or a role's colour or square.
   public List<Slice> discSlices() {
-    return hasRoleColour() || role == GossipRole.STOPPED ? List.of() : slices;
+    return shade != null || hasRoleColour() || role == GossipRole.STOPPED ? List.of() : slices;
   }
 
   public boolean hasUnconfirmed() {
@@ -251,6 +259,7 @@ public record CardModel(
                 content.cart() == null ? "" : CART.get("spoken", value),
                 behindText,
                 role.text(),
+                shade == null ? "" : shade.text(),
                 content.spoken(),
                 accessibleState(),
                 spokenSide.isEmpty() ? "" : TEXTS.get("spoken.side", spokenSide),

@@ -130,6 +130,7 @@ public final class CardModels {
               slices,
               contents.behindText(node),
               hasRoles ? GossipRole.of(node, snapshot.rounds()) : GossipRole.NONE,
+              uiState.marks().shade(node.name()),
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               text(line, snapshot),
               line.kind(),

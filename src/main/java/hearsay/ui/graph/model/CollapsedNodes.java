@@ -99,6 +99,7 @@ public record CollapsedNodes(Set<String> members) {
         List.of(),
         "",
         GossipRole.NONE,
+        null,
         Tally.ZERO,
         TEXTS.get("crowd.click"),
         CardModel.LineKind.EVENT,

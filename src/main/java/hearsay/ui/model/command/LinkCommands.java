@@ -184,7 +184,8 @@ public final class LinkCommands {
     act(heals, TEXTS.get("links.healing"), sides -> heal(sides, links));
   }
 
-  /// Heals the links between the sides of a partition. The step is *Heal all* if that does the same.
+  /// Heals the links between the sides of a partition. The step is *Heal all* if that does the
+  /// same.
   public void healPartition(Set<Link> between) {
     act(
         heals,
@@ -199,7 +200,10 @@ public final class LinkCommands {
     return hasFaults(snapshot)
         && snapshot.links().values().stream()
             .filter(it -> !it.faults().equals(LinkFaults.NONE))
-            .allMatch(it -> it.faults().equals(LinkFaults.SEVERED) && cuts.contains(it.link().undirected()));
+            .allMatch(
+                it ->
+                    it.faults().equals(LinkFaults.SEVERED)
+                        && cuts.contains(it.link().undirected()));
   }
 
   /// Changes the faults of all directed links as one step. `change` runs on another thread.

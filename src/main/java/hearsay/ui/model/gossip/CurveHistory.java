@@ -1,7 +1,6 @@
 package hearsay.ui.model.gossip;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.GossipRounds;
 import hearsay.run.OpenStory;
 import hearsay.run.Run;
 import hearsay.run.Scene;
@@ -26,7 +25,7 @@ final class CurveHistory {
 
   /// A scene as it was last shown.
   private record Visit(
-      Scene scene, OpenStory story, Scene.Kind kind, int series, int nodes, GossipRounds rounds) {
+      Scene scene, OpenStory story, Scene.Kind kind, int series, int nodes, SceneCurves curves) {
     boolean isPartOf(OpenStory other) {
       return story.equals(other) && scene.source() != null;
     }
@@ -62,7 +61,7 @@ final class CurveHistory {
             visit.kind,
             visit.series,
             shown.nodes().size(),
-            shown.rounds()));
+            visit.curves.at(shown)));
     return visit.series;
   }
 
@@ -83,7 +82,7 @@ final class CurveHistory {
             .findFirst();
     if (sibling.isPresent()) {
       insert(
-          new Visit(run.scene(), story, kind, sibling.get().series, 0, GossipRounds.NONE),
+          new Visit(run.scene(), story, kind, sibling.get().series, 0, SceneCurves.NONE),
           visits.indexOf(sibling.get()));
       return;
     }
@@ -97,7 +96,7 @@ final class CurveHistory {
             && run.title().isEmpty()
             && visits.getLast().kind == kind;
     int series = continues ? visits.getLast().series : ++lastSeries;
-    visits.add(new Visit(run.scene(), story, kind, series, 0, GossipRounds.NONE));
+    visits.add(new Visit(run.scene(), story, kind, series, 0, SceneCurves.NONE));
     current = visits.size() - 1;
     isSeriesOver = false;
   }
@@ -124,7 +123,7 @@ final class CurveHistory {
     var earlier =
         visits.subList(0, current).stream()
             .filter(it -> it.series == now.series && it.nodes == now.nodes)
-            .map(Visit::rounds);
-    return ShownCurve.latest(earlier, now.rounds);
+            .map(Visit::curves);
+    return now.curves.latestAfter(earlier);
   }
 }

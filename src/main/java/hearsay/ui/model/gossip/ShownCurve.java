@@ -2,45 +2,32 @@ package hearsay.ui.model.gossip;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.gossip.GossipMode;
-import hearsay.journal.snapshot.GossipRounds;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.snapshot.SpreadCurve;
 import hearsay.journal.snapshot.SpreadCurve.Point;
 import hearsay.journal.text.GossipText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A [SpreadCurve] as a chart shows it.
 ///
 /// @param points the moment of the update, and then one point for each round
 /// @param modes the settings of those rounds in their order, at least one
-/// @param side the heading of its side in a comparison; empty if the modes say enough
+/// @param side what tells it from the other curves, such as the heading of its side in a
+///   comparison; empty if the modes say enough
 public record ShownCurve(List<Point> points, List<GossipMode> modes, String side) {
   private static final Texts TEXTS = Texts.of(ShownCurve.class);
-
-  static final int MAX_CURVES = 4;
 
   public ShownCurve {
     points = List.copyOf(points);
     modes = List.copyOf(modes);
   }
 
-  /// Returns the curves of a moment, oldest first.
-  public static List<ShownCurve> allOf(GossipRounds rounds) {
-    return rounds.curves().stream().map(curve -> of(curve, rounds.mode())).toList();
-  }
-
-  /// Returns the latest curves of earlier scenes and of the moment shown, oldest first.
-  public static List<ShownCurve> latest(Stream<GossipRounds> earlier, GossipRounds now) {
-    var played = earlier.flatMap(it -> allOf(it).stream()).filter(it -> it.rounds() > 0);
-    var all = Stream.concat(played, allOf(now).stream()).toList();
-    // A scene that is played again has the same seed, and so repeats its curve.
-    return all.reversed().stream().distinct().limit(MAX_CURVES).toList().reversed();
-  }
-
+  /// Leaves out the rounds that followed the end of the spread.
+  ///
   /// @param next the mode of the next round, which names a curve that has had none
-  static ShownCurve of(SpreadCurve curve, GossipMode next) {
-    var points = withoutLaterRounds(List.copyOf(curve.points()));
+  public static ShownCurve of(SpreadCurve curve, GossipMode next) {
+    var points = withoutLaterRounds(curve);
     var modes = new ArrayList<GossipMode>();
     for (var point : points.subList(1, points.size())) {
       if (modes.isEmpty() || !modes.getLast().equals(point.mode())) {
@@ -52,11 +39,9 @@ public record ShownCurve(List<Point> points, List<GossipMode> modes, String side
 
   /// Rounds after the last node was reached count only while the same gossip is still trying. A
   /// setting that is chosen for the next update must not change the name or cost of this one.
-  private static List<Point> withoutLaterRounds(List<Point> points) {
-    int last = points.size() - 1;
-    while (last > 1 && points.get(last).informed() <= points.get(last - 1).informed()) {
-      last--;
-    }
+  private static List<Point> withoutLaterRounds(SpreadCurve curve) {
+    var points = List.copyOf(curve.points());
+    int last = Math.max(curve.lastUsefulRound(), Math.min(1, curve.rounds()));
     while (last + 1 < points.size() && isStillTrying(points.get(last), points.get(last + 1))) {
       last++;
     }
@@ -71,6 +56,15 @@ public record ShownCurve(List<Point> points, List<GossipMode> modes, String side
 
   ShownCurve onSide(String heading) {
     return new ShownCurve(points, modes, heading);
+  }
+
+  /// Returns the index of a style's colour. The tree has no curve, and shares that of push.
+  public static int colour(GossipStyle style) {
+    return switch (style) {
+      case TREE, PUSH -> 0;
+      case PULL -> 1;
+      case PUSH_PULL -> 2;
+    };
   }
 
   public int rounds() {

@@ -6,6 +6,7 @@ import hearsay.journal.event.Link;
 import hearsay.ui.model.narration.cart.CartClaim;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;
+import hearsay.ui.model.narration.claim.ExplainedClaim;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.Topic;
@@ -56,6 +57,20 @@ public record Status(
     return new VerdictText(headline.kind(), say(headline), line.map(this::say).orElse(""), heal);
   }
 
+  /// Returns this status with another headline and its line. Only the badges stay.
+  public Status replacedBy(ExplainedClaim claim) {
+    return new Status(
+        claim,
+        Optional.of(claim.line()),
+        Topic.DETAILS,
+        List.of(),
+        badges,
+        List.of(),
+        Optional.empty(),
+        names,
+        Optional.empty());
+  }
+
   private String say(Claim claim) {
     return names.in(claim::text);
   }
@@ -95,6 +110,7 @@ public record Status(
         line.filter(
             it ->
                 isStep
+                    || headline instanceof ExplainedClaim
                     || it instanceof RoundClaim.Outcome
                     || it instanceof CartClaim.Outcome
                     || it instanceof CustomClaim.Evidence);

@@ -17,6 +17,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.cart.CartWhy;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ExplainedClaim;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.Mentions;
 import hearsay.ui.model.narration.claim.QuorumSummary;
@@ -155,6 +156,9 @@ public record WhyText(List<String> lines, List<String> nodes) {
 
   /// Puts what the status says of a manual step first, followed by the general reason for it.
   WhyText withStep(Status status) {
+    if (status.headline() instanceof ExplainedClaim claim) {
+      return new WhyText(claim.explanation(), List.of());
+    }
     var line = status.line().orElse(null);
     if (line != null && status.headline() instanceof LabelledEvent.Words headline) {
       var parts = Stream.of(headline.text(), line.text(), status.event().orElseThrow().rule());

@@ -210,7 +210,13 @@ public final class ClusterChoice {
   }
 
   private void begin(ClusterSettings setup) {
-    gate.press(() -> run.begin(Scene.of(setup), Callback.of(_ -> {}, notices::failedToStart)));
+    begin(setup, () -> {});
+  }
+
+  /// Begins a scene with exactly this setup. A comparison goes on if it suits the setup.
+  public void begin(ClusterSettings setup, Runnable done) {
+    gate.press(
+        () -> run.begin(Scene.of(setup), Callback.of(_ -> done.run(), notices::failedToStart)));
   }
 
   /// Ends the comparison. Asks for confirmation first if a running cluster's history would be lost.

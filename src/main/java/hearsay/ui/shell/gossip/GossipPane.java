@@ -40,6 +40,7 @@ public final class GossipPane extends StackPane {
   private final GossipControls controls;
   private final SpreadChart chart = new SpreadChart();
   private final Label hint = label("gossipHint", "about");
+  private final Label tally = label("gossipTally", "means");
   private final Label meansTitle = label("gossipMeansTitle", "quiet");
   private final Label means = label("gossipMeans", "means");
   private final Label residue = label("gossipResidue", "means");
@@ -53,7 +54,7 @@ public final class GossipPane extends StackPane {
     VBox.setVgrow(chart, Priority.ALWAYS);
     var column =
         FormControls.column(
-            "gossip-body", controls, chart, hint, new VBox(meansTitle, means, residue));
+            "gossip-body", controls, chart, hint, tally, new VBox(meansTitle, means, residue));
     column.setMinWidth(0);
     var scroll = new ScrollPane(column);
     scroll.setFitToWidth(true);
@@ -68,6 +69,7 @@ public final class GossipPane extends StackPane {
     getChildren().addAll(scroll, close);
     lab.pulses().add(this::isVisible, _ -> refresh());
     widthProperty().subscribe(_ -> refresh());
+    lab.races().offeredProperty().subscribe((_, _) -> refresh());
   }
 
   private static Label label(String id, String style) {
@@ -94,6 +96,7 @@ public final class GossipPane extends StackPane {
     var curves = lab.gossip().curves();
     Visibility.set(chart, shown.rounds().isOn());
     chart.show(curves, shown.nodes().size(), Palette.of(lab.appearance().darkProperty().get()), em);
+    tally.setText(lab.races().tally());
     hint.setText(hint(shown.rounds(), curves, isLocked));
 
     var result = lab.gossip().means();
@@ -112,8 +115,7 @@ public final class GossipPane extends StackPane {
         || lab.presentation().hides(Concealed.FUTURE)) {
       return "";
     } else if (curves.stream().anyMatch(it -> it.rounds() > 0)) {
-      // Start over would only repeat the race, because it keeps the seed.
-      return curves.size() == 2 ? TEXTS.get("hint.luck") : "";
+      return curves.size() == 2 && tally.getText().isEmpty() ? TEXTS.get("hint.luck") : "";
     }
     return TEXTS.get(rounds.isManual() ? "hint.manual" : "hint");
   }

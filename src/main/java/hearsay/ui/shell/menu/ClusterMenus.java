@@ -69,6 +69,9 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             SEPARATOR,
             Action.of("name.startOver", lab.run()::startOver)
                 .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()),
+            Action.of("name.newRace", lab.races()::startNew)
+                .enabledIf(allows(Control.EVERYTHING))
+                .enabledIf(() -> lab.snapshotProperty().get().rounds().isOn()),
             Action.of("name.resetAll", lab.run()::resetAll)
                 .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()))
         .keeping(this::applies);

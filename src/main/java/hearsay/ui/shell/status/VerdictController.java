@@ -7,6 +7,7 @@ import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Caption;
@@ -40,6 +41,7 @@ import javafx.scene.layout.Region;
 public final class VerdictController {
   private static final Texts TEXTS = Texts.of(VerdictController.class);
   private static final PseudoClass TROUBLE = PseudoClass.getPseudoClass("trouble");
+  private static final PseudoClass RESULT = PseudoClass.getPseudoClass("result");
   private static final PseudoClass NOTICE = PseudoClass.getPseudoClass("notice");
 
   private enum Width {
@@ -59,6 +61,11 @@ public final class VerdictController {
   private static final int COST_EM = 14;
 
   private static final int WIDTH_FOR_COST_EM = 64;
+
+  /// The largest font of a race's result, and the room beside it for the icon and "Why?", in ems.
+  private static final double RESULT_EM = 1.7;
+
+  private static final int BESIDE_RESULT_EM = 9;
 
   private final LabViewModel viewModel;
   private final BookmarkEditor note;
@@ -105,6 +112,8 @@ public final class VerdictController {
             viewModel.snapshotProperty().map(ClusterSnapshot::names),
             viewModel.verdict().restartProperty(),
             viewModel.verdict().remedyProperty(),
+            viewModel.races().offeredProperty(),
+            viewModel.races().resultProperty(),
             viewModel.verdict().comparedProperty(),
             viewModel.hints().dueProperty(),
             viewModel.lessons().viewProperty(),
@@ -146,10 +155,14 @@ public final class VerdictController {
     var projector = viewModel.appearance().projectorProperty();
     var covered = viewModel.verdict().coveredProperty();
     var isCounter = viewModel.setupProperty().map(setup -> setup.rule().type().isCounter());
+    var race = viewModel.races().resultProperty();
     Runnable fit =
         () -> {
           var ems = pill.getWidth() / em.get();
-          selectPseudoClass(pill, Width.values(), Width.of(ems));
+          var largeSize = race.get().map(it -> resultSize(it.text(), ems, em.get())).orElse(0.0);
+          var isLarge = largeSize > em.get();
+          selectPseudoClass(pill, Width.values(), isLarge ? Width.WIDE : Width.of(ems));
+          pill.pseudoClassStateChanged(RESULT, race.get().isPresent());
           // The explanation needs the room on a projector, and a cart's is long.
           var isForReader =
               level.get() != DetailLevel.LECTURE && !projector.get() && !compared.get();
@@ -157,10 +170,16 @@ public final class VerdictController {
           Visibility.set(cost, hasCost && !covered.get());
           var size =
               Math.floor(em.get() * headlineEm(hasCost ? ems - COST_EM : ems, projector.get()));
-          words.setStyle("-fx-font-size: " + size + "px;");
+          words.setStyle("-fx-font-size: " + (isLarge ? largeSize : size) + "px;");
         };
-    Stream.<Observable>of(pill.widthProperty(), em, level, compared, projector, isCounter, covered)
+    Stream.<Observable>of(
+            pill.widthProperty(), em, level, compared, projector, isCounter, covered, race)
         .forEach(cause -> cause.subscribe(fit));
+  }
+
+  /// Returns the font size in pixels at which the result of a race fills one line.
+  private static double resultSize(String text, double barEms, double em) {
+    return TextWidth.fittingSize(text, RESULT_EM * em, (barEms - BESIDE_RESULT_EM) * em);
   }
 
   /// Returns the headline's font size, which depends only on the bar's width. A wide bar holds
@@ -297,6 +316,9 @@ public final class VerdictController {
     var down = viewModel.verdict().restartProperty().get();
     if (occupant == statusTopic() && !down.isEmpty()) {
       return new Caption.Restart(down);
+    }
+    if (occupant == statusTopic() && viewModel.races().offeredProperty().get()) {
+      return new Caption.Run(TEXTS.phrase("name.newRace"), viewModel.races()::startNew);
     }
     return occupant == Topic.CAPTION ? caption().action() : new Caption.Nothing();
   }

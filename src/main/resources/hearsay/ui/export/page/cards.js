@@ -4,8 +4,8 @@
 function stateOf(node, time) {
   const card = scene.cards[valueAt(node.states, time)];
   if (!card) return undefined;
-  const [value, version, row, style, above, below, number, spoken] = card;
-  return { title: valueAt(node.titles, time), value, version, row, style, above, below, number, spoken };
+  const [value, version, row, style, above, below, number, spoken, [strength, heard]] = card;
+  return { title: valueAt(node.titles, time), value, version, row, style, above, below, number, spoken, strength, heard };
 }
 
 // Entries that have changed since the time `since` are outlined.
@@ -17,6 +17,7 @@ function showNode(node, time, since) {
   if (!state || !node.box) return;
   const [x, y, width, height] = node.box, isDot = layout.card === 'dot', { em } = layout;
   node.card.setAttribute('transform', `translate(${x} ${y})`);
+  node.card.style.setProperty('--strength', `${state.strength ?? 0}%`);
   svg('title', node.card).append(state.spoken || state.title);
   svg('rect', node.card, { class: 'card', width, height, rx: !isDot ? 0.7 * em : state.style.includes('stopped') ? 2 : width / 2 });
   if (isDot) drawDisc(node, state); else drawCard(node, { ...state, before });
@@ -55,7 +56,7 @@ function drawCard(node, state) {
   }
   const role = ['spreading', 'stopped'].find(name => state.style.includes(name));
   if (isFull || state.style.includes('harmed')) writeWithin(card, [state.above], 'tag above', [width / 2, -0.25 * em], tagSize(), 1.05 * width);
-  writeWithin(card, [state.below || say[role] || ''], 'tag below', [width / 2, bottom + tagSize()], tagSize(), 1.1 * width);
+  writeWithin(card, [state.below || state.heard || say[role] || ''], 'tag below', [width / 2, bottom + tagSize()], tagSize(), 1.1 * width);
 }
 
 // The font size of the remarks above and below a card.

@@ -7,7 +7,8 @@ const MAX_SLIDES = 1000;
 
 const TAG = 'M-9-6H3L9 0L3 6H-9Z', RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0', ARROW = 'M-10 0H3V-4L10 0L3 4V0';
 // The legend: each sign's key, its sample, and what calls for it in the graph.
-const SIGNS = [['behind', 'card behind', RING, '.behind'], ['spreading', 'card spreading', RING, '.dot .spreading'],
+const SIGNS = [['early', 'card early', RING, '.heard'], ['late', 'card late', RING, '.heard'],
+  ['behind', 'card behind', RING, '.behind'], ['spreading', 'card spreading', RING, '.dot .spreading'],
   ['stopped', 'card stopped', 'M-8-8H8V8H-8Z', '.dot .stopped'], ['useful', 'call useful', ARROW, '.useful'],
   ['asked', 'call asked', ARROW, '.asked'], ['call', 'call', ARROW, '.call.plain'], ['cut', 'cross', 'M-10 0h7m6 0h7'],
   ['half', 'cross', 'M-10 0H7m0-8v16'], ['worn', 'wait', 'M-10 0h13m4 0h3'], ['waiting', 'frame', TAG, '.waiting'],

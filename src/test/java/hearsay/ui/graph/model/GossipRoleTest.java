@@ -55,7 +55,7 @@ class GossipRoleTest {
 
   @Test
   void screenReaderHearsTheCalls() throws Exception {
-    var now = PlayedStory.of("nodes 2; gossip pull; n1+1; round").latest();
+    var now = PlayedStory.of("nodes 3; topology line; gossip pull; n1+1; round").latest();
     var texts = Texts.of(CallArrow.class, "rounds");
 
     assertThat(GraphDescription.of(now))

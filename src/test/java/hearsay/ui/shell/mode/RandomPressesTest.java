@@ -75,6 +75,13 @@ class RandomPressesTest {
             "menu.lessons/lectures/lectures.gossip",
             "scene 3",
             "menu.view/view.history/command.start"),
+        List.of(
+            "menu.lessons/lectures/lectures.gossip",
+            "scene 2",
+            "menu.cluster/name.newRace",
+            Presses.BACK,
+            Presses.NEXT,
+            Presses.NEXT),
         List.of("practice open", "watch", "open lecture"),
         List.of(
             REPLICAS,
