@@ -12,6 +12,7 @@ import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.group.IslandPane;
 import hearsay.ui.graph.group.SidesPicture;
 import hearsay.ui.graph.layout.Camera;
 import hearsay.ui.graph.layout.CardPositions;
@@ -66,6 +67,7 @@ public final class GraphView extends Region {
 
   private final LabViewModel model;
 
+  private final IslandPane islands = new IslandPane();
   private final PixelLayer pixels = new PixelLayer();
   private final MergeLayer merge = new MergeLayer();
   private final PointerActivity pointer;
@@ -118,7 +120,7 @@ public final class GraphView extends Region {
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
-    getChildren().addAll(gestures.hovered(), pixels, gestures.crossed());
+    getChildren().addAll(islands, gestures.hovered(), pixels, gestures.crossed());
     getChildren().addAll(server, notes, merge);
     getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.labels());
     getChildren().addAll(viewportPane, waiting.controls(), gestures, nodes.popover);
@@ -328,6 +330,8 @@ public final class GraphView extends Region {
     plan = places.at(now, textSize(), top, model.frameNanos());
     viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
+    islands.show(plan.islands(), palette());
+    islands.setClip(camera.clip(area));
     nodes.cards.setClip(camera.clip(area));
     nodes.cards.fade(places.opacity());
     // The lines to the discovery server leave the card area.

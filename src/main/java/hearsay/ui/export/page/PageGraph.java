@@ -211,12 +211,14 @@ final class PageGraph {
   private static List<?> links(Moment moment, Box area, CardPlan plan, PagePictures pictures) {
     var now = moment.snapshot();
     var frame = LinkFrames.of(now, LinkFrames.pairs(now, plan), plan, LinkFrames.Emphasis.NONE);
-    var sides = SidesPicture.of(now, plan, frame, moment.lag());
+    var sides =
+        new SidesPainter(PagePictures.PALETTE, SidesPicture.of(now, plan, frame, moment.lag()));
     var painter = new LinkPainter(PagePictures.PALETTE, GraphPainter.linkEm(plan.metrics()));
     int picture =
         pictures.add(
             surface -> {
-              new SidesPainter(PagePictures.PALETTE, sides).paint(surface);
+              sides.paintIslands(surface);
+              sides.paint(surface);
               moment
                   .merge()
                   .ifPresent(

@@ -49,12 +49,6 @@ public record Box(double x, double y, double width, double height) {
         new Point(x, bottom()));
   }
 
-  List<Segment> diagonals() {
-    return List.of(
-        new Segment(new Point(x, y), new Point(right(), bottom())),
-        new Segment(new Point(x, bottom()), new Point(right(), y)));
-  }
-
   /// A copy snapped to whole pixels, so that text and edges are sharp.
   public Box snapped() {
     return new Box(Math.round(x), Math.round(y), Math.floor(width), Math.floor(height));

@@ -110,9 +110,9 @@ public record Segment(Point start, Point end) {
     return mine >= 0 && mine <= 1 && theirs >= 0 && theirs <= 1;
   }
 
-  /// Whether the segment passes through a box. May return false if the segment ends inside the box.
+  /// Whether any part of the segment lies inside a box.
   public boolean crosses(Box box) {
-    return box.diagonals().stream().anyMatch(this::crosses);
+    return within(box).isPresent();
   }
 
   /// Returns the part that is not interrupted by any obstacle, around the point where the segment

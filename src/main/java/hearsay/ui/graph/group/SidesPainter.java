@@ -28,6 +28,14 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
   /// The height from which a tinted card or disc gets its side's letter, in pixels.
   private static final double LETTERED_HEIGHT = 26;
 
+  /// Paints the tints of the islands, which a window leaves to [IslandPane].
+  public void paintIslands(Surface surface) {
+    for (var it : picture.islands()) {
+      fill(surface, it.island().frame(), it.island().em(), palette.side(it.island().side()));
+    }
+  }
+
+  /// Paints everything else.
   public void paint(Surface surface) {
     for (var it : picture.islands()) {
       surface.named(it.heading()::sentence, () -> paint(surface, it.island(), it.heading()));
@@ -39,7 +47,7 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
   private void paint(Surface surface, Island island, SideHeading heading) {
     var frame = island.frame();
     var em = island.em();
-    fill(surface, frame, em, palette.side(island.side()));
+
     var padding = Math.min(PADDING_EMS * em, frame.width() / 16);
     var left = frame.x() + padding;
     var width = frame.width() - 2 * padding;

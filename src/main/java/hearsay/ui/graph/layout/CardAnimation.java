@@ -37,8 +37,9 @@ final class CardAnimation {
       from = null;
       shown = wanted;
     } else {
-      // Cubic ease-out.
-      shown = between(start, wanted, 1 - Math.pow(1 - Math.max(0, fraction), 3));
+      // A slow start, because the first frames after a step take longest to draw.
+      var time = Math.max(0, fraction);
+      shown = between(start, wanted, time * time * (3 - 2 * time));
     }
     return shown;
   }
