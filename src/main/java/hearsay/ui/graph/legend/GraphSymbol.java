@@ -11,6 +11,7 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.Surface;
@@ -69,6 +70,7 @@ public enum GraphSymbol {
   LOST,
   CUT,
   ONE_WAY,
+  SIDES,
   DOWN,
   LOSSY,
   TREE,
@@ -109,7 +111,7 @@ public enum GraphSymbol {
           case CUSTOM_COUNTER -> Set.of(PRINTED, LETTER, WRONG, WHOLE);
         };
     return own.contains(this)
-        || Set.of(OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, DOWN, LOSSY, ENCRYPTED)
+        || Set.of(OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, SIDES, DOWN, LOSSY, ENCRYPTED)
             .contains(this);
   }
 
@@ -147,6 +149,7 @@ public enum GraphSymbol {
             UNCONFIRMED,
             DELIVERED,
             BUFFERED,
+            SIDES,
             DISCS)
         .contains(this)) {
       Map<Link, Box> marks =
@@ -186,6 +189,7 @@ public enum GraphSymbol {
         badges.paint(surface, content(), this != OLD, bounds);
         badges.paintArrowhead(surface, this != OLD, bounds, segment);
       }
+      case SIDES -> paintSides(surface, palette, middle, em);
       case UNCHANGED -> dots.paintUnchanged(surface, middle, 1);
       case NEWS -> dots.paint(surface, dot(segment, MessageShape.DELTA), Set.of(), DOT_AT);
       case QUESTION -> dots.paint(surface, dot(segment, MessageShape.DIGEST), Set.of(), DOT_AT);
@@ -197,6 +201,15 @@ public enum GraphSymbol {
 
   private static void paintWord(Surface surface, String word, Point at, double em, int argb) {
     surface.text(word, at.x(), at.y() + 0.36 * em, Surface.Anchor.MIDDLE, em, true, argb);
+  }
+
+  private static void paintSides(Surface surface, Palette palette, Point at, double em) {
+    for (var side = 0; side < 2; side++) {
+      var x = at.x() + (side == 0 ? -1.6 : 1.6) * em;
+      surface.box(x, at.y(), 0.85 * em, 0.9 * em, 0.3 * em, 0, palette.side(side));
+      paintWord(surface, Group.letter(side), new Point(x, at.y()), em, palette.ink());
+    }
+    LinkPainter.paintMark(surface, palette, Box.around(at, em, em));
   }
 
   private void paintEntry(Surface surface, Palette palette, Point at, double em) {

@@ -85,10 +85,7 @@ public final class CardModels {
       UiState uiState,
       Highlights highlights,
       long clusterNanos) {
-    var apart =
-        snapshot.nodes().values().stream()
-            .filter(node -> !collapsed.members().contains(node.name()))
-            .toList();
+    var apart = collapsed.others(snapshot);
     var sides = sides(snapshot, groups);
     var isHidden = uiState.marks().isStateHidden();
     var pies = isHidden ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);

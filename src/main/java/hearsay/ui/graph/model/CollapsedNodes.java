@@ -57,6 +57,11 @@ public record CollapsedNodes(Set<String> members) {
     return cards;
   }
 
+  /// The nodes that have their own cards.
+  List<NodeSnapshot> others(ClusterSnapshot snapshot) {
+    return snapshot.nodes().values().stream().filter(it -> !members.contains(it.name())).toList();
+  }
+
   /// The name of the card that represents a node.
   String card(String node) {
     return members.contains(node) ? NAME : node;
