@@ -23,6 +23,9 @@ public record Palette(
   /// The number of distinct node colours.
   public static final int NODE_COLORS = 8;
 
+  /// The number of distinct hues of sides.
+  public static final int SIDE_COLORS = 8;
+
   private static final double SIDE_OPACITY = 0.2;
 
   private static final Palette LIGHT =
@@ -66,9 +69,13 @@ public record Palette(
     0xFF48A4EE, 0xFFB4FF99, 0xFF9472FF, 0xFF6EF2F2, 0xFFE375BB, 0xFFCABDFF, 0xFFBB8194, 0xFF84B0D6
   };
 
-  /// The hues of the sides of a partition. They are drawn translucent, so they serve both themes.
-  private static final int[] SIDES = {
+  /// The hues of the sides of a partition.
+  private static final int[] SIDES_LIGHT = {
     0xFF2F8FEF, 0xFFC45BE0, 0xFF17B5A6, 0xFF7F8CA3, 0xFFF0609E, 0xFF6BBE45, 0xFF6F5BF0, 0xFF2BC8F0
+  };
+
+  private static final int[] SIDES_DARK = {
+    0xFF45A0FF, 0xFFD26FF0, 0xFF22CCBB, 0xFF97A4BB, 0xFFFF77B0, 0xFF7FD158, 0xFF8673FF, 0xFF47D7FF
   };
 
   private static final int[] GOSSIP_LIGHT = {0xFF0556AE, 0xFFB01A81, 0xFF00696F};
@@ -97,7 +104,7 @@ public record Palette(
 
   /// The same hue for a narrow edge, where a tint would not show.
   public int sideEdge(int index) {
-    return SIDES[Math.floorMod(index, SIDES.length)];
+    return (isDark() ? SIDES_DARK : SIDES_LIGHT)[Math.floorMod(index, SIDE_COLORS)];
   }
 
   /// The colour of nodes and links that an update reached after `hop` hops (from 0 to 4).

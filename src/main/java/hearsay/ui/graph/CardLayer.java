@@ -28,6 +28,7 @@ import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.collections.MapChangeListener;
@@ -38,6 +39,7 @@ import javafx.scene.Node;
 final class CardLayer {
   private final LabViewModel model;
   private final CardMenu menu;
+  private final BiConsumer<String, double[]> onDragged;
   final CardPane cards;
   final CardPopover popover;
   final AnswerPane answers;
@@ -53,8 +55,10 @@ final class CardLayer {
       MessageMenu messageMenu,
       Camera camera,
       PixelLayer pixels,
+      BiConsumer<String, double[]> onDragged,
       Runnable refresh) {
     this.model = model;
+    this.onDragged = onDragged;
     var snapshots = model.snapshotProperty();
     menu =
         new CardMenu(
@@ -105,8 +109,8 @@ final class CardLayer {
             name,
             open);
     new CardGestures(
-        model.positions(),
-        model::onNodeMoved,
+        onDragged,
+        this::onDropped,
         model.lessons().answer(),
         model.selection(),
         model.appearance(),
@@ -114,6 +118,13 @@ final class CardLayer {
         card,
         dragArea);
     return card;
+  }
+
+  /// A drag on an island is undone when the partition ends, so it needs no offer to arrange cards.
+  private void onDropped(String node) {
+    if (model.positions().containsKey(node)) {
+      model.onNodeMoved(node);
+    }
   }
 
   /// Which nodes are behind is hidden with the status, because it would give the answer away.

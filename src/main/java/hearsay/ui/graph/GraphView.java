@@ -105,7 +105,7 @@ public final class GraphView extends Region {
     camera = new Camera(appearance);
     places = new CardPositions(model.positions(), appearance, camera);
     places.comparedProperty().bind(model.verdict().comparedProperty());
-    nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::refresh);
+    nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::drag, this::refresh);
     nodes.cards.trackMouse(this);
     server = new ServerView(model.discovery(), operations, gestures);
     new GraphFocus(
@@ -312,6 +312,11 @@ public final class GraphView extends Region {
   private void relayout() {
     updateLayout();
     refresh();
+  }
+
+  private void drag(String node, double[] position) {
+    places.drag(node, position);
+    requestLayout();
   }
 
   private void updateLayout() {

@@ -2,20 +2,24 @@ package hearsay.ui.graph;
 
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.link.LinkFrame;
+import hearsay.ui.graph.link.LinkLine;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a clicked link under the pointer until the pointer moves on, so that a second click undoes
-/// the first even if the cards have moved in between. JavaFX thread only.
+/// Keeps a clicked link under the pointer after the cards have moved, so that a second click undoes
+/// the first. That ends when the pointer moves on. JavaFX thread only.
 final class LastLinkClick {
   /// How far the pointer may stray, in pixels.
-  private static final double REACH = 5;
+  private static final double REACH = 20;
 
   private final Region shield = new Region();
   private Point place = new Point(0, 0);
   private @Nullable Link link;
+  private Optional<Segment> segment = Optional.empty();
 
   LastLinkClick() {
     shield.setManaged(false);
@@ -27,11 +31,11 @@ final class LastLinkClick {
     return shield;
   }
 
-  void remember(Link clicked, Point mouse) {
+  void remember(Link clicked, Point mouse, LinkFrame links) {
+    segment = links.line(clicked).map(LinkLine::segment);
     link = clicked;
     place = mouse;
     shield.resizeRelocate(mouse.x() - REACH, mouse.y() - REACH, 2 * REACH, 2 * REACH);
-    shield.setVisible(true);
   }
 
   void forget() {
@@ -39,11 +43,15 @@ final class LastLinkClick {
     shield.setVisible(false);
   }
 
-  /// Returns the clicked direction of the link if the pointer is still there, and else forgets it.
-  Optional<Link> follow(Point mouse) {
+  /// Returns the clicked direction of the link if the link has moved and the pointer has not.
+  Optional<Link> follow(Point mouse, LinkFrame links) {
     if (Math.abs(mouse.x() - place.x()) > REACH || Math.abs(mouse.y() - place.y()) > REACH) {
       forget();
     }
-    return Optional.ofNullable(link);
+    var moved =
+        Optional.ofNullable(link)
+            .filter(it -> !links.line(it).map(LinkLine::segment).equals(segment));
+    shield.setVisible(moved.isPresent());
+    return moved;
   }
 }

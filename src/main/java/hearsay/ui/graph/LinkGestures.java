@@ -165,7 +165,9 @@ final class LinkGestures {
     if (hitTester.isPopoverOpen() && !isLinkAskedFor()) {
       return Optional.empty();
     }
-    return lastClick.follow(mouse).or(() -> lineAt(mouse).map(line -> line.leavingNearer(mouse)));
+    return lastClick
+        .follow(mouse, hitTester.links())
+        .or(() -> lineAt(mouse).map(line -> line.leavingNearer(mouse)));
   }
 
   private Optional<LinkLine> lineAt(Point mouse) {
@@ -306,7 +308,8 @@ final class LinkGestures {
     } else if (isLinkAskedFor()) {
       answer.choose(link.undirected());
     } else {
-      lastClick.remember(link, mouse);
+      lastClick.remember(link, mouse, hitTester.links());
+      hovering = mouse;
       if (isShiftDown) {
         links.toggleDirection(link);
       } else {

@@ -74,6 +74,7 @@ class RoundGraphTest {
   private static List<String> picturesAfterRoundsAndAtTheEnd(Journal journal) {
     var model = new LabViewModel(ClusterSettings.of(1), LabSettings.DEFAULT);
     try {
+      model.appearance().reducedMotionProperty().set(true); // no time passes for a slide
       var graph = new GraphView(model);
       var scene = new Scene(graph, 900, 500);
       graph.applyCss();

@@ -27,15 +27,33 @@ class IslandsOnScreenTest {
 
   @Test
   void everyClickTogglesTheLinkUnderThePointerAndASecondOneUndoesIt() {
-    var usual = centers();
+    var usual = places();
 
-    BETWEEN_SIDES.forEach(this::clickThreeTimes);
+    // The last cut and the first heal move the cards, so they are undone and repeated.
+    BETWEEN_SIDES.forEach(link -> click(link, link.equals(BETWEEN_SIDES.getLast()) ? 3 : 1));
     assertThat(sides().islands()).hasSize(2);
-    assertThat(centers()).isNotEqualTo(usual);
-    BETWEEN_SIDES.forEach(this::clickThreeTimes);
+    assertThat(places()).isNotEqualTo(usual);
+    BETWEEN_SIDES.forEach(link -> click(link, link.equals(BETWEEN_SIDES.getFirst()) ? 3 : 1));
 
     assertThat(sides().islands()).isEmpty();
-    assertThat(centers()).isEqualTo(usual);
+    assertThat(places()).isEqualTo(usual);
+  }
+
+  @Test
+  void aSecondClickUndoesACutThoughTheHandHasMovedALittle() {
+    var last = new Link("n1", "n2");
+    var others = Set.of(new Link("n1", "n3"), new Link("n1", "n4"), new Link("n1", "n5"));
+    var pointer = lab.middle(last);
+    lab.run(() -> lab.viewModel().links().cut(others));
+    lab.until(() -> lab.severed().size() == 6);
+
+    lab.click(pointer);
+    lab.until(() -> !graph().sides().islands().isEmpty());
+    var _ = places();
+    lab.click(pointer.add(9, 12));
+
+    lab.until(() -> lab.severed().size() == 6);
+    assertThat(lab.severed()).doesNotContain(last);
   }
 
   @Test
@@ -52,41 +70,44 @@ class IslandsOnScreenTest {
 
   @Test
   void theMergeCoversNoCardAndItsRoomStaysBetweenTwoClicks() {
-    var usual = centers();
+    var usual = places();
     lab.run(() -> lab.viewModel().links().isolate("n2"));
     lab.increment();
     lab.run(() -> lab.viewModel().links().healAll());
     lab.until(() -> lab.isShown("#merge") && lab.now().isAgreed());
-    var belowTable = centers();
+    var belowTable = places();
     assertThat(LabOnScreen.NODES).allMatch(node -> lab.areApart("#merge", "#node-" + node));
 
     lab.click("#plus-n1");
     lab.until(() -> !lab.isShown("#merge") && lab.values().getLast() == 2);
-    assertThat(centers()).isEqualTo(belowTable).isNotEqualTo(usual);
+    assertThat(places()).isEqualTo(belowTable).isNotEqualTo(usual);
     lab.robot().moveTo("#words");
 
     lab.until(() -> lab.node("#merge").getLayoutBounds().getHeight() == 0);
-    assertThat(centers()).isEqualTo(usual);
+    assertThat(places()).isEqualTo(usual);
   }
 
   /// The cards come to rest between the clicks, while the pointer stays where it is.
-  private void clickThreeTimes(Link link) {
-    var _ = centers();
+  private void click(Link link, int times) {
     var place = lab.onFx(() -> graph().links().line(link).orElseThrow().segment().at(0.37));
     var pointer = onScreen(place);
-    for (var click = 0; click < 3; click++) {
+    for (var click = 0; click < times; click++) {
       lab.click(pointer);
       if (!cut.removeAll(Set.of(link, link.reversed()))) {
         cut.addAll(Set.of(link, link.reversed()));
       }
-      lab.until(() -> lab.severed().equals(cut));
-      var _ = centers();
+      lab.until(() -> lab.severed().equals(cut) && !graph().areCardsMoving());
     }
   }
 
-  private List<Point2D> centers() {
+  private List<Point2D> places() {
     lab.until(() -> !graph().areCardsMoving());
-    return LabOnScreen.NODES.stream().map(lab::center).toList();
+    return lab.onFx(
+        () ->
+            LabOnScreen.NODES.stream()
+                .map(node -> lab.node("#node-" + node))
+                .map(card -> card.localToScene(0, 0))
+                .toList());
   }
 
   private Point2D onScreen(Point point) {

@@ -59,6 +59,9 @@ final class PagePictures {
         it -> colours.put("by-" + it.keyword(), palette.gossip(ShownCurve.colour(it))));
     colours.put("partition", palette.diagramPartition());
     colours.put("grid", palette.chartGrid());
+    for (var i = 0; i < Palette.SIDE_COLORS; i++) {
+      colours.put("side-" + i, palette.sideEdge(i));
+    }
     for (var i = 0; i < Palette.NODE_COLORS; i++) {
       colours.put("node-" + i, palette.node(i));
     }

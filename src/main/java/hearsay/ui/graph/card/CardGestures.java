@@ -9,7 +9,7 @@ import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.lesson.LessonAnswer;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.settings.Appearance;
-import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.control.ButtonBase;
@@ -25,7 +25,7 @@ public final class CardGestures {
   /// The distance, in pixels, that the mouse must move for a click to become a drag.
   private static final double DRAG_THRESHOLD = 5;
 
-  private final Map<String, double[]> positions;
+  private final BiConsumer<String, double[]> onDragged;
   private final Consumer<String> onMoved;
   private final LessonAnswer answer;
   private final SelectionState selectionState;
@@ -39,7 +39,7 @@ public final class CardGestures {
 
   /// Attaches input handlers to `card`. `dragArea` is the whole graph, including off-screen parts.
   public CardGestures(
-      Map<String, double[]> positions,
+      BiConsumer<String, double[]> onDragged,
       Consumer<String> onMoved,
       LessonAnswer answer,
       SelectionState selectionState,
@@ -47,7 +47,7 @@ public final class CardGestures {
       CardMenu cardMenu,
       NodeCard card,
       Supplier<Box> dragArea) {
-    this.positions = positions;
+    this.onDragged = onDragged;
     this.onMoved = onMoved;
     this.answer = answer;
     this.selectionState = selectionState;
@@ -89,7 +89,7 @@ public final class CardGestures {
       var middleY = at.getY() - from.y() + card.getHeight() / 2;
       var x = Math.clamp(middleX, 0, seen.getWidth()) - within.x();
       var y = Math.clamp(middleY, 0, seen.getHeight()) - within.y();
-      positions.put(
+      onDragged.accept(
           card.name(),
           new double[] {
             Math.clamp(x / within.width(), 0, 1), Math.clamp(y / within.height(), 0, 1)

@@ -35,11 +35,11 @@ public final class CardPositions {
   private CardPlan usual = CardPlan.EMPTY;
   private Arrangement arrangement = Arrangement.USUAL;
 
-  /// The dragged positions when the arrangement began, which decide the usual places until it ends.
-  /// A later drag moves its card within the arrangement.
-  private Map<String, double[]> earlierDrags = Map.of();
+  /// Where cards were dragged within the arrangement. They return when it ends.
+  private final Map<String, double[]> arrangedDrags = new HashMap<>();
 
-  private Map<String, double[]> shownDrags = Map.of();
+  private boolean hasNewDrag;
+
   private CardPlan whole = CardPlan.EMPTY;
   private @Nullable ZoomKey zoomKey;
   private CardMetrics metrics = whole.metrics();
@@ -110,27 +110,29 @@ public final class CardPositions {
     return appearance.reducedMotionProperty().get();
   }
 
+  /// Moves a card to a position given in fractions of the graph. On an island or below a merge,
+  /// that leaves its usual place as it is.
+  public void drag(String node, double[] position) {
+    (arrangement.isUsual() ? positions : arrangedDrags).put(node, position);
+    hasNewDrag = true;
+  }
+
   private void layOut(ClusterSnapshot snapshot, TextSize text, double top) {
-    var drags = Map.copyOf(positions);
-    var isNew = layOutUsual(snapshot, text, arrangement.isUsual() ? drags : earlierDrags);
+    var isNew = layOutUsual(snapshot, text);
     var next = Arrangement.of(snapshot, usual, top);
     if (!next.isLike(arrangement)) {
-      earlierDrags = drags;
-      isNew |= layOutUsual(snapshot, text, drags);
+      arrangedDrags.clear();
     }
-    if (isNew || !next.equals(arrangement) || !drags.equals(shownDrags)) {
+    if (isNew || hasNewDrag || !next.equals(arrangement)) {
       arrangement = next;
-      shownDrags = drags;
-      var later = new HashMap<>(drags);
-      later.entrySet().removeAll(earlierDrags.entrySet());
+      hasNewDrag = false;
       var area = camera.area();
-      whole = next.apply(usual, area.width(), area.height(), snapshot, later, text);
+      whole = next.apply(usual, area.width(), area.height(), snapshot, arrangedDrags, text);
     }
   }
 
   /// Returns whether the usual places may have changed.
-  private boolean layOutUsual(
-      ClusterSnapshot snapshot, TextSize text, Map<String, double[]> drags) {
+  private boolean layOutUsual(ClusterSnapshot snapshot, TextSize text) {
     var area = camera.area();
     var wanted =
         new LayoutKey(
@@ -141,7 +143,7 @@ public final class CardPositions {
             CollapsedNodes.expectsExternalNodes(snapshot),
             snapshot.topology(),
             NodePlacement.of(snapshot),
-            drags,
+            Map.copyOf(positions),
             text,
             snapshot.rule(),
             compared.get(),
@@ -153,7 +155,7 @@ public final class CardPositions {
     if (compared.get()) {
       layout.forgetHistory(snapshot, text);
     }
-    usual = layout.plan(area, snapshot, drags, text);
+    usual = layout.plan(area, snapshot, positions, text);
     return true;
   }
 

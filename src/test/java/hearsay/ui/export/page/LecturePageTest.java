@@ -163,12 +163,12 @@ class LecturePageTest {
     var words = model.presentation().get().words().map(Presentation.Words::text).orElse("");
 
     var nodes = NodeNames.sorted(now.nodes().keySet());
-    var lag = model.presentation().hides(Concealed.STATUS) ? Lag.NONE : Lag.of(now);
+    var lag = model.presentation().hides(Concealed.STATUS) ? Lag.NONE : Lag.of(now).withSides();
     return new Shown(
         words,
         words.isEmpty() ? status(model) : List.of(),
         nodes.stream().map(it -> value(now.node(it).orElseThrow())).toList(),
-        nodes.stream().filter(lag::isBehind).map(now.names()::name).toList(),
+        nodes.stream().filter(it -> lag.onSideOf(it).isBehind(it)).map(now.names()::name).toList(),
         now.waiting().size(),
         CallArrow.of(now).size(),
         model.gossip().curves().stream().map(ShownCurve::result).toList());

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("long")
 class PartitionPictureTest {
+  private static final Pattern FILL = Pattern.compile("fill=\"#(\\p{XDigit}{6})\"");
   private static final int WIDTH = 640;
   private static final int HEIGHT = 400;
 
@@ -47,7 +49,8 @@ class PartitionPictureTest {
       for (var side : journal.latest().groups()) {
         var tint = Palette.of(false).side(side.index());
         if (format == Format.SVG) {
-          assertThat(Files.readString(file)).containsOnlyOnce("#%06X".formatted(tint & 0xFFFFFF));
+          assertThat(FILL.matcher(Files.readString(file)).results())
+              .anyMatch(fill -> isTinted(Integer.parseInt(fill.group(1), 16), tint));
         } else {
           var pixels = ImageIO.read(file.toFile()).getRGB(0, 0, WIDTH, HEIGHT, null, 0, WIDTH);
           assertThat(Arrays.stream(pixels).filter(pixel -> isTinted(pixel, tint)).count())

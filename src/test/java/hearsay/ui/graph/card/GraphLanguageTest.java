@@ -81,13 +81,12 @@ class GraphLanguageTest {
         model,
         () ->
             Untranslated.in(view)
-                .containsAll(
-                    List.of(
-                        GRAPH.text("restart"), GRAPH.text("side", "A"), GRAPH.text("lights_off"))));
+                .containsAll(List.of(GRAPH.text("restart"), GRAPH.text("lights_off"))));
 
     Platform.runLater(() -> CurrentLanguage.set(Language.PSEUDO));
 
     until(model, () -> Untranslated.in(view).isEmpty());
+    until(model, () -> view.sides().islands().getFirst().heading().name().contains("["));
     var linkMenu =
         new LinkMenu(
             model.snapshotProperty(),

@@ -72,20 +72,22 @@ class CardPositionsTest {
   }
 
   @Test
-  void aCardFollowsADragWithinItsIslandButNotAnEarlierOne() {
+  void aCardFollowsADragWithinItsIslandAndReturnsAfterwards() {
     var split = GraphWorld.mesh(5).split(1);
-    dragged.put("n1", new double[] {0.9, 0.1});
-    shown(GraphWorld.mesh(5));
+    positions.drag("n1", new double[] {0.9, 0.1});
+    var usual = shown(GraphWorld.mesh(5));
     var plan = shown(split);
     var island = plan.islands().getLast().body();
     assertThat(plan.box("n1").center().distance(island.center())).isLessThan(2);
 
-    dragged.put("n1", new double[] {0, 1});
+    positions.drag("n1", new double[] {0, 1});
 
     var card = shown(split).box("n1");
     assertThat(island.contains(card)).isTrue();
     assertThat(new Point(card.x(), card.bottom()).distance(island.corners().getLast()))
         .isLessThan(12);
+    assertThat(shown(GraphWorld.mesh(5))).isEqualTo(usual);
+    assertThat(dragged.get("n1")).containsExactly(0.9, 0.1);
   }
 
   private static GraphWorld heal(GraphWorld world, Link link) {
