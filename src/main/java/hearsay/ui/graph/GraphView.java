@@ -335,7 +335,7 @@ public final class GraphView extends Region {
     plan = places.at(now, textSize(), top, model.frameNanos());
     viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
-    islands.show(plan.islands(), palette());
+
     islands.setClip(camera.clip(area));
     nodes.cards.setClip(camera.clip(area));
     nodes.cards.fade(places.opacity());
@@ -370,6 +370,7 @@ public final class GraphView extends Region {
   }
 
   private void paintLinks() {
+    islands.show(links.sides(), palette());
     links.draw(
         now,
         palette(),

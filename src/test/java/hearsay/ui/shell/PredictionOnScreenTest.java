@@ -6,6 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
+import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.narration.VerdictViewModel;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -71,16 +73,23 @@ class PredictionOnScreenTest {
   }
 
   @Test
-  void nodeLooksBehindOnlyOnceTheAnswerIsGiven(@TempDir Path directory) throws IOException {
+  void sideLooksBehindOnlyOnceTheAnswerIsGiven(@TempDir Path directory) throws IOException {
     play(directory, NUMBER.replace(", \"crash n1\"", ""));
     lab.until(() -> lab.isShown("#value-n1") && lab.text("#value-n1").equals("7"));
-    assertThat(lab.isShown(".card:behind")).isFalse();
+    assertThat(lab.onFx(this::sidesWithNotes)).isEmpty();
 
     lab.run(() -> ((TextField) lab.node(".answer-number")).setText("7"));
     lab.run(() -> lab.viewModel().lessons().commit());
 
-    lab.until(() -> lab.isShown("#node-n2:behind") && lab.isShown("#badge-n2"));
-    assertThat(lab.isShown("#node-n1:behind")).isFalse();
+    lab.until(() -> sidesWithNotes().equals(List.of(Set.of("n2"))));
+  }
+
+  private List<Set<String>> sidesWithNotes() {
+    return ((GraphView) lab.node("#graph"))
+        .sides().islands().stream()
+            .filter(it -> !it.heading().notes().isEmpty())
+            .map(it -> it.island().cards())
+            .toList();
   }
 
   @Test

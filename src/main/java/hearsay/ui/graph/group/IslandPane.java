@@ -5,6 +5,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.model.Island;
 import java.util.List;
 import javafx.geometry.Insets;
+import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Background;
 import javafx.scene.layout.BackgroundFill;
 import javafx.scene.layout.CornerRadii;
@@ -12,7 +13,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
 /// The tints of the islands in a window. JavaFX fills such large areas faster than it blends the
-/// pixels of [SidesPainter#paintIslands] into every frame.
+/// pixels of [SidesPainter#paintIslands] into every frame. They also give screen readers the
+/// headings.
 public final class IslandPane extends Pane {
   private List<?> shown = List.of();
 
@@ -21,11 +23,15 @@ public final class IslandPane extends Pane {
     setManaged(false);
   }
 
-  public void show(List<Island> islands, Palette palette) {
+  public void show(SidesPicture picture, Palette palette) {
+    var islands = picture.islands().stream().map(SidesPicture.Labelled::island).toList();
     var wanted = List.of(islands, palette);
     if (!wanted.equals(shown)) {
       shown = wanted;
       getChildren().setAll(islands.stream().map(island -> tint(island, palette)).toList());
+    }
+    for (var i = 0; i < islands.size(); i++) {
+      getChildren().get(i).setAccessibleText(picture.islands().get(i).heading().sentence());
     }
   }
 
@@ -38,6 +44,7 @@ public final class IslandPane extends Pane {
     var frame = island.frame().snapped();
     var tint = new Region();
     tint.setManaged(false);
+    tint.setAccessibleRole(AccessibleRole.TEXT);
     tint.setBackground(
         new Background(new BackgroundFill(colour, new CornerRadii(island.em()), Insets.EMPTY)));
     tint.resizeRelocate(frame.x(), frame.y(), frame.width(), frame.height());
