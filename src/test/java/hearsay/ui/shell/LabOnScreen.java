@@ -9,6 +9,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.CurrentLanguage;
 import hearsay.ui.model.settings.DetailLevel;
@@ -144,12 +145,18 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// Clicks a control once it can be clicked.
   public void click(String id) {
-    until(() -> isShown(id) && !node(id).isDisabled());
+    until(() -> isShown(id) && !node(id).isDisabled() && areCardsAtRest());
     WaitForAsyncUtils.waitForFxEvents();
     // The robot aims once, and a busy machine may not have put the control in its place yet.
     run(this::layOut);
     robot.clickOn(id);
     letGo();
+  }
+
+  /// The robot would miss a card that is sliding to or from an island.
+  private boolean areCardsAtRest() {
+    return stage().getScene().getRoot().lookupAll(".graph").stream()
+        .noneMatch(it -> it instanceof GraphView graph && isVisible(it) && graph.areCardsMoving());
   }
 
   /// Takes a step, which gives the cluster something to lose.
@@ -160,7 +167,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// Opens a menu of the bar and clicks the items with these texts, in order.
   void choose(String menuId, String... texts) {
-    until(() -> isShown(menuId) && !node(menuId).isDisabled());
+    until(() -> isShown(menuId) && !node(menuId).isDisabled() && areCardsAtRest());
     robot.moveTo(menuId).press(MouseButton.PRIMARY).release(MouseButton.PRIMARY);
     for (var text : texts) {
       until(() -> item(text).isPresent());
