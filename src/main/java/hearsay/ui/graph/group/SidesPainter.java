@@ -12,7 +12,7 @@ import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.model.Island;
 
-/// The painter of a [SidesPicture], which lies behind the links. It needs no JavaFX.
+/// Draws a [SidesPicture] behind the links, without using JavaFX.
 public record SidesPainter(Palette palette, SidesPicture picture) {
   private static final Texts TEXTS = Texts.of(SidesPainter.class);
 
