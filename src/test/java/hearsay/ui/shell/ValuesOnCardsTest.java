@@ -47,8 +47,6 @@ class ValuesOnCardsTest {
           lab.viewModel().appearance().scaleProperty().set(zoom);
           lab.stage().setWidth(width);
           lab.stage().setHeight(height);
-          // The letter of a side takes room, too.
-          lab.viewModel().links().isolate("n1");
         });
     lab.until(
         () -> lab.stage().getScene().getWidth() <= width && card().getStyleClass().contains(kind));
@@ -66,6 +64,7 @@ class ValuesOnCardsTest {
     }
 
     assertThat(cutShort).isEmpty();
+    assertThat(lab.onFx(() -> card().getStyleClass().contains(kind))).isTrue();
   }
 
   private Node card() {
