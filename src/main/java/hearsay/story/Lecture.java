@@ -4,6 +4,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// The whole text of a story file: one [Story] for each `scene:` line, or a single one without.
 public record Lecture(List<Story> stories) {
   public static final int MAX_SCENES = 50;
+
+  private static final Pattern MINUTES =
+      Pattern.compile(
+          "(?i)(\\d{1,3})\\h*(min|mins|minute|minutes|minuten|dk|dakika)\\h*([.,;:\\n]|$)");
 
   /// A scene as it is written: a story, or its part before or after a `start over`.
   ///
@@ -25,6 +31,14 @@ public record Lecture(List<Story> stories) {
 
     public List<Press> presses() {
       return Press.of(title, steps, cues);
+    }
+
+    /// The planned length, if the scene's first note begins with it, as in "4 minutes."
+    public OptionalInt minutes() {
+      var length = MINUTES.matcher(presses().getFirst().note());
+      return length.lookingAt()
+          ? OptionalInt.of(Integer.parseInt(length.group(1)))
+          : OptionalInt.empty();
     }
   }
 
