@@ -17,6 +17,7 @@ import hearsay.ui.model.lesson.TeacherNotes;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
@@ -33,9 +34,12 @@ public final class NotesPane extends ScrollPane {
 
   private final Lessons lessons;
   private final TeacherNotes notes;
+  private final ObservableValue<String> words;
   private final Label time = label("", "notes-time");
 
-  public NotesPane(Lessons lessons, TeacherNotes notes) {
+  /// @param words what the class reads at the moment
+  public NotesPane(Lessons lessons, TeacherNotes notes, ObservableValue<String> words) {
+    this.words = words;
     this.lessons = lessons;
     this.notes = notes;
     setId("teacherNotes");
@@ -44,7 +48,9 @@ public final class NotesPane extends ScrollPane {
     getStylesheets().add(LessonPane.stylesheet());
     Visibility.whileShown(this, lessons.viewProperty()).subscribe((_, _) -> show());
     Visibility.whileShown(this, lessons.votes().stateProperty()).subscribe((_, _) -> show());
-    Visibility.whileShown(this, notes.secondsProperty()).subscribe(_ -> showTime());
+    Visibility.whileShown(this, notes.revealedProperty()).subscribe((_, _) -> show());
+    words.subscribe((_, _) -> show());
+    Visibility.whileShown(this, notes.timeProperty()).subscribe(_ -> showTime());
     Visibility.whileShown(this, notes.storyProperty())
         .subscribe(
             (_, _) -> {
@@ -61,6 +67,8 @@ public final class NotesPane extends ScrollPane {
     } else if (notes.storyProperty().get().isPresent()) {
       fill(column, notes.storyProperty().get().orElseThrow());
     } else {
+      column.getChildren().add(time);
+      addAsWritten(column, "notes.words", words.getValue());
       column.getChildren().add(label(TEXTS.get("notes.none"), "quiet"));
     }
     setContent(column);
@@ -68,16 +76,37 @@ public final class NotesPane extends ScrollPane {
   }
 
   private void showTime() {
-    if (lessons.viewProperty().get() instanceof View.Playing(var lesson, _)) {
-      var seconds = notes.secondsProperty().get();
-      var used = "%d:%02d".formatted(seconds / MINUTE_SECONDS, seconds % MINUTE_SECONDS);
-      time.setText(TEXTS.get("notes.time", used, lesson.minutes()));
+    var now = notes.timeProperty().get();
+    var used = clock(now.seconds());
+    var minutes = now.plannedMinutes();
+    var part = minutes.isEmpty() ? used : TEXTS.get("notes.time", used, minutes.getAsInt());
+    time.setText(
+        notes.storyProperty().get().isEmpty()
+            ? part
+            : TEXTS.get("notes.total", part, clock(now.totalSeconds())));
+  }
+
+  private static String clock(long seconds) {
+    return "%d:%02d".formatted(seconds / MINUTE_SECONDS, seconds % MINUTE_SECONDS);
+  }
+
+  /// Adds what could answer a question, or else says that it is hidden.
+  private void addIfRevealed(VBox column, Runnable add) {
+    if (notes.revealedProperty().get()) {
+      add.run();
+    } else {
+      column.getChildren().add(label(TEXTS.get("notes.hidden"), "quiet"));
     }
   }
 
   private void fill(VBox column, View.Playing playing) {
     var lesson = playing.lesson();
     column.getChildren().addAll(label(lessons.text(lesson.title()), "lesson-title"), time);
+    addIfRevealed(column, () -> addLessonNotes(column, playing));
+  }
+
+  private void addLessonNotes(VBox column, View.Playing playing) {
+    var lesson = playing.lesson();
     answer(playing).ifPresent(right -> add(column, "notes.answer", right, "notes-answer"));
     add(column, "notes.votes", votes(playing.progress().shownPage()), "notes-answer");
     add(column, "notes.teacher", lessons.text(lesson.teacherNotes()), "lesson-say");
@@ -92,10 +121,14 @@ public final class NotesPane extends ScrollPane {
 
   /// The note comes last, because a long one would push the next press out of view.
   private void fill(VBox column, TeacherNotes.StoryPage page) {
-    column.getChildren().add(asWritten(page.scene(), "lesson-idea"));
-    addAsWritten(column, "notes.words", page.words());
-    addAsWritten(column, "notes.next", page.next());
-    addAsWritten(column, "notes.teacher", page.note());
+    column.getChildren().addAll(asWritten(page.scene(), "lesson-idea"), time);
+    addAsWritten(column, "notes.words", words.getValue());
+    addIfRevealed(
+        column,
+        () -> {
+          addAsWritten(column, "notes.next", page.next());
+          addAsWritten(column, "notes.teacher", page.note());
+        });
   }
 
   private void addAsWritten(VBox column, String heading, String text) {

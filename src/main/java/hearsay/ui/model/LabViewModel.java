@@ -600,6 +600,8 @@ public final class LabViewModel implements AutoCloseable {
     steps.onFrame(showing);
     editor.onFrame();
     notes.followStory(steps::storyPage);
+    var scenes = steps.scenesProperty().get();
+    notes.onFrame(realNanos, lessons.viewProperty().get(), scenes.scenes(), scenes.index());
     var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
     updateShownParts(paced);
     pulses.dispatch(paced);
@@ -645,7 +647,6 @@ public final class LabViewModel implements AutoCloseable {
     discovery.onFrame(now, reading.fresh());
     pace.onFrame(now);
     lessons.onFrame(realNanos);
-    notes.onFrame(realNanos, lessons.viewProperty().get());
     captions.onFrame(realNanos);
   }
 

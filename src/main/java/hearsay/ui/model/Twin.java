@@ -193,6 +193,7 @@ public final class Twin implements Comparison {
     share(looks.allMessagesProperty(), appearance.allMessagesProperty());
     share(looks.darkProperty(), appearance.darkProperty());
     share(looks.projectorProperty(), appearance.projectorProperty());
+    share(looks.controlsShownProperty(), appearance.controlsShownProperty());
     share(looks.reducedMotionProperty(), appearance.reducedMotionProperty());
     share(looks.scaleProperty(), appearance.scaleProperty());
     share(looks.viewportProperty(), appearance.viewportProperty());

@@ -9,6 +9,7 @@ import hearsay.base.text.Texts;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.settings.SettingsFile;
+import hearsay.ui.shell.presenter.Desktop;
 import hearsay.ui.shell.theme.SystemAppearance;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -142,7 +143,7 @@ public final class LabApplication extends Application {
     }
     model.captionActions().setFileOpener(shown -> getHostServices().showDocument(folder(shown)));
     SystemAppearance.follow(model.appearance());
-    var window = new LabWindow(stage, model);
+    var window = new LabWindow(stage, model, Desktop.ofSystem());
     settingsSaver = new SettingsSaver(lab.file(), lab.initial(), model, stage);
     // The settings may come from a larger screen.
     var screen = Screen.getPrimary().getVisualBounds();

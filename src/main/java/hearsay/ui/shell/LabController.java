@@ -17,6 +17,7 @@ import hearsay.ui.shell.pane.LessonPaneHost;
 import hearsay.ui.shell.pane.PaneFactory;
 import hearsay.ui.shell.pane.StoryPane;
 import hearsay.ui.shell.presenter.ClassroomBanner;
+import hearsay.ui.shell.presenter.EdgeControls;
 import hearsay.ui.shell.presenter.StatusOverlay;
 import hearsay.ui.shell.rule.RuleStrip;
 import hearsay.ui.shell.steps.StepStrip;
@@ -109,6 +110,7 @@ public final class LabController {
     framed.setMinSize(0, 0);
     body.setCenter(new PaneFactory(viewModel, files).around(framed));
     StoryPane.install(room, viewModel.editor(), files::saveStory, pictures);
+    EdgeControls.install(viewModel, room, strip, panels);
     addRuleStrip();
     blank.visibleProperty().bind(panels.blankProperty());
     blank.setOnMousePressed(event -> panels.unblank());
@@ -147,7 +149,7 @@ public final class LabController {
 
   /// Returns the row below the stage: the steps, and the signs for history and a pause. The signs
   /// add no height, so they move no card.
-  private Region strip(Region... signs) {
+  private HBox strip(Region... signs) {
     var steps =
         StepStrip.create(
             viewModel.steps(),

@@ -26,9 +26,11 @@ import hearsay.ui.shell.menu.MenuPlacement;
 import hearsay.ui.shell.menu.PartitionController;
 import hearsay.ui.shell.menu.ScaleWindow;
 import hearsay.ui.shell.pane.StagePane;
+import hearsay.ui.shell.presenter.Desktop;
 import hearsay.ui.shell.presenter.KeyStrip;
 import hearsay.ui.shell.presenter.KioskGuard;
-import hearsay.ui.shell.presenter.NotesWindow;
+import hearsay.ui.shell.presenter.PresenterView;
+import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
 import hearsay.ui.shell.status.ProgressController;
 import hearsay.ui.shell.status.QuestionController;
@@ -72,7 +74,12 @@ public final class LabWindow {
   private final ActionList actions;
   private final FileMenu files;
 
+  /// Creates a window that presents at its own size.
   public LabWindow(Stage stage, LabViewModel viewModel) {
+    this(stage, viewModel, Desktop.none());
+  }
+
+  public LabWindow(Stage stage, LabViewModel viewModel, Desktop desktop) {
     this.stage = stage;
     this.viewModel = viewModel;
     clock = new WindowClock(viewModel);
@@ -94,16 +101,16 @@ public final class LabWindow {
         new ScaleWindow(
             viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage);
     var menus = new ClusterMenus(viewModel, stage, scale, files);
-    var mainMenu = new MainMenu(menus, files, panels, pen);
+    var projection = new Projection(viewModel, stage, desktop, this::notesView);
+    var mainMenu = new MainMenu(menus, files, panels, pen, projection);
     graph.setBackgroundMenu(mainMenu::backgroundItems);
     actions = mainMenu.actions();
     viewModel.modes().setDialogs(files.saveDialogs(stage));
-    createNotesWindow();
     // An explicit size avoids an extra layout pass at the preferred size.
     var scene = new Scene(load(pictures, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
     LabTheme.apply(scene, viewModel.appearance());
     var strip = new KeyStrip((BorderPane) scene.lookup("#room"), viewModel.appearance());
-    new LabKeys(viewModel, panels, graph, actions, pen, strip, stage).install(scene);
+    new LabKeys(viewModel, panels, graph, actions, pen, strip, projection).install(scene);
     pen.install(scene);
     files.acceptDrops(scene, panels.dropHoveredProperty());
     FocusGuard.install(scene, pictures, panels);
@@ -134,25 +141,24 @@ public final class LabWindow {
         bug,
         viewModel.sessions().recordingProperty());
     stage.getIcons().setAll(AppIcon.sizes());
-    // Esc closes panels and clears selections before it leaves full screen.
+    // Esc closes panels and clears selections before it ends presenting.
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.setFullScreenExitHint("");
     stage.setMinWidth(LabSettings.MIN_WIDTH);
     stage.setMinHeight(LabSettings.MIN_HEIGHT);
   }
 
-  private void createNotesWindow() {
-    var remote = new RemoteKeys(actions, panels, stage);
-    new NotesWindow(
-        viewModel.notes(),
-        viewModel.lessons(),
-        viewModel.appearance(),
-        stage,
-        scene -> {
-          // Words change no journal, so nothing else would ask for a frame.
-          scene.addEventFilter(InputEvent.ANY, _ -> clock.onInput());
-          remote.install(scene);
-        });
+  private Parent notesView(Projection projection) {
+    var view = new PresenterView(viewModel, projection);
+    var remote = new RemoteKeys(actions, panels, projection);
+    view.sceneProperty()
+        .subscribe(
+            (_, scene) -> {
+              // Words change no journal, so nothing else would ask for a frame.
+              scene.addEventFilter(InputEvent.ANY, _ -> clock.onInput());
+              remote.install(scene);
+            });
+    return view;
   }
 
   private void onCloseRequest(WindowEvent request) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
 import javafx.css.PseudoClass;
 import javafx.geometry.Insets;
+import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// The stage and the message bar of the main cluster and, during a comparison, those of a second
 /// cluster beside them. Headings name the setting in which the two clusters differ. One strip runs
 /// across the whole width, between the stages and the message bars, and so do a story's words and
-/// the result of a race. JavaFX thread only.
+/// the result of a race. While presenting, the bars stand above the stages. JavaFX thread only.
 final class TwinFrame extends Region {
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
@@ -45,10 +46,10 @@ final class TwinFrame extends Region {
   private final Region statusBar;
   private final BooleanExpression isLineBorrowed;
   private final TwinHeading mainHeading;
-  private final Region mainColumn;
+  private final VBox mainColumn;
   private final Region mainVerdict;
   private @Nullable TwinHeading twinHeading;
-  private @Nullable Region twinColumn;
+  private @Nullable VBox twinColumn;
   private @Nullable Region twinVerdict;
   private Subscription sharedLabels = Subscription.EMPTY;
 
@@ -63,7 +64,8 @@ final class TwinFrame extends Region {
     mainHeading = new TwinHeading("twinHere", viewModel, twin::mainTitle, RaceResult::left);
     Visibility.bind(mainHeading, twin.shownProperty().isNotNull().and(twin.visibleProperty()));
     viewModel.verdict().comparedProperty().bind(mainHeading.visibleProperty());
-    mainColumn = new VBox(mainHeading, view);
+    view.setBottom(null);
+    mainColumn = new VBox(mainHeading, view, mainVerdict);
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(mainColumn, viewModel);
     words = new WordsBar(viewModel.presentation(), viewModel.appearance().barTextSize());
@@ -83,6 +85,16 @@ final class TwinFrame extends Region {
     getChildren().addAll(mainColumn, strip, words);
     setMinSize(0, 0);
     twin.shownProperty().subscribe(this::show);
+    viewModel.appearance().presenting().subscribe(_ -> orderBars());
+  }
+
+  private void orderBars() {
+    for (var bar : Stream.concat(Stream.of(mainVerdict), Stream.ofNullable(twinVerdict)).toList()) {
+      // The answer to "Why?" opens between the bar and the stage.
+      Stream.of(bar, bar.lookup(".status-bar"))
+          .forEach(first.appearance().presenting().get() ? Node::toBack : Node::toFront);
+    }
+    requestLayout();
   }
 
   /// Gives the stages of both compared clusters the same size, so that they are drawn alike.
@@ -100,18 +112,21 @@ final class TwinFrame extends Region {
             .toList();
     var barHeight = bars.stream().mapToDouble(bar -> bar.prefHeight(barWidth)).reduce(0, Math::max);
     var stripHeight = snapSizeY(strip.prefHeight(getWidth()));
+    var isAbove = first.appearance().presenting().get();
     for (var bar : bars) {
       bar.setMinHeight(barHeight);
-      BorderPane.setMargin(bar, new Insets(stripHeight, width - barWidth, 0, 0));
+      VBox.setMargin(bar, new Insets(isAbove ? 0 : stripHeight, width - barWidth, 0, 0));
     }
-    var stripTop = getHeight() - snapSizeY(barHeight) - stripHeight;
-    mainColumn.resizeRelocate(0, 0, width, getHeight());
+    var stripTop = getHeight() - (isAbove ? 0 : snapSizeY(barHeight)) - stripHeight;
+    mainColumn.resizeRelocate(0, 0, width, isAbove ? stripTop : getHeight());
     if (right != null) {
-      right.resizeRelocate(width, 0, width + line, isShared ? stripTop : getHeight());
+      var top = isAbove && isShared ? snapSizeY(barHeight) : 0;
+      right.resizeRelocate(
+          width, top, width + line, (isAbove || isShared ? stripTop : getHeight()) - top);
     }
     strip.resizeRelocate(0, stripTop, getWidth(), stripHeight);
-    words.cover(
-        getWidth(), getHeight(), snapSizeY(statusBar.prefHeight(width)), isLineBorrowed.get());
+    var wordsHeight = snapSizeY(statusBar.prefHeight(width));
+    words.cover(getWidth(), isAbove ? wordsHeight : getHeight(), wordsHeight, isLineBorrowed.get());
   }
 
   /// The result of a race concerns both clusters, so the main one's bar spans the whole width.
@@ -161,12 +176,13 @@ final class TwinFrame extends Region {
       sharedLabels = () -> labels.unbindBidirectional(first.panes().diagramLabelsProperty());
       twinColumn = side(model);
       getChildren().add(1, twinColumn);
+      orderBars();
       model.verdict().lineBorrowedProperty().subscribe((_, _) -> showResult());
       refreshHeadings();
     }
   }
 
-  private Region side(LabViewModel model) {
+  private VBox side(LabViewModel model) {
 
     model.verdict().comparedProperty().set(true);
 
@@ -176,13 +192,12 @@ final class TwinFrame extends Region {
     side.setTop(new EngineBanner(model.engine(), menus));
     twinVerdict =
         (Region) LabWindow.load("verdict.fxml", LabWindow.statusControllers(model, files));
-    side.setBottom(twinVerdict);
     var end = FormControls.button(() -> "×", "endComparison", first.choice()::askToEndTwin);
     Tooltips.install(end, () -> TEXTS.get("beside.end"));
     LocalizedBindings.bind(end.accessibleTextProperty(), () -> TEXTS.get("beside.end"));
     end.setMinWidth(USE_PREF_SIZE);
     twinHeading = new TwinHeading("twinThere", first, twin::otherTitle, RaceResult::right, end);
-    var column = new VBox(twinHeading, side);
+    var column = new VBox(twinHeading, side, twinVerdict);
     column.setId("twin");
     markWhenWrong(column, model);
     column.getStyleClass().add("twin");

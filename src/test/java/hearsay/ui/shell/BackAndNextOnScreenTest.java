@@ -122,7 +122,6 @@ class BackAndNextOnScreenTest {
   @Test
   void theClickerWorksAfterEachClickInALecturesStrip() throws IOException {
     var scene = "scene: %s\nnodes 2\nsay: Look\nnote: n1_a + 1\nn1+1\nn2+1\n";
-    push(KeyCode.P);
     lab.run(() -> lab.stage().setWidth(1024));
     lab.until(() -> lab.stage().getScene().getWidth() == 1024);
     double height = lab.onFx(() -> lab.node("#stepStrip").getLayoutBounds().getHeight());
@@ -155,6 +154,7 @@ class BackAndNextOnScreenTest {
 
     push(KeyCode.N);
     lab.until(() -> LabOnScreen.notes().isPresent());
+    lab.pushInNotes(KeyCode.ENTER);
     lab.pushInNotes(KeyCode.PAGE_DOWN);
     lab.until(
         () ->

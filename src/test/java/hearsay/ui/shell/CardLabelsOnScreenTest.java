@@ -40,6 +40,7 @@ class CardLabelsOnScreenTest {
   @Test
   void theLabelsOfAQuorumCardAreWholeAndOnTheScreenInEveryLanguage() {
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
+    lab.showControls();
     lab.choose(
         "#consistency",
         SHELL.text("consistency.majority", ConsistencyText.sizes(Consistency.MAJORITY, 5)));

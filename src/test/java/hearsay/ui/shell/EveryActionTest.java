@@ -29,14 +29,7 @@ class EveryActionTest {
 
   /// Commands that leave the window, or change the texts by which the other commands are found.
   private static final Set<String> SKIPPED =
-      Set.of(
-          "file.quit",
-          "export",
-          "file.link",
-          "language",
-          "command.full_screen",
-          "help.glossary",
-          "help.version");
+      Set.of("file.quit", "export", "file.link", "language", "help.glossary", "help.version");
 
   private static final int MAX_NODES = 10;
 

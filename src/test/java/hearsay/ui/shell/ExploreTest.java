@@ -107,6 +107,7 @@ class ExploreTest {
               lab.stage().setHeight(LabSettings.MIN_HEIGHT);
             });
 
+        lab.showControls();
         lab.until(() -> lab.isInside("#rule .broken-icon") && lab.isInside("#startOver"));
         assertThat(lab.onFx(this::barOverflow)).as(level + ", " + isProjector).isEmpty();
       }

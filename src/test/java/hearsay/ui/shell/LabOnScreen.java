@@ -14,6 +14,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.CurrentLanguage;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.shell.presenter.Desktop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -61,6 +63,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
   private final DetailLevel level;
   private final FxRobot robot = new FxRobot();
   private LabWindow window;
+  private Supplier<Desktop> desktop = Desktop::none;
 
   /// Whether the task that runs on the JavaFX thread has laid out the window yet.
   private boolean isLaidOut;
@@ -81,6 +84,12 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     this.level = level;
   }
 
+  /// Gives the window screens to fill. Without them, it presents at its own size.
+  public LabOnScreen on(Supplier<Desktop> screens) {
+    desktop = screens;
+    return this;
+  }
+
   @Override
   public void beforeEach(ExtensionContext test) throws Exception {
     var model = start.call();
@@ -91,7 +100,7 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
           var stage = new Stage();
           stage.setX(0);
           stage.setY(0);
-          window = new LabWindow(stage, model);
+          window = new LabWindow(stage, model, desktop.get());
           window.show(1000, 800);
           viewModel().appearance().levelProperty().set(level);
           return stage;
@@ -108,6 +117,11 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
         });
     robot.robotContext().getMouseRobot().releaseNoWait();
     robot.robotContext().getKeyboardRobot().release();
+  }
+
+  /// Calls up the controls that *Present* hides.
+  public void showControls() {
+    run(() -> viewModel().appearance().controlsShownProperty().set(true));
   }
 
   void openToAll() {

@@ -14,6 +14,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.shell.presenter.Desktop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,12 @@ final class LectureHall implements BeforeEachCallback, AfterEachCallback {
   private final LabOnScreen lab = new LabOnScreen(LectureHall::start, DetailLevel.LECTURE);
   private final List<String> spoken = new ArrayList<>();
   private long nowNanos;
+
+  LectureHall() {}
+
+  LectureHall(Desktop desktop) {
+    lab.on(() -> desktop);
+  }
 
   private static LabViewModel start() throws Exception {
     FxToolkit.registerPrimaryStage();

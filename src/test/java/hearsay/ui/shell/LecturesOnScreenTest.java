@@ -52,8 +52,8 @@ class LecturesOnScreenTest {
       story.append("say: " + text + "\nask: " + text + "\n");
     }
     present(story + "Ana+1");
-    // The step strip only repeats the title, and may shorten it.
-    assertThat(clipped).filteredOn(it -> !it.contains("id=sceneTitle")).isEmpty();
+    // The footer only repeats the title, and may shorten it.
+    assertThat(clipped).filteredOn(it -> !it.contains("id=sceneFooter")).isEmpty();
   }
 
   @Test
@@ -64,8 +64,10 @@ class LecturesOnScreenTest {
         () -> {
           hall.open(story);
           hall.model().editor().open();
+          hall.settle();
           hall.model().notes().shownProperty().set(true);
           hall.press(PAGE_DOWN);
+          hall.model().notes().revealedProperty().set(true);
 
           assertThat(((TextArea) hall.root().lookup("#storyText")).getText()).isEqualTo(story);
           var notes = Window.getWindows().getLast().getScene().getRoot();
@@ -122,6 +124,7 @@ class LecturesOnScreenTest {
   void feedbackAppearsBelowTheWords() {
     hall.run(
         () -> {
+          hall.model().appearance().controlsShownProperty().set(true);
           hall.open("scene: " + "Title ".repeat(13) + "\nn1+1");
           hall.press(PAGE_UP);
 

@@ -107,7 +107,8 @@ class OtherWorldOnScreenTest {
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
     answerWrongly(file);
     lab.run(() -> ((Button) lab.node("#worldShow")).fire());
-    lab.until(() -> lab.isShown("#twin #why"));
+    lab.until(() -> lab.isShown("#twin #words"));
+    lab.showControls();
 
     lab.click("#twin #why");
 

@@ -11,6 +11,7 @@ import hearsay.teach.practice.Topic;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.settings.SavedProblem;
+import hearsay.ui.shell.presenter.Desktop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class PracticeOnScreenTest {
   private static final Problem PROBLEM = Problem.of(Topic.LAMPORT, Difficulty.EASY, "1");
   private static final List<String> ANSWERS = PROBLEM.answers().stream().map(Value::text).toList();
 
-  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen().on(Desktop::ofSystem);
 
   private Practice practice() {
     return lab.viewModel().lessons().practice();

@@ -75,7 +75,7 @@ class PresenterTest {
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE));
     lab.fillScreen();
     lab.robot().type(KeyCode.F11);
-    lab.until(() -> lab.stage().isFullScreen());
+    lab.until(() -> lab.viewModel().appearance().projectorProperty().get());
 
     lab.robot().type(KeyCode.B);
 
@@ -109,16 +109,16 @@ class PresenterTest {
   void escapeClosesWhatIsOpenBeforeItLeavesTheFullScreen() {
     lab.fillScreen();
     lab.robot().type(KeyCode.F11);
-    lab.until(() -> lab.stage().isFullScreen());
+    lab.until(() -> lab.viewModel().appearance().projectorProperty().get());
     lab.robot().type(KeyCode.F1);
     lab.until(() -> lab.isShown("#content"));
 
     lab.robot().type(KeyCode.ESCAPE);
     lab.until(() -> !lab.isShown("#content"));
-    assertThat(lab.stage().isFullScreen()).isTrue();
+    assertThat(lab.viewModel().appearance().projectorProperty().get()).isTrue();
 
     lab.robot().type(KeyCode.ESCAPE);
-    lab.until(() -> !lab.stage().isFullScreen());
+    lab.until(() -> !lab.viewModel().appearance().projectorProperty().get());
   }
 
   @Test
@@ -195,7 +195,7 @@ class PresenterTest {
 
     assertThat(lab.isShown("#projector")).isTrue();
     lab.click("#projector");
-    lab.run(() -> lab.viewModel().appearance().scaleProperty().set(1.3));
+    lab.run(() -> lab.viewModel().appearance().scaleProperty().set(1.5));
     lab.until(() -> lab.node("#node-n2").getStyleClass().contains("small"));
     lab.until(() -> lab.isInside("#minus-n2") && lab.areApart("#minus-n2", "#plus-n2"));
     lab.click("#minus-n2");
@@ -217,7 +217,7 @@ class PresenterTest {
     crashOnASmallCard();
 
     lab.click("#value-n1");
-    lab.robot().type(KeyCode.RIGHT, KeyCode.ENTER);
+    lab.robot().push(KeyCode.SHIFT, KeyCode.RIGHT).type(KeyCode.ENTER);
 
     lab.until(() -> lab.isShown("#plus-n2"));
   }
@@ -248,7 +248,7 @@ class PresenterTest {
   private void crashOnASmallCard() {
     makeSmallest();
     lab.click("#projector");
-    lab.run(() -> lab.viewModel().appearance().scaleProperty().set(1.3));
+    lab.run(() -> lab.viewModel().appearance().scaleProperty().set(1.5));
     lab.until(() -> lab.node("#node-n2").getStyleClass().contains("small"));
     lab.run(() -> lab.viewModel().nodes().crash("n2"));
     lab.until(() -> lab.isShown("#restart-n2") && lab.isInside("#restart-n2"));

@@ -111,14 +111,18 @@ class ProjectorSpaceTest {
   }
 
   @Test
-  void menusFoldBehindAButtonAndTheLegendStays() {
+  void menusWaitAtTheEdgeAndTheLegendStays() {
     lab.click("#projector");
     lab.until(() -> !lab.isShown("#menuBar") && lab.isShown(".graph .legend"));
 
-    lab.click("#showMenus");
+    lab.robot().moveTo(500, lab.stage().getHeight() - 3);
     lab.click("#projector");
 
-    lab.until(() -> !lab.isShown("#showMenus") && lab.isShown(".graph .legend"));
+    lab.until(
+        () ->
+            !lab.isShown("#sceneFooter")
+                && lab.isShown("#menuBar")
+                && lab.isShown(".graph .legend"));
   }
 
   private void startCarts(Rule rule) {

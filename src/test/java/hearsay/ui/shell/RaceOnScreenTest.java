@@ -60,6 +60,7 @@ class RaceOnScreenTest {
 
   @Test
   void discsTooSmallForTheirValuesKeepTheirShades() {
+    lab.run(() -> lab.stage().setHeight(740));
     lab.run(() -> lab.viewModel().verdict().whyShownProperty().set(true));
     lab.until(() -> lab.isShown(".disc.without-value"));
 

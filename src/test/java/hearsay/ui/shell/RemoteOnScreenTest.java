@@ -12,6 +12,7 @@ import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.shell.presenter.Desktop;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -50,7 +51,7 @@ class RemoteOnScreenTest {
         ask: {form: number, answer: total, reveal: {say: {en: It is 0.}}}
       """;
 
-  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen().on(Desktop::ofSystem);
 
   @Test
   void arrowsTurnALessonsPagesInFullScreen() {
@@ -163,15 +164,17 @@ class RemoteOnScreenTest {
     untilPage(1);
     lab.pushInNotes(KeyCode.PAGE_UP);
     untilPage(0);
-    lab.pushInNotes(KeyCode.F5);
-    lab.until(lab.stage()::isFullScreen);
-    lab.pushInNotes(KeyCode.ESCAPE);
-    lab.until(() -> !lab.stage().isFullScreen());
     lab.pushInNotes(KeyCode.ESCAPE);
     assertThat(lab.onFx(LabOnScreen::notes)).isPresent();
 
     lab.pushInNotes(KeyCode.N);
     lab.until(() -> LabOnScreen.notes().isEmpty());
+    lab.run(lab.viewModel().notes()::toggle);
+    lab.pushInNotes(KeyCode.F5);
+    lab.until(lab.stage()::isFullScreen);
+    lab.run(lab.viewModel().notes()::toggle);
+    lab.pushInNotes(KeyCode.ESCAPE);
+    lab.until(() -> !lab.stage().isFullScreen());
   }
 
   private Optional<Node> focusedCard() {

@@ -54,8 +54,7 @@ class ToolbarTest {
 
   @Test
   void atMostTwentyControlsAreAboveTheStage() {
-    lab.click("#projector");
-    lab.click("#showMenus");
+
     inEveryMode(
         mode -> {
           for (var isProjector : List.of(true, false)) {
@@ -63,7 +62,9 @@ class ToolbarTest {
             layOut();
             double stageTop = bounds(lab.node("#graph")).getMinY();
             var above = controls(root()).filter(it -> bounds(it).getMaxY() <= stageTop);
-            assertThat(above).as(mode).hasSizeBetween(10, MAX_CONTROLS);
+            assertThat(above)
+                .as(mode)
+                .hasSizeBetween(isProjector ? 0 : 10, isProjector ? 1 : MAX_CONTROLS);
           }
         });
   }
@@ -110,6 +111,7 @@ class ToolbarTest {
           appearance().projectorProperty().set(true);
         });
     lab.until(() -> root().getLayoutBounds().getWidth() == width);
+    lab.showControls();
     for (var language : Language.ALL) {
       lab.run(() -> appearance().setLanguage(language.toLanguageTag()));
       var first = lab.onFx(this::places);
@@ -135,11 +137,10 @@ class ToolbarTest {
   }
 
   private void assertFits(int width, int smallestFont) {
-    assertThat(bounds(lab.node("#header")).getHeight()).isBetween(48.0, 52.0);
+    assertThat(bounds(lab.node("#bar")).getHeight()).isBetween(48.0, 52.0);
     var strip = bounds(lab.node("#stepStrip"));
     assertThat(strip.getHeight()).isLessThanOrEqualTo(38);
-    assertThat(strip.getMinY()).isGreaterThanOrEqualTo(bounds(lab.node("#graph")).getMaxY());
-    assertThat(strip.getMaxY()).isLessThanOrEqualTo(bounds(lab.node("#words")).getMinY());
+    assertThat(strip.getMaxY()).isLessThanOrEqualTo(bounds(lab.node("#header")).getMinY());
     for (var control : controls(lab.node("#bar")).map(Labeled.class::cast).toList()) {
       assertThat(bounds(control).getMaxX()).isLessThanOrEqualTo(width);
       assertThat(control.getFont().getSize()).isGreaterThanOrEqualTo(smallestFont);

@@ -244,6 +244,7 @@ class WindowTest {
               lab.stage().setWidth(800);
               lab.stage().setHeight(600);
             });
+        lab.showControls();
         WaitForAsyncUtils.waitForFxEvents();
 
         for (var id : List.of("#pause", "#partition", "#healAll", "#stageDiagram", "#pill")) {

@@ -135,9 +135,14 @@ public final class StoryEditor {
   }
 
   private void closeNow() {
+    hide();
+    revert();
+  }
+
+  /// Takes the editor out of sight. What was typed is there when it opens again.
+  public void hide() {
     isOpen = false;
     shown.set(false);
-    revert();
   }
 
   /// Takes the whole text after the user has changed it.
@@ -213,7 +218,8 @@ public final class StoryEditor {
     apply(() -> {});
   }
 
-  private void apply(Runnable then) {
+  /// Like [#apply()], and runs `then` if the text has been applied.
+  public void apply(Runnable then) {
     Runnable now = () -> applyNow(then);
     run.submit(
         () -> {

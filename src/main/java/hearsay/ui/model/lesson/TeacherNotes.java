@@ -1,14 +1,16 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.run.Scene;
+import hearsay.story.Lecture;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.settings.LabSettings.NotesBounds;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.ReadOnlyLongProperty;
-import javafx.beans.property.ReadOnlyLongWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -21,16 +23,22 @@ public final class TeacherNotes {
 
   private final BooleanProperty shown = new SimpleBooleanProperty();
   private final ObjectProperty<@Nullable NotesBounds> place = new SimpleObjectProperty<>();
-  private final ReadOnlyLongWrapper seconds = new ReadOnlyLongWrapper();
+  private final BooleanProperty revealed = new SimpleBooleanProperty();
+  private final ReadOnlyObjectWrapper<Time> time =
+      new ReadOnlyObjectWrapper<>(new Time(0, OptionalInt.empty(), 0));
   private final ReadOnlyObjectWrapper<Optional<StoryPage>> story =
       new ReadOnlyObjectWrapper<>(Optional.empty());
-  private boolean isTiming;
-  private long beginNanos;
+  private final Stopwatch part = new Stopwatch();
+  private final Stopwatch whole = new Stopwatch();
 
-  /// The notes for one press of a story. The words and the note may be empty.
+  /// The time spent on the current scene or lesson, its planned length, and the time spent on the
+  /// whole lecture.
+  public record Time(long seconds, OptionalInt plannedMinutes, long totalSeconds) {}
+
+  /// The notes for one press of a story. The note may be empty.
   ///
   /// @param next what the next press will do
-  public record StoryPage(String scene, String words, String note, String next) {}
+  public record StoryPage(String scene, String note, String next) {}
 
   public TeacherNotes(@Nullable NotesBounds remembered) {
     place.set(remembered);
@@ -49,9 +57,19 @@ public final class TeacherNotes {
     shown.set(!shown.get());
   }
 
-  /// The lesson's elapsed time in seconds. The value stops increasing when the lesson ends.
-  public ReadOnlyLongProperty secondsProperty() {
-    return seconds.getReadOnlyProperty();
+  /// Whether the window shows what could answer a question: the notes, and what comes next.
+  public BooleanProperty revealedProperty() {
+    return revealed;
+  }
+
+  /// The elapsed time. A lesson's time stops when the lesson ends.
+  public ReadOnlyObjectProperty<Time> timeProperty() {
+    return time.getReadOnlyProperty();
+  }
+
+  public void resetTime() {
+    part.subject = null;
+    whole.subject = null;
   }
 
   public ReadOnlyObjectProperty<Optional<StoryPage>> storyProperty() {
@@ -63,17 +81,42 @@ public final class TeacherNotes {
     story.set(shown.get() ? page.get() : Optional.empty());
   }
 
-  public void onFrame(long nanos, View view) {
-    if (!(view instanceof View.Playing(_, var progress))) {
-      isTiming = false;
-      return;
+  /// Advances the time.
+  ///
+  /// @param scenes those of the open story, if any
+  /// @param index that of the scene shown
+  public void onFrame(long nanos, View view, List<Scene> scenes, int index) {
+    if (view instanceof View.Playing(var lesson, var progress)) {
+      if (progress.phase() != Phase.FINISHED) {
+        advance(nanos, lesson, lesson, () -> OptionalInt.of(lesson.minutes()));
+      }
+    } else {
+      var first = scenes.stream().findFirst().map(Scene::source);
+      var scene = scenes.stream().skip(index).findFirst().map(Scene::source);
+      advance(
+          nanos, first, scene, () -> scene.map(Lecture.Part::minutes).orElse(OptionalInt.empty()));
     }
-    if (!isTiming) {
-      isTiming = true;
-      beginNanos = nanos;
+  }
+
+  private void advance(long nanos, Object lecture, Object scene, Supplier<OptionalInt> minutes) {
+    long seconds = part.secondsOf(scene, nanos);
+    long total = whole.secondsOf(lecture, nanos);
+    if (shown.get()) {
+      time.set(new Time(seconds, minutes.get(), total));
     }
-    if (progress.phase() != Phase.FINISHED) {
-      seconds.set((nanos - beginNanos) / SECOND_NANOS);
+  }
+
+  /// Starts again from zero whenever its subject changes.
+  private static final class Stopwatch {
+    private @Nullable Object subject;
+    private long beginNanos;
+
+    long secondsOf(Object current, long nanos) {
+      if (!current.equals(subject)) {
+        subject = current;
+        beginNanos = nanos;
+      }
+      return (nanos - beginNanos) / SECOND_NANOS;
     }
   }
 }

@@ -235,6 +235,11 @@ public record Presentation(
     return !hides(STATUS);
   }
 
+  /// Whether a story is shown, or something that the user has improvised before its end.
+  public boolean isInStory() {
+    return press.isPresent() || hasNext();
+  }
+
   /// Whether a story has planned what *Next* will do.
   public boolean hasNext() {
     return next != Next.UNPLANNED;

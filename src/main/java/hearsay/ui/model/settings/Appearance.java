@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.binding.DoubleBinding;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
@@ -21,7 +22,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.jspecify.annotations.Nullable;
 
-/// Appearance settings: detail level, theme, projector mode, motion, text size and graph zoom.
+/// Appearance settings: detail level, theme, presenting, motion, text size and graph zoom.
 /// Application thread only.
 public final class Appearance {
   /// Base font sizes in pixels.
@@ -30,7 +31,7 @@ public final class Appearance {
   private static final double LECTURE_TEXT = 17;
   private static final double PROJECTOR_TEXT = 24;
   private static final double PROJECTOR_BAR_TEXT = 18;
-  private static final double MAX_PROJECTOR_BAR_TEXT = 19;
+  private static final double MAX_PROJECTOR_BAR_TEXT = 26;
   private static final double ZOOM_STEP = 1.1;
 
   private final ObjectProperty<DetailLevel> level = new SimpleObjectProperty<>();
@@ -40,6 +41,9 @@ public final class Appearance {
   private final Preference<Boolean> allMessagesPreference = new Preference<>(allMessages);
   private final SystemPreference dark = new SystemPreference();
   private final BooleanProperty projector = new SimpleBooleanProperty();
+  private final BooleanProperty kiosk = new SimpleBooleanProperty();
+  private final BooleanExpression presenting = projector.and(kiosk.not());
+  private final BooleanProperty controlsShown = new SimpleBooleanProperty();
   private final SystemPreference reducedMotion = new SystemPreference();
   private final BooleanProperty keysShown = new SimpleBooleanProperty();
   private final ObjectProperty<Set<String>> hidden = new SimpleObjectProperty<>(Set.of());
@@ -159,8 +163,24 @@ public final class Appearance {
     return reducedMotion.chosen;
   }
 
+  /// Whether the window is set up for an audience, in large type. Setting it starts *Present*.
   public BooleanProperty projectorProperty() {
     return projector;
+  }
+
+  /// Whether visitors operate the window themselves, so that its controls stay in sight.
+  public BooleanProperty kioskProperty() {
+    return kiosk;
+  }
+
+  /// Whether *Present* is on: the audience sees only the stage and the words.
+  public BooleanExpression presenting() {
+    return presenting;
+  }
+
+  /// Whether the presenter has called up the controls that [#presenting] hides.
+  public BooleanProperty controlsShownProperty() {
+    return controlsShown;
   }
 
   public BooleanProperty reducedMotionProperty() {
@@ -198,7 +218,7 @@ public final class Appearance {
     hidden.set(preset.hidden());
   }
 
-  /// The ratio of the window's size to its default size. It limits the font size in projector mode.
+  /// The ratio of the window's size to its default size. It limits the font size on a projector.
   public DoubleProperty windowScaleProperty() {
     return windowScale;
   }
@@ -227,7 +247,7 @@ public final class Appearance {
     return scale;
   }
 
-  /// The font size in pixels, derived from the detail level, projector mode and zoom.
+  /// The font size in pixels, derived from the detail level, the projector and the zoom.
   public DoubleBinding textSize() {
     return textSize;
   }

@@ -15,8 +15,10 @@ public enum KeyCommand {
   PEN("D"),
   PEN_COLOUR("C"),
   POINTER("H"),
+  /// A further key for *Present*. Stored key choices use this name.
   FULL_SCREEN("F11"),
   BLANK("Period"),
+  /// Starts or ends *Present*. Stored key choices use this name.
   PROJECTOR("P"),
   LECTURE("L"),
   EXPLORE("E"),

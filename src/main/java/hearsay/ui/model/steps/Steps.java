@@ -16,7 +16,6 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Concealed;
-import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashMap;
@@ -208,14 +207,7 @@ public final class Steps {
     var press = outline.press();
     return Optional.of(
         new TeacherNotes.StoryPage(
-            sceneList.heading(),
-            press
-                .filter(Press::hasWords)
-                .flatMap(_ -> presentation.get().words())
-                .map(Presentation.Words::text)
-                .orElse(""),
-            press.map(Press::note).orElse(""),
-            describeNext(outline)));
+            sceneList.heading(), press.map(Press::note).orElse(""), describeNext(outline)));
   }
 
   private String describeNext(Outline outline) {

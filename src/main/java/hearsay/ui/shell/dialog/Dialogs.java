@@ -5,6 +5,7 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.StartChoice;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.shell.theme.LabTheme;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,8 +40,8 @@ public final class Dialogs {
     this.start = start;
   }
 
-  public void showPreferences() {
-    show("preferences", () -> new PreferencesForm(appearance, start, owner));
+  public void showPreferences(Supplier<LabSettings.WindowSize> windowSize) {
+    show("preferences", () -> new PreferencesForm(appearance, start, windowSize));
   }
 
   public void showAbout() {

@@ -9,6 +9,7 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
@@ -18,7 +19,6 @@ import javafx.scene.control.RadioButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
-import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /// The preferences form. Every change takes effect immediately. The `userData` of each radio button
@@ -33,7 +33,6 @@ final class PreferencesForm extends GridPane {
   @FXML private Button smallerText;
   @FXML private Button largerText;
   @FXML private Label textScale;
-  @FXML private CheckBox projectorMode;
   @FXML private CheckBox showKeys;
   @FXML private Label startup;
   @FXML private Button saveStartup;
@@ -42,7 +41,8 @@ final class PreferencesForm extends GridPane {
   /// Whether the form itself, rather than the user, is selecting a radio button.
   private boolean isUpdating;
 
-  PreferencesForm(Appearance appearance, StartChoice start, Window main) {
+  PreferencesForm(
+      Appearance appearance, StartChoice start, Supplier<LabSettings.WindowSize> windowSize) {
     FxmlForm.load(this, "preferences.fxml", TEXTS);
     bindOverride(theme, appearance.chosenDarkProperty());
     // Unlike the toolbar's theme button, a choice made here also applies to later launches.
@@ -55,9 +55,8 @@ final class PreferencesForm extends GridPane {
     var scale = appearance.scaleProperty();
     LocalizedBindings.bind(
         textScale.textProperty(), () -> TEXTS.get("text.scale", scale.get()), scale);
-    projectorMode.selectedProperty().bindBidirectional(appearance.projectorProperty());
     showKeys.selectedProperty().bindBidirectional(appearance.keysShownProperty());
-    bindStartup(start, main);
+    bindStartup(start, windowSize);
   }
 
   private void bindOverride(ToggleGroup group, ObjectProperty<@Nullable Boolean> override) {
@@ -83,7 +82,7 @@ final class PreferencesForm extends GridPane {
     onChoice(language, appearance::setLanguage);
   }
 
-  private void bindStartup(StartChoice start, Window main) {
+  private void bindStartup(StartChoice start, Supplier<LabSettings.WindowSize> windowSize) {
     var isDefault = start.chosenProperty().isEqualTo(LabSettings.DEFAULT.start());
     LocalizedBindings.bind(
         startup.textProperty(),
@@ -93,10 +92,7 @@ final class PreferencesForm extends GridPane {
     resetStartup.setOnAction(_ -> start.chosenProperty().set(LabSettings.DEFAULT.start()));
     saveStartup.setOnAction(
         _ -> {
-          var size =
-              new LabSettings.WindowSize(
-                  Math.max(main.getWidth(), LabSettings.MIN_WIDTH),
-                  Math.max(main.getHeight(), LabSettings.MIN_HEIGHT));
+          var size = windowSize.get();
           if (!start.matchesCurrent(size)) {
             start.toggle(size);
           }

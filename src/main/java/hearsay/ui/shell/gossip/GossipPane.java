@@ -90,7 +90,8 @@ public final class GossipPane extends StackPane {
     double em =
         Math.min(lab.appearance().textSize().get(), Math.max(Appearance.DESK_TEXT, fitting));
     setStyle("-fx-font-size: " + em + "px;");
-    Visibility.set(controls, !isLocked);
+    var isForClass = lab.appearance().presenting().get() && lab.presentation().get().isInStory();
+    Visibility.set(controls, !isLocked && !isForClass);
     controls.show(shown);
 
     var curves = lab.gossip().curves();

@@ -5,7 +5,9 @@ import hearsay.teach.lesson.Page.Form;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.ShownPage;
+import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.settings.KeyCommand;
@@ -19,7 +21,7 @@ import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.pane.StoryPane;
 import hearsay.ui.shell.presenter.KeyStrip;
-import hearsay.ui.shell.presenter.KioskGuard;
+import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +38,6 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ public final class LabKeys {
   private final TeacherPen pen;
   private final KeyStrip strip;
   private final Timeline timeline;
-  private final Stage stage;
+  private final Projection projection;
   private final PracticeKeys practice;
   private final QuestionKeys question;
 
@@ -73,16 +74,17 @@ public final class LabKeys {
       ActionList actions,
       TeacherPen pen,
       KeyStrip strip,
-      Stage stage) {
+      Projection projection) {
     this.viewModel = viewModel;
     this.panels = panels;
     this.graph = graph;
     this.actions = actions;
     this.pen = pen;
     this.strip = strip;
-    this.stage = stage;
+    this.projection = projection;
     timeline = viewModel.timeline();
-    practice = new PracticeKeys(viewModel.modes(), viewModel.lessons().practice(), actions, stage);
+    practice =
+        new PracticeKeys(viewModel.modes(), viewModel.lessons().practice(), actions, projection);
     question = new QuestionKeys(viewModel.gate().confirmation());
   }
 
@@ -182,13 +184,10 @@ public final class LabKeys {
     }
   }
 
-  /// Whether a key of [RemoteKeys#meaning] has that meaning now. It does in full screen, unless a
-  /// text field or an open panel needs the key.
+  /// Whether a key of [RemoteKeys#meaning] has that meaning now. It does while presenting and in a
+  /// story, unless a text field or an open panel needs the key.
   private boolean isForRemote(Scene scene, KeyCode code) {
-    if (!stage.isFullScreen()
-        || KioskGuard.isInstalled(stage)
-        || isComposing
-        || CommandPalette.isOpen(scene)) {
+    if (!followsRemote() || isComposing || CommandPalette.isOpen(scene)) {
       return false;
     }
     if (isEditingText(scene)) {
@@ -198,8 +197,17 @@ public final class LabKeys {
               || (field.getStyleClass().contains("answer-number")
                   && (!code.isArrowKey() || field.getLength() == 0)));
     }
+    var owner = scene.getFocusOwner();
+    var hasTabbedToPane = (owner instanceof Slider || isInPane(owner)) && owner.isFocusVisible();
     return !code.isArrowKey()
-        || !(panels.partitionShownProperty().get() || panels.helpShownProperty().get());
+        || !(hasTabbedToPane
+            || viewModel.lessons().viewProperty().get() instanceof Lessons.View.Choice
+            || panels.partitionShownProperty().get()
+            || panels.helpShownProperty().get());
+  }
+
+  private boolean followsRemote() {
+    return projection.isOn() || viewModel.modes().get() instanceof WindowMode.Presenting;
   }
 
   private void runForRemote(KeyEvent event, KeyCode code, KeyCommand command) {
@@ -380,7 +388,7 @@ public final class LabKeys {
     }
     return switch (code) {
       case ENTER -> enter(scene);
-      case F5 -> Optional.of(() -> stage.setFullScreen(true)); // sent by presentation remotes
+      case F5 -> Optional.of(projection::start); // a remote may send it twice
       case ESCAPE -> Optional.of(this::escape);
       default ->
           digit(code) > 0
@@ -465,6 +473,7 @@ public final class LabKeys {
     if (panels.closeTopmost() || graph.cancel() || pen.wipe()) {
       return;
     }
+    var controls = viewModel.appearance().controlsShownProperty();
     if (judgement.whyShownProperty().get()) {
       judgement.whyShownProperty().set(false);
     } else if (!viewModel.operations().armed().isEmpty()) {
@@ -476,14 +485,16 @@ public final class LabKeys {
       return;
     } else if (viewModel.lessons().comparison().shownProperty().get() != null) {
       viewModel.lessons().comparison().leave();
-    } else if (!timeline.isLive() && !timeline.isRecording()) {
+    } else if (!timeline.isLive() && !timeline.isRecording() && !followsRemote()) {
       timeline.backToLive();
     } else if (!viewModel.selection().selectionProperty().get().equals(Selection.NONE)) {
       viewModel.selection().selectionProperty().set(Selection.NONE);
     } else if (!viewModel.selection().selectedNodeProperty().get().isEmpty()) {
       viewModel.selection().selectedNodeProperty().set("");
+    } else if (controls.get()) {
+      controls.set(false);
     } else {
-      stage.setFullScreen(false);
+      projection.end();
     }
   }
 

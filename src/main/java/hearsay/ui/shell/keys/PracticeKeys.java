@@ -6,18 +6,19 @@ import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.Modifiers;
 import hearsay.ui.shell.action.Shortcut;
+import hearsay.ui.shell.presenter.Projection;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.stage.Stage;
 
 /// The keys that still work while the practice screen hides the cluster: those for the window
 /// itself, including a remote's start and blank buttons.
-record PracticeKeys(ModeSwitch modes, Practice practice, ActionList actions, Stage stage) {
+record PracticeKeys(
+    ModeSwitch modes, Practice practice, ActionList actions, Projection projection) {
   private static final Set<String> FOR_WINDOW =
-      Set.of("command.full_screen", "file.quit", "text.larger", "text.smaller");
+      Set.of("name.projector", "present.swap", "file.quit", "text.larger", "text.smaller");
 
   boolean isActive() {
     return modes.get().isSolving();
@@ -28,8 +29,8 @@ record PracticeKeys(ModeSwitch modes, Practice practice, ActionList actions, Sta
     var modifiers = Modifiers.of(event);
     if (modifiers == Modifiers.OTHER) {
       return Optional.empty();
-    } else if (code == KeyCode.F5 || (code == KeyCode.ESCAPE && stage.isFullScreen())) {
-      return Optional.of(() -> stage.setFullScreen(code == KeyCode.F5));
+    } else if (code == KeyCode.F5 || (code == KeyCode.ESCAPE && projection.isOn())) {
+      return Optional.of(code == KeyCode.F5 ? projection::start : projection::end);
     }
     boolean isCommand = modifiers == Modifiers.SHORTCUT || code.isFunctionKey();
     return actions
@@ -42,9 +43,9 @@ record PracticeKeys(ModeSwitch modes, Practice practice, ActionList actions, Sta
         .map(Action::handler);
   }
 
-  /// A key blanks only in full screen, and only if the focused field has no use for it.
+  /// A key blanks only while presenting, and only if the focused field has no use for it.
   private boolean mayBlank(KeyEvent event, KeyCode code) {
-    return stage.isFullScreen()
+    return projection.isOn()
         && !event.isShiftDown()
         && (!(event.getTarget() instanceof TextInputControl field)
             || (field.getStyleClass().contains("answer-box")

@@ -7,30 +7,36 @@ import hearsay.ui.shell.action.Modifiers;
 import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.help.KeyTranslator;
 import hearsay.ui.shell.help.Overlays;
+import hearsay.ui.shell.presenter.Projection;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /// The keys of presentation remotes, and their effect on the main window while the notes window has
 /// the focus.
 public final class RemoteKeys {
   private static final Set<String> FORWARDED =
-      Set.of("command.forward", "command.back", "command.blank", "command.notes");
+      Set.of(
+          "command.forward",
+          "command.back",
+          "command.blank",
+          "command.notes",
+          "name.projector",
+          "present.swap");
 
   private final ActionList actions;
   private final Overlays panels;
-  private final Stage main;
+  private final Projection projection;
   private final KeyTranslator reader = new KeyTranslator();
   private final HeldKeys held = new HeldKeys();
 
-  public RemoteKeys(ActionList actions, Overlays panels, Stage main) {
+  public RemoteKeys(ActionList actions, Overlays panels, Projection projection) {
     this.actions = actions;
     this.panels = panels;
-    this.main = main;
+    this.projection = projection;
   }
 
   /// Returns the command that some remotes mean by a key which has another use in the window. With
@@ -40,8 +46,8 @@ public final class RemoteKeys {
       return Optional.empty();
     }
     return switch (code) {
-      case RIGHT -> Optional.of(KeyCommand.FORWARD);
-      case LEFT -> Optional.of(KeyCommand.BACK);
+      case RIGHT, DOWN -> Optional.of(KeyCommand.FORWARD);
+      case LEFT, UP -> Optional.of(KeyCommand.BACK);
       case B -> Optional.of(KeyCommand.BLANK);
       default -> Optional.empty();
     };
@@ -71,10 +77,10 @@ public final class RemoteKeys {
             });
   }
 
-  /// A remote's start button sends F5 and Esc in turn, so Esc must not close the notes.
+  /// A remote's start button sends F5 and Esc in turn.
   private Optional<Runnable> action(KeyEvent event, KeyCode code) {
     if (Modifiers.of(event) == Modifiers.NONE && (code == KeyCode.F5 || code == KeyCode.ESCAPE)) {
-      return Optional.of(() -> main.setFullScreen(code == KeyCode.F5));
+      return Optional.of(code == KeyCode.F5 ? projection::start : projection::end);
     }
     var pressed = meaning(event, code).map(Shortcut::of).orElse(Shortcut.of(event, code));
     return actions

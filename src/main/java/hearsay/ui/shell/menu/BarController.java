@@ -22,8 +22,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
@@ -38,8 +36,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/// The controller of the menu bar and the toolbar, which are the same at every detail level. In
-/// projector mode, the menu bar is folded away behind a toolbar button.
+/// The controller of the menu bar and the toolbar, which are the same at every detail level.
 public final class BarController {
   private static final Texts TEXTS = Texts.of(BarController.class);
   private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
@@ -51,7 +48,6 @@ public final class BarController {
   private final Map<ButtonBase, Action> buttons = new HashMap<>();
 
   private final Node bugIcon = FormControls.icon("broken-icon");
-  private final BooleanProperty areMenusWanted = new SimpleBooleanProperty();
 
   @FXML private VBox header;
   @FXML private HBox menus;
@@ -80,7 +76,6 @@ public final class BarController {
   @FXML private ToggleButton stageBoth;
   @FXML private ToggleButton stageDiagram;
   @FXML private ToggleButton lessons;
-  @FXML private ToggleButton showMenus;
 
   public BarController(LabViewModel lab, ActionList actions, ClusterMenus cluster) {
     this.lab = lab;
@@ -107,18 +102,21 @@ public final class BarController {
     bind(lessons, actions.get("command.lessons").withText(() -> TEXTS.get("name.lessons")));
     bind(startOver, actions.get("name.startOver"));
     bind(commands, actions.get("palette"));
-    bind(projector, actions.get("view.projector"));
+    var presenting = lab.appearance().presenting();
+    bind(
+        projector,
+        actions
+            .get("name.projector")
+            .withText(() -> TEXTS.get(presenting.get() ? "present.end" : "name.projector")),
+        presenting);
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
-    bind(showMenus, Action.toggle("menus.show", areMenusWanted));
     bindRule();
     bindConsistency();
     Stream.<Observable>of(
             lab.appearance().hiddenProperty(),
-            lab.appearance().projectorProperty(),
             lab.lessons().viewProperty(),
             lab.presentation().hiding(Concealed.SETUP),
-            lab.setupProperty(),
-            areMenusWanted)
+            lab.setupProperty())
         .forEach(input -> input.subscribe(this::showParts));
     showParts();
     keepFitted();
@@ -146,7 +144,7 @@ public final class BarController {
             consistency.textProperty(),
             rule.graphicProperty(),
             stepBack.managedProperty(),
-            showMenus.managedProperty(),
+            projector.textProperty(),
             menus.managedProperty())
         .forEach(input -> input.addListener((property, before, now) -> toolbar.fit()));
     LocalizedBindings.onLanguageChange(header, toolbar::fit);
@@ -297,9 +295,7 @@ public final class BarController {
     Visibility.set(rule, !hidden.contains("rule") || cluster.showsBug());
     menuBar.getMenus().getFirst().setVisible(!hidden.contains("file"));
     var hasMenus = !hidden.contains("menus");
-    var isFolded = lab.appearance().projectorProperty().get();
     menuBar.setUseSystemMenuBar(hasMenus);
-    Visibility.set(showMenus, hasMenus && isFolded);
-    Visibility.set(menus, hasMenus && (!isFolded || areMenusWanted.get()));
+    Visibility.set(menus, hasMenus);
   }
 }

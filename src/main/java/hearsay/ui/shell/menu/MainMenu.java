@@ -15,6 +15,7 @@ import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.dialog.Dialogs;
 import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.help.Overlays;
+import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.List;
 import java.util.Optional;
@@ -31,17 +32,22 @@ public final class MainMenu {
   private final Dialogs dialogs;
   private final ActionList actions;
 
-  public MainMenu(ClusterMenus cluster, FileMenu files, Overlays overlays, TeacherPen pen) {
+  public MainMenu(
+      ClusterMenus cluster,
+      FileMenu files,
+      Overlays overlays,
+      TeacherPen pen,
+      Projection projection) {
     lab = cluster.lab();
     stage = cluster.stage();
     dialogs = new Dialogs(stage, lab.appearance(), lab.start());
     var panes = new PaneActions(lab, stage);
-    var view = new ViewMenu(lab.appearance(), lab.start(), stage, pen, overlays);
+    var view = new ViewMenu(lab.appearance(), lab.start(), stage, pen, overlays, projection);
     actions =
         new ActionList(
             List.of(
                 files.menu(stage, cluster.openRule()),
-                edit(),
+                edit(projection),
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
                 view.menu(
@@ -66,7 +72,7 @@ public final class MainMenu {
     return actions;
   }
 
-  private ActionGroup edit() {
+  private ActionGroup edit(Projection projection) {
     var undoKey = Shortcut.control(KeyCode.Z);
     return ActionGroup.of(
         "menu.edit",
@@ -83,7 +89,7 @@ public final class MainMenu {
             .withKeys(Shortcut.control(KeyCode.E))
             .enabledIf(lab.editor()::isAvailable),
         SEPARATOR,
-        Action.of("edit.preferences", dialogs::showPreferences)
+        Action.of("edit.preferences", () -> dialogs.showPreferences(projection::windowSize))
             .withKeys(Shortcut.control(KeyCode.COMMA)));
   }
 

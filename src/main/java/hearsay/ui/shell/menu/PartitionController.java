@@ -71,7 +71,7 @@ public final class PartitionController {
     offers.addEventFilter(KeyEvent.KEY_PRESSED, this::navigate);
     var shown = panels.partitionShownProperty();
     Visibility.bind(root, shown);
-    root.widthProperty().addListener(changed -> place());
+    root.layoutBoundsProperty().subscribe((_, _) -> place());
     panels.partitionCornerProperty().addListener(changed -> place());
     shown.addListener((property, before, now) -> opened(now));
   }
@@ -100,7 +100,13 @@ public final class PartitionController {
     var corner = panels.partitionCornerProperty().get();
     var room = root.getScene().getRoot().getLayoutBounds().getWidth() - root.getWidth() - MARGIN;
     root.setTranslateX(Math.max(MARGIN, Math.min(corner.getX(), room)));
-    root.setTranslateY(corner.getY() + MARGIN / 2);
+    // While presenting, the button is at the bottom of the window, and the menu opens upwards.
+    var button = root.getScene().lookup("#partition").getLayoutBounds();
+    var above = corner.getY() - button.getHeight() - root.getHeight() - MARGIN / 2;
+    root.setTranslateY(
+        corner.getY() > root.getScene().getHeight() / 2
+            ? Math.max(0, above)
+            : corner.getY() + MARGIN / 2);
   }
 
   private void opened(boolean isOpen) {

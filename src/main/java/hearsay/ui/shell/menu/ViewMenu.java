@@ -13,6 +13,7 @@ import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.help.Overlays;
+import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,12 @@ import javafx.stage.Stage;
 
 /// The actions of the View menu: detail level, appearance, language and presenter tools.
 record ViewMenu(
-    Appearance appearance, StartChoice start, Stage stage, TeacherPen pen, Overlays overlays) {
+    Appearance appearance,
+    StartChoice start,
+    Stage stage,
+    TeacherPen pen,
+    Overlays overlays,
+    Projection projection) {
   private static final Texts TEXTS = Texts.of(ViewMenu.class);
 
   ActionGroup menu(ActionGroup stageMenu, ActionGroup panes, ActionGroup history) {
@@ -36,10 +42,12 @@ record ViewMenu(
         panes,
         history,
         SEPARATOR,
-        Action.toggle("view.projector", appearance.projectorProperty())
-            .withKeys(Shortcut.of(KeyCommand.PROJECTOR)),
-        Action.of(KeyCommand.FULL_SCREEN, () -> stage.setFullScreen(!stage.isFullScreen()))
-            .checkedIf(stage::isFullScreen),
+        Action.of("name.projector", projection::toggle)
+            .withKeys(
+                Shortcut.of(KeyCode.F5),
+                Shortcut.of(KeyCommand.PROJECTOR),
+                Shortcut.of(KeyCommand.FULL_SCREEN))
+            .checkedIf(projection::isOn),
         presenterTools(),
         appearanceMenu(),
         ActionGroup.dynamic("presets", new PresetMenu(start, appearance, stage)::entries));
@@ -55,6 +63,9 @@ record ViewMenu(
   private ActionGroup presenterTools() {
     return ActionGroup.of(
         "class",
+        Action.of("present.swap", projection::swap)
+            .withKeys(Shortcut.control(KeyCode.D))
+            .enabledIf(projection::canSwap),
         Action.of(KeyCommand.PEN, pen::toggle).checkedIf(pen.writingProperty()::get),
         Action.of(KeyCommand.PEN_COLOUR, pen::changeColour).enabledIf(pen.writingProperty()::get),
         Action.of(KeyCommand.POINTER, pen::togglePointer).checkedIf(pen.pointingProperty()::get),
@@ -107,18 +118,11 @@ record ViewMenu(
   }
 
   private LabSettings.WindowSize size() {
-    return stage.isShowing()
-        ? new LabSettings.WindowSize(
-            Math.max(stage.getWidth(), LabSettings.MIN_WIDTH),
-            Math.max(stage.getHeight(), LabSettings.MIN_HEIGHT))
-        : LabSettings.DEFAULT.start().size();
+    return projection.windowSize();
   }
 
   private void resetToDefaults() {
-    stage.setFullScreen(false);
-    stage.setMaximized(false);
-    stage.setWidth(LabSettings.DEFAULT.start().size().width());
-    stage.setHeight(LabSettings.DEFAULT.start().size().height());
+    projection.resizeWindow(LabSettings.DEFAULT.start().size());
     pen.wipe();
     start.resetToDefaults();
   }

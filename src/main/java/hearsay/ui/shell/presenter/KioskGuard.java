@@ -57,12 +57,12 @@ public final class KioskGuard {
             Stream.concat(WindowPreset.PARTS.stream(), Stream.of("menus"))
                 .filter(part -> !ALLOWED_CONTROLS.contains(part))
                 .collect(Collectors.toUnmodifiableSet()));
+    appearance.kioskProperty().set(true);
     appearance.projectorProperty().set(true);
     lessons.close(); // the lesson chooser opens on a first start
     var kiosk = newKiosk.get();
     var guard = new KioskGuard(stage, kiosk);
     stage.addEventFilter(InputEvent.ANY, guard.filter);
-    stage.getProperties().put(KioskGuard.class, guard);
     stage.setOnCloseRequest(Event::consume);
     stage.setFullScreen(true);
     kiosk
@@ -72,11 +72,6 @@ public final class KioskGuard {
               panels.closeTopmost();
               stage.getScene().setCursor(isAlone ? Cursor.NONE : null);
             });
-  }
-
-  /// Whether the window is in kiosk mode.
-  public static boolean isInstalled(Stage stage) {
-    return stage.getProperties().containsKey(KioskGuard.class);
   }
 
   private void filter(InputEvent event) {

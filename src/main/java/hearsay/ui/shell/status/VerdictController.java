@@ -118,6 +118,9 @@ public final class VerdictController {
             viewModel.hints().dueProperty(),
             viewModel.lessons().viewProperty(),
             viewModel.appearance().projectorProperty(),
+            viewModel.appearance().presenting(),
+            viewModel.appearance().controlsShownProperty(),
+            pill.hoverProperty(),
             viewModel.appearance().stageProperty(),
             viewModel.appearance().hiddenProperty(),
             viewModel.verdict().hiddenProperty(),
@@ -209,9 +212,9 @@ public final class VerdictController {
             Topic.QUEUED_UPDATES,
             viewModel.gate().canAct() && !viewModel.operations().armed().isEmpty(),
             Topic.CAPTION,
-            caption().isShown() && !(caption().isRoutine() && isForClass()),
+            caption().isShown() && !isLecturing() && !(caption().isRoutine() && isForClass()),
             Topic.NOTICE,
-            notice().isPresent(),
+            notice().isPresent() && !isLecturing(),
             Topic.BOOKMARK,
             bookmarks.shownProperty().get() != null,
             statusTopic(),
@@ -225,9 +228,17 @@ public final class VerdictController {
 
   /// Whether routine feedback would crowd a story's words, or distract its audience.
   private boolean isForClass() {
-    return viewModel.verdict().coveredProperty().get()
-        || (viewModel.presentation().pressShown().get()
-            && viewModel.appearance().projectorProperty().get());
+    return viewModel.verdict().coveredProperty().get() || areControlsHidden();
+  }
+
+  private boolean areControlsHidden() {
+    var appearance = viewModel.appearance();
+    return appearance.presenting().get() && !appearance.controlsShownProperty().get();
+  }
+
+  /// Whether the class is following a story, so that all feedback is left to the presenter's notes.
+  private boolean isLecturing() {
+    return areControlsHidden() && viewModel.presentation().get().isInStory();
   }
 
   private Topic statusTopic() {
@@ -268,17 +279,18 @@ public final class VerdictController {
     detail.setMaxWidth(firstHint.isVisible() ? Double.MAX_VALUE : Region.USE_COMPUTED_SIZE);
     Visibility.set(detail, occupant == statusTopic());
     Visibility.set(captionText, occupant == Topic.CAPTION || notice.isPresent());
-    Visibility.set(captionAction, !captionAction.getText().isEmpty());
+    Visibility.set(captionAction, !captionAction.getText().isEmpty() && !isLecturing());
     Visibility.set(dismiss, notice.isPresent());
     Visibility.set(fire, occupant == Topic.QUEUED_UPDATES);
     Visibility.set(note, occupant == Topic.BOOKMARK || occupant == Topic.BOOKMARK_EDITOR);
+    why.setVisible(!areControlsHidden() || pill.isHover());
     why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROGRESS);
   }
 
-  /// A presenter is always told the way back to the story. A hint for new users needs the graph and
-  /// the whole toolbar, and is not meant for a class or beside a lesson.
+  /// A presenter is told the way back to the story. A hint for new users needs the graph and the
+  /// whole toolbar, and is not meant for a class or beside a lesson.
   private String hintText() {
-    if (viewModel.presentation().get().next() == Presentation.Next.RESUMES) {
+    if (viewModel.presentation().get().next() == Presentation.Next.RESUMES && !isLecturing()) {
       return TEXTS.get("hint.resume");
     }
     var appearance = viewModel.appearance();

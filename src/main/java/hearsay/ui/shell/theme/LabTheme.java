@@ -51,6 +51,7 @@ public record LabTheme(Appearance appearance, Parent root) {
             appearance.darkProperty(),
             appearance.accentProperty(),
             appearance.projectorProperty(),
+            appearance.presenting(),
             appearance.levelProperty(),
             appearance.textSize())
         .forEach(cause -> Visibility.whileShown(theme.root(), cause).subscribe(_ -> theme.apply()));
@@ -60,6 +61,7 @@ public record LabTheme(Appearance appearance, Parent root) {
     root.getScene().setFill(Argb.color(Palette.of(appearance.darkProperty().get()).background()));
     setStyleClass("dark", appearance.darkProperty().get());
     setStyleClass("projector", appearance.projectorProperty().get());
+    setStyleClass("presenting", appearance.presenting().get());
     setStyleClass("lecture", appearance.levelProperty().get() == DetailLevel.LECTURE);
     root.setStyle(
         "-fx-font-size: "

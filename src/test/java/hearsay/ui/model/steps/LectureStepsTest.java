@@ -112,7 +112,8 @@ class LectureStepsTest {
     user.next();
 
     assertThat(user.values()).containsExactly(1L, 0L, 0L);
-    assertThat(page().words()).isEqualTo("Two more follow");
+    assertThat(user.model.presentation().get().words().orElseThrow().text())
+        .isEqualTo("Two more follow");
   }
 
   @Test
@@ -124,7 +125,7 @@ class LectureStepsTest {
 
     user.next();
 
-    assertThat(page().words()).startsWith("After");
+    assertThat(user.model.presentation().get().words().orElseThrow().text()).startsWith("After");
   }
 
   @Test
@@ -147,7 +148,7 @@ class LectureStepsTest {
     assertThat(user.values()).containsExactly(1L, 1L, 0L);
     click(1);
     assertThat(user.values()).containsExactly(1L, 0L, 0L);
-    assertThat(page().words()).isEqualTo("One like");
+    assertThat(user.model.presentation().get().words().orElseThrow().text()).isEqualTo("One like");
     user.act(it -> it.steps().goToScene(1));
     assertThat(scenes().index()).isEqualTo(1);
     assertThat(user.values()).hasSize(5).containsOnly(0L);

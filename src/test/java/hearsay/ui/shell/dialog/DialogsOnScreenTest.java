@@ -24,13 +24,13 @@ class DialogsOnScreenTest {
         () -> {
           var appearance = lab.viewModel().appearance();
           var before = lab.viewModel().settings();
-          dialogs().showPreferences();
+          dialogs().showPreferences(LabSettings.DEFAULT.start()::size);
           assertThat(lab.viewModel().settings()).isEqualTo(before);
 
           press("#theme-dark");
           assertThat(appearance.darkProperty().get()).isTrue();
           assertThat(lab.viewModel().settings().start().isDark()).isTrue();
-          press("#projectorMode");
+          appearance.projectorProperty().set(true);
           press("#saveStartup");
           press("#saveStartup");
           assertThat(lab.viewModel().settings().start().isProjector()).isTrue();

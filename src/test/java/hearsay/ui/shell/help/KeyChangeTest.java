@@ -40,7 +40,7 @@ class KeyChangeTest {
   @Test
   void aKeyIsChangedWhereItIsExplainedAndAllWordsNameTheNewOne() {
     lab.robot().type(KeyCode.F1);
-    lab.run(() -> ((TextField) lab.node("#helpQuery")).setText(SHELL.text("view.projector")));
+    lab.run(() -> ((TextField) lab.node("#helpQuery")).setText(SHELL.text("command.projector")));
     lab.click("#key-PROJECTOR");
     lab.robot().type(KeyCode.E);
     lab.until(
@@ -50,13 +50,12 @@ class KeyChangeTest {
     lab.robot().type(KeyCode.K);
 
     lab.until(() -> lab.text("#key-PROJECTOR").equals("K"));
-    assertThat(lab.onFx(() -> lab.node("#projector").getAccessibleHelp())).endsWith("(K)");
+    assertThat(KeyChoice.expandKeys("{projector}")).isEqualTo("K");
     assertThat(lab.viewModel().settings().looks().keys().changed())
         .containsOnlyKeys(KeyCommand.PROJECTOR);
 
     lab.robot().type(KeyCode.P, KeyCode.K);
     lab.until(() -> lab.viewModel().appearance().projectorProperty().get());
-    lab.click("#showMenus");
     lab.robot().type(KeyCode.F1);
     lab.click("#reset");
     lab.until(() -> lab.text("#key-PROJECTOR").equals("P"));

@@ -46,7 +46,6 @@ record Presses(TestWindow window, Samples samples) {
           "partition.choose",
           "nodes.other",
           "view.scale",
-          "command.full_screen",
           "presets",
           "language",
           "menu.help",

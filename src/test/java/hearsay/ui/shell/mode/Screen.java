@@ -22,7 +22,7 @@ record Screen(Map<String, Object> parts) {
     parts.put("practice", practice(lab));
     parts.put("words", lab.presentation().get().words());
     parts.put("concealed", lab.presentation().get().concealed());
-    parts.put("notes", lab.steps().storyPage().map(it -> List.of(it.words(), it.note())));
+    parts.put("notes", lab.steps().storyPage().map(it -> it.note()));
     parts.put("next", lab.steps().storyPage().map(it -> it.next()));
     parts.put("lesson", lesson(lab.lessons().viewProperty().get()));
     parts.put("recording", lab.sessions().recordingProperty().get());
