@@ -490,14 +490,23 @@ public final class RunController implements AutoCloseable {
                           it.scene().setup().rule() == setup.rule()
                               && variant.suits(it.scene().setup()))
                   .orElse(Replay.startOf(Scene.of(setup)));
-          var suited = variant.suits(replay.scene().setup()) ? variant : null;
-          boolean isInStory = script.place().run().scene().isStory() || script.outline().isAside();
-          comparedStory = isInStory ? script.story() : null;
-          launcher.startAgain(
-              new Launcher.Launch(
-                  slotToRepeat(replay.scene()), replay, clusters.factory(), suited, _ -> {}),
-              () -> {});
+          startComparison(replay, variant);
         });
+  }
+
+  /// Begins a comparison on fresh nodes with another setup.
+  public void compare(ClusterSettings setup, Variant variant) {
+    submit(() -> startComparison(Replay.startOf(Scene.of(setup)), variant));
+  }
+
+  private void startComparison(Replay replay, Variant variant) {
+    var suited = variant.suits(replay.scene().setup()) ? variant : null;
+    boolean isInStory = script.place().run().scene().isStory() || script.outline().isAside();
+    comparedStory = isInStory ? script.story() : null;
+    launcher.startAgain(
+        new Launcher.Launch(
+            slotToRepeat(replay.scene()), replay, clusters.factory(), suited, _ -> {}),
+        () -> {});
   }
 
   /// A story's scene is played again in its place. If that would lose an improvised step, it gets a

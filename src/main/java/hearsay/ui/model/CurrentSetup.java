@@ -9,7 +9,7 @@ import hearsay.ui.model.setup.ClusterChoice;
 record CurrentSetup(Appearance appearance, ClusterChoice choice) {
   LabSettings.Start start(LabSettings.WindowSize size) {
     return new LabSettings.Start(
-        appearance.levelProperty().get(),
+        appearance.levelPreference().chosen(),
         appearance.stagePreference().chosen(),
         appearance.chosenDark(),
         appearance.projectorProperty().get(),

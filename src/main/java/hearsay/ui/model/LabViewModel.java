@@ -56,6 +56,7 @@ import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.session.ShownSession;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.GraphViewport;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.settings.StageView;
@@ -282,7 +283,7 @@ public final class LabViewModel implements AutoCloseable {
   /// Restores the view and the layout of the first screen.
   void resetView() {
     discovery.resetShown();
-    appearance.levelProperty().set(DetailLevel.LECTURE);
+    appearance.levelPreference().choose(DetailLevel.LECTURE);
     appearance.stagePreference().choose(StageView.GRAPH);
     appearance.allMessagesPreference().choose(false);
     panes.reset();
@@ -295,7 +296,7 @@ public final class LabViewModel implements AutoCloseable {
   public Kiosk startKiosk() {
     start.stopSaving(); // visitors must not change the owner's settings
     // At this level a touch cuts a link, as the greeting promises.
-    appearance.levelProperty().set(DetailLevel.LECTURE);
+    appearance.levelPreference().choose(DetailLevel.LECTURE);
     var cluster = new CurrentSetup(appearance, choice).nodes();
     Consumer<String> startFresh =
         greeting -> {
@@ -315,8 +316,8 @@ public final class LabViewModel implements AutoCloseable {
     var page = new ShownPage(view);
 
     partitions.setLessonHalves(page.halves());
-    if (view instanceof Lessons.View.Starting(var lesson)) {
-      appearance.beginLesson(lesson.kind());
+    if (view instanceof Lessons.View.Starting) {
+      appearance.viewportProperty().set(GraphViewport.ALL);
       gossip.endSeries();
     }
   }
@@ -732,10 +733,10 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void hideSolution() {
-    // The other levels list the rule and the link faults.
+    // The details list the rule and the link faults.
     if (presentation.hides(Concealed.SETUP)
         && appearance.levelProperty().get() != DetailLevel.LECTURE) {
-      appearance.levelProperty().set(DetailLevel.LECTURE);
+      appearance.levelPreference().limitTo(List.of(DetailLevel.LECTURE), true);
       captions.showText(Presentation.placeholder("level.locked"));
     }
   }

@@ -1,8 +1,11 @@
 package hearsay.ui.model;
 
 import hearsay.run.Scene;
+import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.presentation.ShownPlace;
+import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,5 +49,12 @@ final class PresentationUpdater {
     lab.appearance()
         .allMessagesPreference()
         .limitTo(stage.allMessages() ? List.of(true) : List.of(), false);
+    var level = lab.appearance().levelPreference();
+    if (now.hides(Concealed.SETUP)) {
+      level.limitTo(List.of(DetailLevel.LECTURE), false);
+    } else if (!(lab.modes().get() instanceof WindowMode.Viewing)) {
+      // A recording keeps the limit that ShownSession set when it was opened.
+      level.limitTo(List.of(), false);
+    }
   }
 }

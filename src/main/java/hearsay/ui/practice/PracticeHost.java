@@ -6,6 +6,7 @@ import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.settings.Appearance;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -24,6 +25,7 @@ public final class PracticeHost {
   private final BorderPane room;
   private final Pane banners;
   private final Node home;
+  private final Supplier<Node> firstScreen;
   private @Nullable PracticePane pane;
   private @Nullable Node banner;
 
@@ -32,18 +34,21 @@ public final class PracticeHost {
   /// @param room all of the window that practice replaces, which must be in a [StackPane]
   /// @param banners where the way back is shown while the story is played
   /// @param home what has the focus outside practice
+  /// @param firstScreen creates the button that leads to the first screen
   public PracticeHost(
       ModeSwitch modes,
       Practice practice,
       Appearance appearance,
       BorderPane room,
       Pane banners,
-      Node home) {
+      Node home,
+      Supplier<Node> firstScreen) {
     this.practice = practice;
     this.appearance = appearance;
     this.room = room;
     this.banners = banners;
     this.home = home;
+    this.firstScreen = firstScreen;
     modes
         .modeProperty()
         .subscribe(
@@ -56,7 +61,7 @@ public final class PracticeHost {
 
   private void show(WindowMode mode) {
     if (pane == null) {
-      pane = new PracticePane(practice, appearance);
+      pane = new PracticePane(practice, appearance, firstScreen.get());
       ((StackPane) room.getParent()).getChildren().add(1, pane);
     }
     banners.getChildren().remove(banner);

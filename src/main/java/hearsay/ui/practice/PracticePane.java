@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
@@ -55,7 +56,7 @@ public final class PracticePane extends BorderPane {
   private final Label detail = label("practiceDetail");
   private final VBox result = FormControls.column("practice-result", headline, detail);
 
-  public PracticePane(Practice practice, Appearance appearance) {
+  public PracticePane(Practice practice, Appearance appearance, Node firstScreen) {
     this.practice = practice;
     setId("practice");
     getStyleClass().add("practice");
@@ -66,7 +67,7 @@ public final class PracticePane extends BorderPane {
     seedRow = seedRow();
     HBox.setHgrow(task, Priority.ALWAYS);
     var heading = FormControls.column("practice-heading", new HBox(task, seedRow), rules, pairs);
-    setTop(new VBox(toolbar(), heading));
+    setTop(new VBox(toolbar(firstScreen), heading));
     setCenter(diagram);
     setBottom(result);
     setMinSize(0, 0);
@@ -112,7 +113,7 @@ public final class PracticePane extends BorderPane {
     return label;
   }
 
-  private Region toolbar() {
+  private Region toolbar(Node firstScreen) {
     var check = button("check", practice::check);
     check.getStyleClass().add("accent");
     Tooltips.install(check, () -> TEXTS.get("check.keys"));
@@ -124,7 +125,7 @@ public final class PracticePane extends BorderPane {
     Stream.of(topics, difficulties).forEach(LocalizedBindings::bindAccessibleText);
     var gap = new Region();
     HBox.setHgrow(gap, Priority.ALWAYS);
-    var bar = new HBox(button("close", practice::close), topics, difficulties, gap);
+    var bar = new HBox(button("close", practice::close), firstScreen, topics, difficulties, gap);
     bar.getChildren().addAll(check, watch, another);
     bar.getStyleClass().add("practice-bar");
     return bar;

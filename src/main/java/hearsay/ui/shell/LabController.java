@@ -13,6 +13,7 @@ import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
+import hearsay.ui.shell.menu.FirstScreenButton;
 import hearsay.ui.shell.pane.LessonPaneHost;
 import hearsay.ui.shell.pane.PaneFactory;
 import hearsay.ui.shell.pane.StoryPane;
@@ -93,7 +94,8 @@ public final class LabController {
         viewModel.appearance(),
         room,
         banners,
-        pictures);
+        pictures,
+        () -> FirstScreenButton.create(viewModel, "practice-firstScreen"));
     var isPaused = viewModel.pace().pausedProperty().and(isLive);
     var dropped =
         new StatusOverlay(

@@ -192,7 +192,7 @@ public final class LabWindow {
         });
   }
 
-  ActionList actions() {
+  public ActionList actions() {
     return actions;
   }
 

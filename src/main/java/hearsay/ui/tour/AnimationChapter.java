@@ -13,7 +13,7 @@ record AnimationChapter(TourDriver driver) {
   private static final int LARGE_CLUSTER = 60;
 
   void play() {
-    driver.robot().type(KeyCode.L);
+    driver.showDetails(false);
     var before = driver.acknowledged();
     driver.untilFaded();
     driver.useLongDelay();

@@ -24,14 +24,17 @@ record DurabilityChapter(TourDriver driver) {
   }
 
   private void enableLogs() {
-    driver.robot().type(KeyCode.E);
+    driver.showDetails(true);
     var shell = Texts.of(LabWindow.class);
     if (!driver.isRule(Rule.PN)) {
       driver.robot().choose("rule", shell.get("rule.pn", ClusterChoice.name(Rule.PN)));
       driver.until("the new cluster runs", now -> TourDriver.runs(now, Rule.PN));
       driver.until("the new cluster uses the PN-counter", now -> isFresh(now));
     }
-    driver.robot().choose("menu-cluster", shell.get("name.log"), shell.get("log.with"));
+    driver
+        .robot()
+        .choose(
+            "menu-cluster", shell.get("advanced"), shell.get("name.log"), shell.get("log.with"));
     driver.until("the new cluster runs", now -> now.environment().isLogged());
     driver.until(
         "the new cluster uses disk storage", now -> isFresh(now) && now.environment().isLogged());

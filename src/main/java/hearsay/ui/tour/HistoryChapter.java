@@ -123,7 +123,7 @@ final class HistoryChapter {
   }
 
   private void tryFaults() {
-    driver.robot().type(KeyCode.E);
+    driver.showDetails(true);
     driver.robot().click("tab-faults");
     driver.capture("26-faults");
     driver.captureDark("26-faults");

@@ -9,7 +9,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.RadioButton;
-import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 
 /// The tour chapter on the scale lab: gossip among thousands of simulated nodes, and mass failure.
@@ -20,9 +19,9 @@ record ScaleChapter(TourDriver driver) {
   private static final int SIZE_OPTION = 1;
 
   void play() {
-    driver.robot().type(KeyCode.E);
+    driver.showDetails(true);
     var shell = Texts.of(LabWindow.class);
-    driver.robot().choose("menu-cluster", shell.get("view.scale"));
+    driver.robot().choose("menu-cluster", shell.get("advanced"), shell.get("view.scale"));
     FxThread.until(() -> "the scale lab opens", () -> scene().isPresent());
     var scene = FxThread.get(() -> scene().orElseThrow());
     FxThread.run(
@@ -40,7 +39,6 @@ record ScaleChapter(TourDriver driver) {
     untilFinished("the mass failure simulation", scene);
     driver.capture("33-mass-failure", scene);
     FxThread.run(scene.getWindow()::hide);
-    driver.robot().type(KeyCode.E);
   }
 
   /// Waits for as long as a simulation makes progress, because its duration depends on the machine.

@@ -13,6 +13,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.selection.SelectionState;
+import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabWindow;
 import java.math.BigInteger;
@@ -193,6 +194,13 @@ final class TourDriver {
   /// Removes a caption that would distract from the next pictures.
   void clearCaption() {
     FxThread.run(() -> viewModel().captions().clear());
+  }
+
+  void showDetails(boolean isWanted) {
+    var level = FxThread.get(viewModel().appearance().levelProperty()::get);
+    if ((level == DetailLevel.EXPLORE) != isWanted) {
+      robot().type(KeyCode.E);
+    }
   }
 
   void showStage(StageView view) {

@@ -18,7 +18,7 @@ record VersionedChapter(TourDriver driver) {
   }
 
   private void chooseRule() {
-    driver.robot().type(KeyCode.E);
+    driver.showDetails(true);
     if (!driver.isRule(Rule.VERSIONED)) {
       var name = ClusterChoice.name(Rule.VERSIONED);
       driver.robot().choose("rule", Texts.of(LabWindow.class).get("rule.versioned", name));
@@ -27,7 +27,7 @@ record VersionedChapter(TourDriver driver) {
     driver.until(
         "the new cluster uses the versioned counter",
         now -> TourDriver.runs(now, Rule.VERSIONED) && TourDriver.isConverged(now, 0));
-    driver.robot().type(KeyCode.L);
+    driver.showDetails(false);
     driver.clearCaption();
   }
 

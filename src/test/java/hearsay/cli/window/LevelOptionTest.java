@@ -9,8 +9,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LevelOptionTest {
   @ParameterizedTest
-  @CsvSource({"lecture, LECTURE", "Explore, EXPLORE", "expert, EXPLORE", "EXPERT, EXPLORE"})
-  void expertIsAnAliasOfExplore(String word, DetailLevel expected) {
+  @CsvSource({
+    "simple, LECTURE",
+    "details, EXPLORE",
+    "lecture, LECTURE",
+    "Explore, EXPLORE",
+    "expert, EXPLORE",
+    "EXPERT, EXPLORE"
+  })
+  void releasedNamesAreAliases(String word, DetailLevel expected) {
     var parsed = RootCommand.commandLine().parseArgs("lab", "--level", word).subcommand();
 
     assertThat(parsed.matchedOption("--level").<DetailLevel>getValue()).isEqualTo(expected);

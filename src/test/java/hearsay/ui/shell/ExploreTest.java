@@ -57,7 +57,8 @@ class ExploreTest {
     explore();
     assertThat(lab.isShown("#rule .broken-icon")).isFalse();
 
-    lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("amnesia"));
+    lab.choose(
+        "#menu-cluster", SHELL.text("advanced"), SHELL.text("name.log"), SHELL.text("amnesia"));
     lab.until(() -> lab.isShown("#rule .broken-icon"));
 
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
@@ -71,7 +72,8 @@ class ExploreTest {
   void aUserBreaksALawAndEverythingSaysSo() {
     explore();
 
-    lab.choose("#rule", SHELL.text("rule.inject"), BUGS.text("sums.name"));
+    lab.choose(
+        "#menu-cluster", SHELL.text("advanced"), SHELL.text("rule.inject"), BUGS.text("sums.name"));
 
     lab.untilSnapshot(now -> now.environment().bug() == InjectedBug.SUMS);
     lab.until(() -> lab.isShown("#rule .broken-icon"));
@@ -132,7 +134,8 @@ class ExploreTest {
   }
 
   private void keepLogs() {
-    lab.choose("#menu-cluster", SHELL.text("name.log"), SHELL.text("log.with"));
+    lab.choose(
+        "#menu-cluster", SHELL.text("advanced"), SHELL.text("name.log"), SHELL.text("log.with"));
     lab.untilSnapshot(now -> now.environment().isLogged() && now.nodes().size() == 5);
     lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
   }

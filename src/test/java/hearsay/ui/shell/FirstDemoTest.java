@@ -119,7 +119,7 @@ class FirstDemoTest {
   private void seeTheCapTheorem() {
     lab.choose("#menu-cluster", SHELL.text("name.resetAll"));
     lab.untilSnapshot(now -> now.rule() == Rule.PN && now.running().size() == 5);
-    // Reset all has restored the default delay, with which a timeout takes 15 s.
+    // First screen has restored the default delay, with which a timeout takes 15 s.
     lab.run(() -> lab.viewModel().pace().setHopNanos(HOP_NANOS));
 
     lab.choose(

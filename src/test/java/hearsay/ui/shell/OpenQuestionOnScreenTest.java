@@ -135,7 +135,7 @@ class OpenQuestionOnScreenTest {
     assertThat(lab.onFx(() -> group("node.trace").enabled().getAsBoolean())).isTrue();
 
     ask();
-    assertThat(enabledExports()).containsExactly("picture.caption", "export.window");
+    assertThat(enabledExports()).containsExactly("export.picture");
     assertThat(lab.onFx(() -> group("node.trace").enabled().getAsBoolean())).isFalse();
 
     answer();

@@ -206,7 +206,7 @@ class ToolbarTest {
                     .equals(List.of(segment)));
   }
 
-  /// Runs a check on the JavaFX thread in each mode of the Lecture view.
+  /// Runs a check on the JavaFX thread in each mode, without the details.
   private void inEveryMode(Consumer<String> check) {
     var model = lab.viewModel();
     for (var rule : Rule.BUILT_IN.reversed()) {

@@ -14,6 +14,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -90,16 +91,16 @@ public final class ShownSession {
     now.title().ifPresentOrElse(recording::set, recording::clear);
   }
 
-  /// Switches to the Explore detail level if the current level is Lecture, which has no timeline. A
-  /// story, or a run that waits at its start, stays there, because the timeline would give away its
-  /// ending. An imported trace has no ending to give away.
+  /// Shows the details, which include the timeline, until the recording is left. That would give
+  /// away the ending of a story, or of a run that waits at its start, so they keep the user's
+  /// choice. An imported trace has no ending to give away.
   void ensureTimelineVisible() {
     var isPresented =
         timeline.isRecordedStory()
             || (timeline.isStoppedAtStart() && !timeline.journal().latest().isTraced());
-    if (appearance.levelProperty().get() == DetailLevel.LECTURE && !isPresented) {
-      appearance.levelProperty().set(DetailLevel.EXPLORE);
-    }
+    appearance
+        .levelPreference()
+        .limitTo(isPresented ? List.of() : List.of(DetailLevel.EXPLORE), true);
   }
 
   static String title(String name, long savedMillis) {

@@ -1,7 +1,6 @@
 package hearsay.ui.model.settings;
 
 import hearsay.base.text.Language;
-import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.format.CurrentLanguage;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,7 +33,8 @@ public final class Appearance {
   private static final double MAX_PROJECTOR_BAR_TEXT = 26;
   private static final double ZOOM_STEP = 1.1;
 
-  private final ObjectProperty<DetailLevel> level = new SimpleObjectProperty<>();
+  private final ObjectProperty<DetailLevel> level = new SimpleObjectProperty<>(DetailLevel.LECTURE);
+  private final Preference<DetailLevel> levelPreference = new Preference<>(level);
   private final ObjectProperty<StageView> stage = new SimpleObjectProperty<>(StageView.GRAPH);
   private final BooleanProperty allMessages = new SimpleBooleanProperty();
   private final Preference<StageView> stagePreference = new Preference<>(stage);
@@ -72,7 +72,7 @@ public final class Appearance {
   }
 
   private void load(LabSettings settings) {
-    level.set(settings.start().level());
+    levelPreference.choose(settings.start().level());
     stagePreference.choose(settings.start().stage());
     dark.chosen.set(settings.start().isDark());
     projector.set(settings.start().isProjector());
@@ -102,6 +102,10 @@ public final class Appearance {
 
   public ObjectProperty<DetailLevel> levelProperty() {
     return level;
+  }
+
+  public Preference<DetailLevel> levelPreference() {
+    return levelPreference;
   }
 
   public ObjectProperty<StageView> stageProperty() {
@@ -192,15 +196,6 @@ public final class Appearance {
     return keysShown;
   }
 
-  /// Zooms out to show the whole graph. If the lesson asks the user to find a fault, also hides the
-  /// panes that would reveal the answer.
-  public void beginLesson(Lesson.Kind kind) {
-    viewport.set(GraphViewport.ALL);
-    if (kind == Lesson.Kind.HUNT) {
-      level.set(DetailLevel.LECTURE);
-    }
-  }
-
   public ObjectProperty<GraphViewport> viewportProperty() {
     return viewport;
   }
@@ -211,7 +206,7 @@ public final class Appearance {
   }
 
   public void show(WindowPreset preset) {
-    level.set(preset.start().level());
+    levelPreference.choose(preset.start().level());
     stagePreference.choose(preset.start().stage());
     dark.chosen.set(preset.start().isDark());
     projector.set(preset.start().isProjector());

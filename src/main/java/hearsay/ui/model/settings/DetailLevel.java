@@ -5,19 +5,25 @@ import java.util.Optional;
 
 /// The amount of detail that the window shows.
 public enum DetailLevel {
+  /// *View → Details* is off.
   LECTURE,
+  /// *View → Details* is on.
   EXPLORE;
+
+  public DetailLevel toggled() {
+    return this == LECTURE ? EXPLORE : LECTURE;
+  }
 
   /// The level's name on the command line and in presets.
   public String keyword() {
-    return name().toLowerCase(Locale.ROOT);
+    return this == LECTURE ? "simple" : "details";
   }
 
-  /// Finds a level by its keyword, ignoring case. `expert` is an alias of [#EXPLORE].
+  /// Finds a level by its keyword or a released alias, ignoring case.
   public static Optional<DetailLevel> parse(String text) {
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
-      case "lecture" -> Optional.of(LECTURE);
-      case "explore", "expert" -> Optional.of(EXPLORE);
+      case "simple", "lecture" -> Optional.of(LECTURE);
+      case "details", "explore", "expert" -> Optional.of(EXPLORE);
       default -> Optional.empty();
     };
   }

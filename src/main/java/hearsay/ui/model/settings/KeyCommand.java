@@ -20,9 +20,9 @@ public enum KeyCommand {
   BLANK("Period"),
   /// Starts or ends *Present*. Stored key choices use this name.
   PROJECTOR("P"),
+  /// This and the next two all switch the details. Stored key choices use the three names.
   LECTURE("L"),
   EXPLORE("E"),
-  /// A second key for Explore. Stored key choices use this name.
   EXPERT("X"),
   INSPECTOR("I"),
   TIMELINE("T"),

@@ -146,7 +146,7 @@ public record LabSettings(
     }
 
     /// Returns the stage for a file that names none. Such a file asks for the diagram through its
-    /// tab, which was visible only in Explore.
+    /// tab, which was visible only with the details.
     StageView impliedStage(DetailLevel level) {
       var showsDiagram = level != DetailLevel.LECTURE && isBottomShown && bottomTab == NO_TAB;
       return showsDiagram ? StageView.BOTH : StageView.GRAPH;

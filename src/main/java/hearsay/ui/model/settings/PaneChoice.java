@@ -15,7 +15,7 @@ import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
-/// Visibility and preferred sizes of the panes. The Lecture level has only the Gossip panel.
+/// Visibility and preferred sizes of the panes. Without details, only the Gossip panel shows.
 /// Application thread only.
 public final class PaneChoice {
   public static final int INSPECTOR_TAB = 0;

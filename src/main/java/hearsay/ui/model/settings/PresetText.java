@@ -279,7 +279,7 @@ record PresetText(Map<String, Line> entries) {
         """
             .formatted(
                 TEXTS.get("preset.title"),
-                word(start.level()),
+                start.level().keyword(),
                 word(start.stage()),
                 yes(start.isProjector()),
                 yes(panes.isRightShown()),

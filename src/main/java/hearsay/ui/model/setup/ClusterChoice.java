@@ -8,6 +8,8 @@ import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -161,6 +163,16 @@ public final class ClusterChoice {
   /// Plays the scene again with a comparison cluster beside the main cluster.
   public void askFor(TwinVariant variant) {
     ifReplaceable(() -> run.compare(variant));
+  }
+
+  /// Starts over with two clusters that gossip in rounds, or says why this setup cannot.
+  public void askForRace(GossipMode own, GossipStyle other) {
+    ifReplaceable(
+        () -> {
+          if (gossip.canChangeTo(own)) {
+            run.compare(run.setup().withGossipMode(own), TwinVariant.of(other));
+          }
+        });
   }
 
   /// Starts over with the write-ahead log on or off, unless nothing would change.

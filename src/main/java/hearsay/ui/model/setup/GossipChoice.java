@@ -50,13 +50,20 @@ public final class GossipChoice {
         () -> {
           var now = gate.latest().rounds().mode();
           var wanted = change.apply(now);
-          if (!wanted.equals(now) && gate.isOpen() && isAvailable(wanted)) {
-            refusal(wanted)
-                .ifPresentOrElse(
-                    reason -> captions.showText(TEXTS.get("choice.gossip.refused", reason)),
-                    () -> gate.take(new Step.SetGossip(wanted)));
+          if (!wanted.equals(now) && gate.isOpen() && canChangeTo(wanted)) {
+            gate.take(new Step.SetGossip(wanted));
           }
         });
+  }
+
+  /// Returns whether the cluster can use a mode. If not, shows the reason. It belongs in a press.
+  boolean canChangeTo(GossipMode wanted) {
+    if (!isAvailable(wanted)) {
+      return false;
+    }
+    var refusal = refusal(wanted);
+    refusal.ifPresent(reason -> captions.showText(TEXTS.get("choice.gossip.refused", reason)));
+    return refusal.isEmpty();
   }
 
   private Optional<String> refusal(GossipMode wanted) {

@@ -9,7 +9,6 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.text.GossipText;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
@@ -17,14 +16,12 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.setup.GossipChoice;
-import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionMenus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -163,14 +160,11 @@ final class GossipControls extends VBox {
         update.textProperty(),
         () -> settings.get().names.in(TEXTS.get("gossipUpdate", settings.get().origin)),
         settings);
-    var race = menu("gossipRace", () -> TEXTS.get("gossipRace"), this::races);
-    lockable.putAll(
-        Map.of(update, Control.PLUS_MINUS, nodes, Control.EVERYTHING, race, Control.EVERYTHING));
+    lockable.putAll(Map.of(update, Control.PLUS_MINUS, nodes, Control.EVERYTHING));
     stop.disableProperty().bind(settings.map(it -> it.mode.style() != GossipStyle.PUSH));
-    Stream.of(fanout, stop, nodes, update, race)
+    Stream.of(fanout, stop, nodes, update)
         .forEach(control -> Tooltips.describe(control, () -> TEXTS.get("tip." + control.getId())));
-    return FormControls.column(
-        "section", new FlowPane(fanout, stop, nodes), new FlowPane(update, race));
+    return FormControls.column("section", new FlowPane(fanout, stop, nodes), update);
   }
 
   /// An earlier press may still change the style, so this and the next method check it again.
@@ -185,41 +179,20 @@ final class GossipControls extends VBox {
             it.style() == GossipStyle.PUSH ? new GossipMode(it.style(), it.fanout(), rounds) : it);
   }
 
-  private List<Action> races() {
-    if (lab.twin().shownProperty().get() != null) {
-      return List.of(Action.of("twin.end", lab.choice()::askToEndTwin));
-    }
-    return GossipStyle.IN_ROUNDS.stream()
-        .filter(style -> style != mode().style())
-        .map(
-            style ->
-                Action.named(
-                    TEXTS.get(
-                        "race", GossipText.of(mode()), GossipText.of(mode().withStyle(style))),
-                    () -> lab.choice().askFor(TwinVariant.of(style))))
-        .toList();
-  }
-
   /// Creates a drop-down whose ID is also the key of its text.
   private MenuButton numberMenu(
       String id, List<Integer> values, ToIntFunction<Settings> current, IntConsumer choose) {
-    return menu(
-        id,
-        () -> TEXTS.get(id, current.applyAsInt(settings.get())),
-        () ->
-            Action.choices(
-                values,
-                current.applyAsInt(settings.get()),
-                value -> TEXTS.get(id, value),
-                choose::accept));
-  }
-
-  private MenuButton menu(String id, Supplier<String> text, Supplier<List<Action>> actions) {
     var menu = new MenuButton();
     menu.setId(id);
-    LocalizedBindings.bind(menu.textProperty(), text, settings);
+    LocalizedBindings.bind(
+        menu.textProperty(), () -> TEXTS.get(id, current.applyAsInt(settings.get())), settings);
     LocalizedBindings.bindAccessibleText(menu);
-    menu.setOnShowing(_ -> menu.getItems().setAll(ActionMenus.items(actions.get())));
+    menu.setOnShowing(
+        _ -> {
+          int now = current.applyAsInt(settings.get());
+          var actions = Action.choices(values, now, value -> TEXTS.get(id, value), choose::accept);
+          menu.getItems().setAll(ActionMenus.items(actions));
+        });
     return menu;
   }
 

@@ -91,6 +91,7 @@ public final class BarController {
       LocalizedBindings.bind(menu.textProperty(), group.text());
       menuBar.getMenus().add(menu);
     }
+    addFirstScreenButton();
     bindTime();
     bindManual();
     bind(partition, actions.get("partition.choose").withText(() -> TEXTS.get("name.partition")));
@@ -121,6 +122,16 @@ public final class BarController {
     showParts();
     keepFitted();
     lab.pulses().add(moment -> refresh());
+  }
+
+  /// The button keeps its room while it is invisible, so that it moves nothing when it appears.
+  private void addFirstScreenButton() {
+    var button = FirstScreenButton.create(lab, "firstScreen");
+    button.setVisible(false);
+    menus.getChildren().add(menus.getChildren().indexOf(menuBar) + 1, button);
+    // The kiosk and presets hide it together with Start over.
+    lab.pulses()
+        .add(_ -> button.setVisible(startOver.isVisible() && FirstScreenButton.isNeeded(lab)));
   }
 
   private void keepFitted() {

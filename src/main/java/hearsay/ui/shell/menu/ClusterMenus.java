@@ -18,7 +18,6 @@ import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
@@ -44,7 +43,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   /// The entries that need a built-in counter.
   private static final Set<String> COUNTER_ONLY =
-      Set.of("node.read", "name.consistency", "name.log", "view.scale", "command.architecture");
+      Set.of("node.read", "name.consistency", "advanced", "command.architecture");
 
   ActionGroup menu() {
     var updates = new UpdateActions(lab, this);
@@ -63,9 +62,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             ActionGroup.dynamic("name.consistency", this::consistencyLevels)
                 .enabledIf(this::canChooseConsistency),
             ActionGroup.dynamic("name.order", this::orders).enabledIf(this::canChooseRule),
-            ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
             comparison(),
-            Action.of("view.scale", scale::open),
+            advanced(),
             SEPARATOR,
             Action.of("name.startOver", lab.run()::startOver)
                 .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()),
@@ -75,6 +73,19 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             Action.of("name.resetAll", lab.run()::resetAll)
                 .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()))
         .keeping(this::applies);
+  }
+
+  ActionGroup comparison() {
+    return ActionGroup.dynamic("twin", () -> new ComparisonMenu(lab, this).entries())
+        .enabledIf(this::canAct);
+  }
+
+  private ActionGroup advanced() {
+    return ActionGroup.of(
+        "advanced",
+        ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
+        ActionGroup.dynamic("rule.inject", this::bugs).enabledIf(this::canChooseRule),
+        Action.of("view.scale", scale::open));
   }
 
   private ActionGroup nodes() {
@@ -183,7 +194,6 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return new ConsistencyMenu(lab.choice()).entries();
   }
 
-  /// The delivery orders, followed by the comparisons with another order and with the PN-counter.
   List<MenuEntry> orders() {
     if (isSetupHidden()) {
       return List.of();
@@ -196,19 +206,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
               .withText(() -> TEXTS.get("order." + order.keyword(), ClusterChoice.name(order)))
               .checkedIf(() -> order.rule() == choice.ruleProperty().get()));
     }
-    entries.add(SEPARATOR);
-    if (lab.twin().shownProperty().get() != null) {
-      entries.addAll(comparisons());
-      return entries;
-    }
-    Stream.concat(Rule.OPERATIONS.stream(), Stream.of(Rule.PN))
-        .filter(other -> other != choice.ruleProperty().get())
-        .map(
-            other ->
-                Action.named(
-                    TEXTS.get("consistency.compare", ClusterChoice.name(other)),
-                    () -> choice.askFor(TwinVariant.of(other))))
-        .forEach(entries::add);
+
     return entries;
   }
 
@@ -278,19 +276,20 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     entries.add(SEPARATOR);
     entries.addAll(ruleFileEntries());
     entries.add(openRule());
-    entries.addAll(bugEntries());
+    if (showsBug()) {
+      entries.add(SEPARATOR);
+      entries.add(Action.of("mistake.mend", this::removeBug));
+    }
     return entries;
   }
 
-  private List<MenuEntry> bugEntries() {
+  private List<Action> bugs() {
     var choice = lab.choice();
     var bug = choice.bugProperty().get();
     var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)));
-    var inject =
-        ActionGroup.dynamic(
-            "rule.inject", () -> Action.choices(bugs, bug, InjectedBugText::name, choice::askFor));
-    var remove = Action.of("mistake.mend", this::removeBug).enabledIf(this::showsBug);
-    return rule().isStateBasedCounter() ? List.of(SEPARATOR, inject, remove) : List.of();
+    return isSetupHidden()
+        ? List.of()
+        : Action.choices(bugs, bug, InjectedBugText::name, choice::askFor);
   }
 
   private List<MenuEntry> ruleFileEntries() {
@@ -345,23 +344,5 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         Action.named(amnesia, lab.amnesia()::toggle)
             .checkedIf(lab.amnesia().onProperty()::get)
             .enabledIf(() -> obstacle.isEmpty() && canChooseRule()));
-  }
-
-  ActionGroup comparison() {
-    return ActionGroup.dynamic("twin", this::comparisons).enabledIf(this::canAct);
-  }
-
-  private List<Action> comparisons() {
-    var twin = lab.twin();
-    if (twin.shownProperty().get() != null) {
-      return List.of(Action.of("twin.end", lab.choice()::askToEndTwin));
-    }
-    if (isSetupHidden()) {
-      return List.of();
-    }
-    return twin.variants().stream()
-        .map(variant -> Action.named(twin.label(variant), () -> lab.choice().askFor(variant)))
-        .map(action -> action.enabledIf(allows(Control.EVERYTHING)))
-        .toList();
   }
 }

@@ -7,7 +7,6 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
 import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
@@ -33,7 +32,6 @@ final class ConsistencyMenu {
   }
 
   List<MenuEntry> entries() {
-    var other = current.isEventual() ? Consistency.MAJORITY : Consistency.EVENTUAL;
     return List.of(
         preset("consistency.eventual", Consistency.EVENTUAL),
         preset("consistency.majority", Consistency.MAJORITY),
@@ -49,12 +47,7 @@ final class ConsistencyMenu {
                 ConsistencyLevel.MAJORITY, ConsistencyLevel.ALL, ConsistencyLevel.LINEARIZABLE)),
         // A disabled item would be too faint to read. Choosing this one repeats it as a caption.
         Action.named(
-            ConsistencyText.overlap(current, replicas), () -> choice.consistency().set(current)),
-        SEPARATOR,
-        Action.named(
-                TEXTS.get("consistency.compare", ConsistencyText.name(other, replicas)),
-                () -> choice.askFor(TwinVariant.of(other)))
-            .enabledIf(() -> TwinVariant.of(other).suits(choice.setup())));
+            ConsistencyText.overlap(current, replicas), () -> choice.consistency().set(current)));
   }
 
   private Action preset(String key, Consistency consistency) {

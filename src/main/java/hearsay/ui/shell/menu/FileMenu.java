@@ -2,20 +2,11 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
-import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
-import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
-import hearsay.story.Cue;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.ui.control.Clipboards;
-import hearsay.ui.draw.PngWriter;
-import hearsay.ui.export.page.PageOptions;
-import hearsay.ui.export.page.WindowPage;
-import hearsay.ui.graph.GraphView;
-import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.model.MomentLinks;
 import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.history.Timeline;
@@ -33,7 +24,6 @@ import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.help.CommandPalette;
-import hearsay.ui.spacetime.layout.Labelling;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,7 +98,6 @@ public final class FileMenu {
     return ActionGroup.of(
         "menu.file",
         Action.of("file.open", () -> open(owner)).withKeys(Shortcut.control(KeyCode.O)),
-        openRule,
         ActionGroup.dynamic("file.recent", () -> recentFiles(sessions.activity().recentFiles())),
         SEPARATOR,
         Action.of("file.save_story", () -> saveStory(owner))
@@ -116,7 +105,12 @@ public final class FileMenu {
             .withKeys(saveKey),
         Action.of("file.save_story_as", () -> stories.saveAs(saveDialogs(owner))),
         Action.of("file.save", () -> save(owner)).withKeys(saveKey.withShift(true)),
-        ActionGroup.dynamic("export", () -> exports(owner)),
+        ActionGroup.dynamic("export", () -> exports(owner).entries()),
+        ActionGroup.of(
+            "advanced",
+            openRule,
+            Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
+            Action.toggle("picture.caption", includeCaption)),
         SEPARATOR,
         Action.of("file.close", sessions::close).enabledIf(hasRecording),
         SEPARATOR,
@@ -150,69 +144,8 @@ public final class FileMenu {
     return Action.of("file.link", () -> copyLink(owner)).withKeys(Shortcut.control(KeyCode.L));
   }
 
-  private List<MenuEntry> exports(Window owner) {
-    var items =
-        new ArrayList<>(new PictureMenu(timeline, appearance, sessions, links, this).items(owner));
-    items.add(Action.of("export.window", () -> exportWindow(owner)));
-    items.add(SEPARATOR);
-    for (var format : TextFormat.values()) {
-      var text = TEXTS.get("export." + format.name().toLowerCase(Locale.ROOT));
-      var name = "journal." + format.extension();
-      items.add(
-          Action.named(
-                  text, () -> chooseExportFile(owner, name, file -> sessions.export(format, file)))
-              .enabledIf(this::canExportRun));
-    }
-    items.add(Action.of("export.html", () -> exportPage(owner)).enabledIf(this::canExportRun));
-    items.add(SEPARATOR);
-    items.add(
-        Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun));
-    return items;
-  }
-
-  /// Saves a screenshot of the window, including pen strokes.
-  private void exportWindow(@Nullable Window owner) {
-    if (owner != null) {
-      var seen = owner.getScene().snapshot(null);
-      chooseExportFile(
-          owner,
-          "window.png",
-          file ->
-              sessions.export(
-                  file,
-                  progress -> {
-                    AtomicFile.write(file, out -> out.write(PngWriter.bytes(seen)));
-                    return "";
-                  }));
-    }
-  }
-
-  /// Returns the session to export. For a large cluster, the session includes the current node
-  /// positions, so that the export matches the window.
-  Session sessionForExport(@Nullable Window owner) {
-    var session = sessions.current();
-    var shown = session.journal().snapshotAt(timeline.positionProperty().get());
-    return owner != null
-            && owner.getScene().lookup("#graph") instanceof GraphView graph
-            && ClusterLayout.hasFreePlacement(shown)
-        ? session.withLayout(graph.places())
-        : session;
-  }
-
-  private void exportPage(@Nullable Window owner) {
-    var session = sessionForExport(owner);
-    var stage = appearance.stageProperty().get();
-    var diagram = stage.hasDiagram() ? PictureMenu.visibleRange(owner) : null;
-    var labels = diagram == null ? Labelling.NONE : diagram.options().labels();
-    var options =
-        stage.hasDiagram()
-            ? new PageOptions(
-                stage.hasGraph() ? Cue.Stage.BOTH : Cue.Stage.DIAGRAM,
-                labels.kind(),
-                labels.isBlank())
-            : PageOptions.DEFAULT;
-    var page = new WindowPage(stories, sessions);
-    chooseExportFile(owner, page.fileName(), file -> page.export(session, options, file));
+  ExportMenu exports(Window owner) {
+    return new ExportMenu(timeline, appearance, sessions, stories, links, this, owner);
   }
 
   public void open(@Nullable Window owner) {
@@ -346,6 +279,13 @@ public final class FileMenu {
   /// extension.
   void chooseExportFile(@Nullable Window owner, String name, Consumer<Path> write) {
     chooseSaveFile(dialog(TEXTS.get("export")), name, owner).ifPresent(write);
+  }
+
+  /// Asks for a file and one of the formats, and writes it.
+  void export(Window owner, String stem, List<FileFormat> formats) {
+    var dialog = dialog(TEXTS.get("export"));
+    SaveDialog.export(dialog, stem, formats, () -> dialog.showSaveDialog(owner))
+        .ifPresent(sessions.activity()::useDirectoryOf);
   }
 
   private Optional<Path> chooseSaveFile(FileChooser dialog, String name, @Nullable Window owner) {

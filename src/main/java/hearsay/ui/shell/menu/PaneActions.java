@@ -79,7 +79,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
     return Action.of(key, withPanes(() -> lab.panes().showBottomTab(index)));
   }
 
-  /// Creates an action that shows or hides a part which is never visible at the Lecture level.
+  /// Creates an action that shows or hides a part which is one of the details.
   private Action toggle(KeyCommand command, BooleanSupplier isOn, Runnable toggle) {
     BooleanSupplier isVisible = () -> hasPanes() && isOn.getAsBoolean();
     return Action.of(
@@ -97,7 +97,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
     return lab.appearance().levelProperty().get() != DetailLevel.LECTURE;
   }
 
-  /// Leaves the Lecture level, and returns false if a lesson prevents that.
+  /// Shows the details, and returns false if a lesson prevents that.
   private boolean openPanes() {
     if (!hasPanes()) {
       lab.appearance().levelProperty().set(DetailLevel.EXPLORE);

@@ -5,9 +5,12 @@ import hearsay.ui.model.session.Sessions;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.stage.FileChooser;
+import javafx.stage.FileChooser.ExtensionFilter;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +31,33 @@ public final class SaveDialog {
   /// Implements [#show]. `answer` must display the dialog and return null if the user cancels.
   static Optional<Path> ask(FileChooser dialog, String name, Supplier<@Nullable File> answer) {
     var extension = name.substring(name.lastIndexOf('.'));
+    return askForFile(dialog, name, _ -> extension, answer);
+  }
+
+  /// Offers the formats as filters, writes the chosen one, and returns its file. The suggested name
+  /// has no extension, because GTK would keep it when the user selects another filter.
+  static Optional<Path> export(
+      FileChooser dialog, String stem, List<FileFormat> formats, Supplier<@Nullable File> answer) {
+    var filters = dialog.getExtensionFilters();
+    formats.forEach(it -> filters.add(new ExtensionFilter(it.label(), "*" + it.extension())));
+    Function<Path, FileFormat> format =
+        file -> {
+          int selected = Math.max(0, filters.indexOf(dialog.getSelectedExtensionFilter()));
+          return FileFormat.choose(file.toString(), formats.get(selected), formats);
+        };
+    var chosen = askForFile(dialog, stem, format.andThen(FileFormat::extension), answer);
+    chosen.ifPresent(file -> format.apply(file).write().accept(file));
+    return chosen;
+  }
+
+  private static Optional<Path> askForFile(
+      FileChooser dialog,
+      String name,
+      Function<Path, String> extension,
+      Supplier<@Nullable File> answer) {
     dialog.setInitialFileName(name);
     for (var typed = answer.get(); typed != null; typed = answer.get()) {
-      var file = Sessions.withExtension(typed.toPath(), extension);
+      var file = Sessions.withExtension(typed.toPath(), extension.apply(typed.toPath()));
       if (file.equals(typed.toPath()) || !Files.exists(file)) {
         return Optional.of(file);
       }

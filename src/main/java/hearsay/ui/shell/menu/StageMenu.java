@@ -21,6 +21,7 @@ record StageMenu(LabViewModel lab) {
         choice(StageView.DIAGRAM),
         Action.of(KeyCommand.WHOLE, this::showNext).enabledIf(this::allowsDiagram),
         SEPARATOR,
+        Action.toggle("view.all_messages", lab.appearance().allMessagesProperty()),
         architecture,
         Action.toggle("view.tree", lab.selection().treeShownProperty()),
         Action.of("view.arrange", positions::clear).enabledIf(() -> !positions.isEmpty()));

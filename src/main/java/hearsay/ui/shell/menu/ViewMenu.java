@@ -35,10 +35,7 @@ record ViewMenu(
     return ActionGroup.of(
         "menu.view",
         stageMenu,
-        Action.toggle("view.all_messages", appearance.allMessagesProperty()),
-        SEPARATOR,
-        level(DetailLevel.LECTURE, KeyCommand.LECTURE),
-        level(DetailLevel.EXPLORE, KeyCommand.EXPLORE, KeyCommand.EXPERT),
+        details(),
         panes,
         history,
         SEPARATOR,
@@ -49,15 +46,17 @@ record ViewMenu(
                 Shortcut.of(KeyCommand.FULL_SCREEN))
             .checkedIf(projection::isOn),
         presenterTools(),
-        appearanceMenu(),
-        ActionGroup.dynamic("presets", new PresetMenu(start, appearance, stage)::entries));
+        appearanceMenu());
   }
 
-  private Action level(DetailLevel level, KeyCommand... keys) {
-    var current = appearance.levelProperty();
-    return Action.of("levels." + level.keyword(), () -> current.set(level))
-        .withKeys(Stream.of(keys).map(Shortcut::of).toArray(Shortcut[]::new))
-        .checkedIf(() -> current.get() == level);
+  private Action details() {
+    var level = appearance.levelProperty();
+    return Action.of(KeyCommand.EXPLORE, () -> level.set(level.get().toggled()))
+        .withKeys(
+            Shortcut.of(KeyCommand.EXPLORE),
+            Shortcut.of(KeyCommand.EXPERT),
+            Shortcut.of(KeyCommand.LECTURE))
+        .checkedIf(() -> level.get() == DetailLevel.EXPLORE);
   }
 
   private ActionGroup presenterTools() {
@@ -88,6 +87,7 @@ record ViewMenu(
             .withKeys(control(KeyCode.DIGIT0, KeyCode.NUMPAD0)),
         SEPARATOR,
         ActionGroup.dynamic("language", this::languages),
+        ActionGroup.dynamic("presets", new PresetMenu(start, appearance, stage)::entries),
         Action.of("view.keep", () -> start.toggle(size()))
             .checkedIf(() -> start.matchesCurrent(size()) && !startsWithDefaults())
             .enabledIf(() -> !start.matchesCurrent(size()) || !startsWithDefaults()),

@@ -73,7 +73,7 @@ final class PaneContainer extends Region {
             isAllowed)) {
       dependency.addListener((_, _, _) -> requestLayout());
     }
-    // Create the panes lazily, because Lecture level does not show them.
+    // Create the panes lazily, because only the details show them.
     isAllowed.subscribe(
         allowed -> {
           if (allowed && sides == null) {

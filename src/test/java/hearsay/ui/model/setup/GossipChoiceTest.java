@@ -99,6 +99,33 @@ class GossipChoiceTest {
     assertThat(lab.now().rounds().isOn()).isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"PN", "VERSIONED"})
+  void raceStartsFromTheTreeAndOneBackReturns(Rule rule) {
+    choose(GossipMode.TREE);
+    press(() -> model.choice().askFor(rule));
+
+    press(() -> model.choice().askForRace(PUSH, GossipStyle.PULL));
+    assertThat(model.gate().snapshots())
+        .map(it -> it.rounds().mode().style())
+        .containsExactly(GossipStyle.PUSH, GossipStyle.PULL);
+
+    press(model.steps()::back);
+    assertThat(lab.now().rounds().isOn()).isFalse();
+  }
+
+  @Test
+  void raceIsRefusedUnderQuorums() {
+    choose(GossipMode.TREE);
+    press(() -> model.choice().consistency().set(Consistency.MAJORITY));
+
+    press(() -> model.choice().askForRace(PUSH, GossipStyle.PULL));
+
+    assertThat(lab.caption().text())
+        .endsWith(ClusterSettings.gossipRefusal(PUSH, lab.now()).orElseThrow());
+    assertThat(model.twin().isRunning()).isFalse();
+  }
+
   @Test
   void quorumsCanBeComparedInASceneThatBeganInRounds() {
     choose(GossipMode.TREE);
