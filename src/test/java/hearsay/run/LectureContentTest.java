@@ -69,9 +69,8 @@ class LectureContentTest {
       if (story.prose().text().contains("; gossip ")) {
         assertThat(story.seed()).as(scene.title()).isNotNull();
       }
-      var plan = PlayedScene.MINUTES.matcher(presses.getFirst().note());
-      assertThat(plan.find()).as("%s gives its minutes", scene.title()).isTrue();
-      minutes += Integer.parseInt(plan.group(1));
+      assertThat(scene.minutes()).as("%s gives its minutes", scene.title()).isPresent();
+      minutes += scene.minutes().orElseThrow();
     }
     assertThat(minutes).isEqualTo(45);
   }
@@ -158,6 +157,7 @@ class LectureContentTest {
   private void checkPartitions() {
     var ocean = scene("The ocean cable fails");
     ocean.says("America shows #, and Europe #", ocean.value(3, "n4"), ocean.value(3, "n3"));
+    assertThat(ocean.after(3).operations().acknowledged()).as("both sides accept likes").hasSize(2);
     ocean.says("Answer: #", ocean.agreed());
     ocean.says("All # likes", ocean.agreed());
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /// What a scene of a lecture said, and what its nodes did. Steps count from 1.
 final class PlayedScene {
   /// The start of a scene's first note. It is a plan, and no claim about the run.
-  static final Pattern MINUTES = Pattern.compile("^(\\d+) minutes\\.");
+  private static final Pattern MINUTES = Pattern.compile("^(\\d+) minutes\\.");
 
   final StatedNumbers numbers;
   private final Journal journal;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.spacetime.EventLabels;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -171,5 +172,27 @@ class LectureParserTest {
           """)
   void anotherRuleChangesOnlyItsCommand(String text, String changed) throws StoryException {
     assertThat(parse(text).withRule(Rule.OR_SET).text()).isEqualTo(changed.replace('~', '\n'));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          note: 4 minutes. Begin here.      | 4
+          note: 1 minute                    | 1
+          note: 12min, if nobody asks       | 12
+          note: 5 Minuten~note: Fragen      | 5
+          note: 7 dk.                       | 7
+          note: 5 minutes later, n1 crashes |
+          note: 3 minorities.               |
+          note: 2.5 minutes.                |
+          note: 99999999999 minutes.        |
+          note: Wait for 4 minutes.         |
+          say: Hello~note: 4 minutes.       |
+          """)
+  void minutesComeFromTheStartOfTheFirstNote(String lines, Integer minutes) throws StoryException {
+    assertThat(parse("scene: A~" + lines + "~n1+1").scenes().getFirst().minutes())
+        .isEqualTo(minutes == null ? OptionalInt.empty() : OptionalInt.of(minutes));
   }
 }

@@ -5,14 +5,18 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.text.Texts;
+import hearsay.story.BundledLecture;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.PaneTabs;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
@@ -28,7 +32,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The side pane that shows the lesson list or the current page. The pane is rebuilt whenever the
+/// The side pane that shows the course or a page of a lesson. The page is rebuilt whenever the
 /// lesson advances. Must be used on the JavaFX application thread.
 public final class LessonPane extends BorderPane {
   private static final Texts TEXTS = Texts.of(LessonPane.class);
@@ -54,13 +58,22 @@ public final class LessonPane extends BorderPane {
   private final Button allLessons = new Button();
   private final ScrollPane scrollPane = new ScrollPane();
   private final VBox content = new VBox(scrollPane);
+  private final PaneTabs course;
 
-  /// The pane's commands that need a file dialog.
-  public record FileActions(Runnable open, Runnable saveVotes, Runnable saveAnswers) {}
+  /// The pane's commands that open or save files.
+  ///
+  /// @param present takes a lecture and the index of a scene
+  public record FileActions(
+      Runnable open,
+      Consumer<Path> openRecent,
+      ObjIntConsumer<BundledLecture> present,
+      Runnable saveVotes,
+      Runnable saveAnswers) {}
 
   public LessonPane(Lessons lessons, FileActions files) {
     this.lessons = lessons;
     this.files = files;
+    course = CourseTabs.create(lessons, files);
     setId("lessonPane");
     getStyleClass().add("lesson-pane");
     getStylesheets().add(stylesheet());
@@ -89,15 +102,17 @@ public final class LessonPane extends BorderPane {
     var navigation = new BorderPane(null, null, pageNumber, null, allLessons);
     BorderPane.setAlignment(pageNumber, Pos.CENTER);
     content.layoutBoundsProperty().subscribe((_, _) -> Platform.runLater(this::fitAnswers));
-    setTop(new VBox(navigation, header, new DraftProblems(lessons)));
+    setTop(new VBox(navigation, header, new DraftProblems(lessons), course.header()));
     content.setMinHeight(0);
-    setCenter(content);
     Runnable showAgain = () -> show(lessons.viewProperty().get());
     lessons.viewProperty().addListener(any -> showAgain.run());
     lessons.votes().stateProperty().addListener(any -> showAgain.run());
 
     lessons.comparison().shownProperty().addListener(any -> showAgain.run());
-    LocalizedBindings.bind(close.accessibleTextProperty(), () -> TEXTS.get("close"));
+    LocalizedBindings.bind(
+        close.accessibleTextProperty(),
+        () -> TEXTS.get(lessons.isOpen() ? "close" : "choice.close"),
+        lessons.viewProperty());
     LocalizedBindings.bind(restart.accessibleTextProperty(), () -> TEXTS.get("again"));
     LocalizedBindings.onLanguageChange(this, showAgain);
   }
@@ -115,14 +130,17 @@ public final class LessonPane extends BorderPane {
     var hadFocus = isFocusWithin();
     var isHelpFocused =
         HELP.stream().map(this::lookup).anyMatch(it -> it != null && it.isFocused());
+    boolean isCourse = view instanceof View.Choice;
+    Visibility.set(course.header(), isCourse);
+    setCenter(isCourse ? course.content() : content);
     content.getChildren().retainAll(scrollPane);
     var whatIf = lessons.comparison().shownProperty().get();
     pseudoClassStateChanged(WHAT_IF, whatIf != null);
     switch (view) {
       case View.Closed _ -> scrollPane.setContent(null);
-      case View.Choice choice -> {
+      case View.Choice _ -> {
         title.setText(TEXTS.get("choice.title"));
-        scrollPane.setContent(new LessonList(lessons, files.open()).of(choice.lessons()));
+        scrollPane.setContent(null);
       }
       case View.Starting(var lesson) -> {
         title.setText(lessons.text(lesson.title()));
@@ -139,19 +157,19 @@ public final class LessonPane extends BorderPane {
     scrollPane.setVvalue(0);
     fitAnswers();
     var number = lookup(".answer-number");
-    if (hadFocus) {
+    if (isCourse) {
+      if (hadFocus && !course.content().isFocusWithin() && !course.header().isFocusWithin()) {
+        course.header().lookup(".pane-tab:selected").requestFocus();
+      }
+    } else if (hadFocus) {
       focusTarget(isHelpFocused ? HELP : List.of()).ifPresent(Node::requestFocus);
     } else if (number != null) {
       number.requestFocus(); // otherwise digit keys would increment nodes
     }
   }
 
-  /// Describes the user's position in the lesson or in the course.
-  private String position(View view) {
-    if (view instanceof View.Choice) {
-      var done = Course.LESSONS.stream().filter(lessons.completed()::contains);
-      return TEXTS.get("choice.progress", done.count(), Course.LESSONS.size());
-    }
+  /// Describes the user's position in the lesson.
+  private static String position(View view) {
     return view instanceof View.Playing(var lesson, var progress)
             && progress.shownPage() < lesson.pages().size()
         ? TEXTS.get("page.of", progress.shownPage() + 1, lesson.pages().size())
@@ -223,7 +241,6 @@ public final class LessonPane extends BorderPane {
             ".answer",
             ".answer-number",
             ".vote-hands",
-            "#justPlay",
             "#lessonNext",
             "#lessonFollowing",
             "#lessonOthers");

@@ -3,11 +3,13 @@ package hearsay.ui.lesson;
 import hearsay.ui.control.FormControls;
 import java.util.regex.Pattern;
 import javafx.geometry.Orientation;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /// Factory methods for the labels and buttons on lesson pages.
 final class PageParts {
@@ -86,5 +88,23 @@ final class PageParts {
     FormControls.ignoreSecondClick(link);
     link.getStyleClass().addAll("flat", "link");
     return link;
+  }
+
+  /// Creates a row of the course panel.
+  static Button entry(String id, String title, String about, Node status, Runnable action) {
+    var name = label(title, "entry-title");
+    name.setMinHeight(Region.USE_PREF_SIZE);
+    name.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(name, Priority.ALWAYS);
+    var more = label(about, "quiet");
+    more.setMinHeight(Region.USE_PREF_SIZE);
+    var button = button(new VBox(new HBox(name, status), more));
+    button.setId(id);
+    button.getStyleClass().add("entry");
+    button.setMinWidth(0); // lets the text wrap
+    button.setMaxWidth(Double.MAX_VALUE);
+    button.setAccessibleText(title + ". " + about);
+    button.setOnAction(event -> action.run());
+    return button;
   }
 }

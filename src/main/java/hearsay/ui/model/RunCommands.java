@@ -1,6 +1,7 @@
 package hearsay.ui.model;
 
 import hearsay.story.BundledLecture;
+import hearsay.ui.model.lesson.CourseContents;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
 import java.nio.file.Path;
@@ -61,14 +62,20 @@ public record RunCommands(LabViewModel lab) {
             });
   }
 
-  /// Opens a lecture in the view of the first screen, for which its words are written.
-  public void open(BundledLecture bundled) {
+  /// Presents a lecture from a scene, counted from 0, once the user has saved or discarded their
+  /// work. It has the view of the first screen, for which its words are written.
+  public void present(BundledLecture bundled, int scene) {
+    Runnable opened =
+        () -> {
+          lab.lessons().contents().tabProperty().set(CourseContents.PRESENT_TAB);
+          lab.appearance().projectorProperty().set(true);
+        };
     lab.sessions()
         .open(
             Path.of(bundled.fileName()),
             _ -> {
               var lecture = bundled.read();
-              return () -> lab.storyPlayer().play(lecture, lab::resetView);
+              return () -> lab.storyPlayer().playFrom(lecture, scene, lab::resetView, opened);
             });
   }
 

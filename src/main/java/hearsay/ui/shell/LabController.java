@@ -121,6 +121,8 @@ public final class LabController {
         viewModel.lessons(),
         new LessonPane.FileActions(
             () -> files.open(room.getScene().getWindow()),
+            files::open,
+            viewModel.run()::present,
             () -> files.saveVotes(room.getScene().getWindow()),
             () -> files.saveAnswers(room.getScene().getWindow())));
 

@@ -48,7 +48,7 @@ class HeardWindowTest {
       lab.click("#tab-" + tab);
       lab.run(() -> look(lab.stage().getScene().getRoot(), tab, nameless));
     }
-    lab.run(lab.viewModel().lessons()::toggle);
+    lab.run(lab.viewModel().lessons()::choose);
     lab.until(() -> lab.isShown(".lesson-unit"));
     lab.run(() -> look(lab.stage().getScene().getRoot(), "lessons", nameless));
     lab.robot().type(KeyCode.F1);

@@ -63,8 +63,9 @@ class LessonOnScreenTest {
   @Test
   void aWholeLessonIsPlayedByKeysAlone() {
     lab.robot().type(KeyCode.F2);
+    lab.until(() -> lab.node("#tab-present").isFocused());
+    lab.robot().type(KeyCode.RIGHT);
     lab.until(() -> lab.isShown("#lesson-one-click"));
-    lab.until(() -> lab.node("#justPlay").isFocused());
     var choice = (View.Choice) lab.onFx(() -> lab.viewModel().lessons().viewProperty().get());
     var listed = choice.lessons().getFirst();
     assertThat(lab.node("#lesson-" + listed.id()).getAccessibleText())
@@ -227,6 +228,7 @@ class LessonOnScreenTest {
   @Test
   void whatALessonSaysChangesItsLanguageAtOnce() {
     lab.robot().type(KeyCode.F2);
+    lab.click("#tab-learn");
     lab.until(() -> lab.isShown("#lesson-one-click"));
     var before = lab.text("#openLesson");
 

@@ -3,14 +3,18 @@ package hearsay.ui.shell;
 import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.Link;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.ActionSearch;
+import hearsay.ui.shell.help.UnlistedActions;
 import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,7 +59,7 @@ class SearchTest {
     lab.run(
         () -> {
           lab.viewModel().appearance().setLanguage(language);
-          var search = new ActionSearch(lab.window().actions());
+          var search = search();
           expected.forEach(
               (word, key) ->
                   assertThat(search.find(word))
@@ -66,7 +70,7 @@ class SearchTest {
 
   @Test
   void lecturesAreFoundByKindOrderAndTitle() {
-    var search = lab.onFx(() -> new ActionSearch(lab.window().actions()));
+    var search = lab.onFx(this::search);
 
     for (var query : List.of("first lecture", "CAP", "replicas, crdts")) {
       assertThat(lab.onFx(() -> search.find(query).getFirst().action().id()))
@@ -84,7 +88,7 @@ class SearchTest {
     lab.run(() -> lab.viewModel().nodes().crash("n1")); // fills the Restart submenu
     lab.untilSnapshot(now -> !now.node("n1").orElseThrow().isRunning());
 
-    var all = lab.onFx(() -> new ActionSearch(lab.window().actions()).find(""));
+    var all = lab.onFx(() -> search().find(""));
 
     assertThat(keywords.keySet())
         .allSatisfy(
@@ -92,5 +96,62 @@ class SearchTest {
                 assertThat(all)
                     .as(id)
                     .anyMatch(result -> result.keywords().contains(keywords.getString(id))));
+  }
+
+  @Test
+  void sceneIsFoundByConceptOrTitle() {
+    Map.of("clock skew", "A cart with timestamps", "ocean", "The ocean cable fails")
+        .forEach(
+            (query, title) -> {
+              runBestMatch(query, title);
+              lab.until(() -> lab.viewModel().timeline().run().scene().title().equals(title));
+            });
+  }
+
+  @Test
+  void tcpShowsTheSockets() {
+    lab.untilSnapshot(now -> now.links().values().stream().allMatch(it -> it.openSockets() > 0));
+    assertThat(lab.onFx(() -> search().find("socket").getFirst().action().id()))
+        .isEqualTo("sockets");
+    var link = lab.now().link(new Link("n1", "n2")).orElseThrow();
+    var port = ":" + link.sockets().values().iterator().next().port();
+
+    runBestMatch("tcp", "TCP");
+
+    lab.until(
+        () ->
+            lab.isShown(".right-pane")
+                && lab.node(".right-pane").lookupAll("*").stream()
+                    .anyMatch(it -> it instanceof Text text && text.getText().contains(port)));
+  }
+
+  @Test
+  void consistencyLevelComesBeforeItsQuorumsAndComparisons() {
+    var consistency = lab.viewModel().choice().consistency();
+    runBestMatch("majority", "");
+    lab.until(() -> consistency.current().equals(Consistency.MAJORITY));
+    runBestMatch("eventual", "");
+    lab.until(() -> consistency.current().isEventual());
+  }
+
+  /// Types a query, and runs the first result once its title contains `expected`.
+  private void runBestMatch(String query, String expected) {
+    lab.run(
+        () -> {
+          lab.window().actions().get("palette").run();
+          ((TextField) lab.node("#commandQuery")).setText(query);
+        });
+    ListView<?> results = lab.onFx(() -> (ListView<?>) lab.node("#commandResults"));
+    lab.until(
+        () ->
+            results.getSelectionModel().getSelectedItem() instanceof ActionSearch.Result best
+                && best.title().contains(expected));
+    lab.robot().type(KeyCode.ENTER);
+  }
+
+  private ActionSearch search() {
+    var search = new ActionSearch(lab.window().actions());
+    search.addMenus(new UnlistedActions(lab.viewModel()).groups());
+    return search;
   }
 }

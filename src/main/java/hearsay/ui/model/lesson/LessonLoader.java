@@ -77,6 +77,17 @@ final class LessonLoader {
         .toList();
   }
 
+  /// Reads the bundled lectures, and passes their scenes to `found` on a later frame.
+  void loadScenes(Consumer<List<LectureScene>> found) {
+    reading.add(
+        TEXTS.get("lessons.reading"),
+        _ -> {
+          var scenes = LectureScene.readAll();
+          return () -> found.accept(scenes);
+        },
+        this::failed);
+  }
+
   /// Loads a lesson file and, if it is valid, passes it to `found` on a later frame.
   void load(Path file, BiConsumer<Lesson, LessonWatch> found) {
     long seed = seeds.getAsLong();

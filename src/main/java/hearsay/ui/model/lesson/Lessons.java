@@ -54,7 +54,7 @@ public final class Lessons {
   public sealed interface View {
     record Closed() implements View {}
 
-    /// The state in which the user chooses a lesson. `lessons` is empty until they have been
+    /// The state in which the course panel is shown. `lessons` is empty until they have been
     /// loaded.
     record Choice(List<Lesson> lessons) implements View {
       public Choice {
@@ -83,6 +83,7 @@ public final class Lessons {
   private final LessonStage stage;
   private final ModeSwitch modes;
   private final Practice practice;
+  private final CourseContents contents;
   private final LessonBoxes boxes;
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
@@ -127,12 +128,16 @@ public final class Lessons {
     this.choice = choice;
 
     practice = new Practice(activity, modes);
+    contents = new CourseContents(activity, loader);
     boxes = new LessonBoxes(stage::journal, this::commit);
     modes.modeProperty().subscribe(this::follow);
   }
 
   /// A lesson ends when the mode no longer includes it, and waits while it is covered.
   private void follow(WindowMode before, WindowMode now) {
+    if (now instanceof WindowMode.Practising && now.lesson().isEmpty()) {
+      contents.tabProperty().set(CourseContents.PRACTISE_TAB);
+    }
     if (now.lesson().isEmpty()) {
       if (lesson != null) {
         leave();
@@ -228,6 +233,10 @@ public final class Lessons {
 
   public LessonComparison comparison() {
     return comparison;
+  }
+
+  public CourseContents contents() {
+    return contents;
   }
 
   public Practice practice() {
@@ -338,7 +347,7 @@ public final class Lessons {
             case WindowMode.InLesson it -> toggleLesson(it.isHidden());
             case WindowMode.Lab _, WindowMode.Presenting _, WindowMode.Viewing _ -> {
               if (list == null) {
-                choose();
+                showCourse();
               } else {
                 closeList();
               }
@@ -377,11 +386,17 @@ public final class Lessons {
 
   /// Ends the current lesson and shows the list of lessons.
   public void choose() {
+    contents.tabProperty().set(CourseContents.LEARN_TAB);
+    showCourse();
+  }
+
+  private void showCourse() {
     if (!areOffered()) {
       captions.showText(TEXTS.phrase("lessons.elsewhere", run.abilities().name()));
       return;
     }
     close(() -> showList(List.of()));
+    contents.loadScenes(_ -> {});
     loader.loadBuiltIn(
         Course.LESSONS,
         lessons ->
@@ -506,6 +521,7 @@ public final class Lessons {
   }
 
   private void playNow(Lesson wanted) {
+    contents.tabProperty().set(CourseContents.LEARN_TAB);
     lesson = wanted;
     stage.markUnwatched();
     var kept = handIn.find(wanted.id()).orElse(null);

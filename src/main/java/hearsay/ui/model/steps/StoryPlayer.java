@@ -82,12 +82,20 @@ public final class StoryPlayer {
 
   /// Opens a story with the rule that it names, or else with the rule in use, which it must suit.
   public void play(Lecture story) {
-    play(story, () -> {});
+    playFrom(story, 0, () -> {}, () -> {});
   }
 
-  /// Like [#play(Lecture)]. `prepare` runs once the user has agreed to leave the present mode.
-  public void play(Lecture story, Runnable prepare) {
-    play(story, prepare, () -> {}, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
+  /// Like [#play(Lecture)], from a scene counted from 0. `prepare` runs once the user has agreed to
+  /// leave the present mode, and `opened` once the scene is shown.
+  public void playFrom(Lecture story, int scene, Runnable prepare, Runnable opened) {
+    Runnable showScene =
+        () -> {
+          if (scene > 0) {
+            run.goToScene(scene);
+          }
+          run.submit(opened);
+        };
+    play(story, prepare, showScene, wrong -> captions.showText(String.valueOf(wrong.getMessage())));
   }
 
   public void play(

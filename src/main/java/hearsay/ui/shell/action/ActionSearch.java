@@ -17,6 +17,9 @@ public final class ActionSearch {
   private static final String PATH_SEPARATOR = " › ";
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
 
+  /// What explains a name, as in "Majority (W=3, R=3): a minority must wait".
+  private static final Pattern EXPLANATION = Pattern.compile("( \\(|: ).*");
+
   /// An action, the name of its top-level menu, and its path within that menu.
   ///
   /// @param keywords further words by which the action is found
@@ -32,7 +35,11 @@ public final class ActionSearch {
   private final List<Result> all = new ArrayList<>();
 
   public ActionSearch(ActionList actions) {
-    actions.menus().forEach(menu -> collect(menu, menu.text().get(), "", "", true));
+    addMenus(actions.menus());
+  }
+
+  public void addMenus(List<ActionGroup> menus) {
+    menus.forEach(menu -> collect(menu, menu.text().get(), "", "", true));
   }
 
   /// Adds results that are not in a menu.
@@ -82,14 +89,20 @@ public final class ActionSearch {
   private static int rank(Result result, String query) {
     var name = normalize(result.action().text().get());
     if (name.startsWith(query)) {
-      return name.equals(query) ? 0 : 1;
+      return name.equals(query) || EXPLANATION.matcher(name).replaceFirst("").equals(query) ? 0 : 1;
     }
     if ((PATH_SEPARATOR + normalize(result.title())).contains(PATH_SEPARATOR + query)) {
       return 2;
     }
+    if (startsWord(name, query)) {
+      return 3;
+    }
     // A match in the middle of a word, such as "cap" in "escape", comes last.
-    var words = " " + normalize(result.text()).replaceAll("[,(]", " ");
-    return words.contains(" " + query) ? 3 : 4;
+    return startsWord(normalize(result.text()), query) ? 4 : 5;
+  }
+
+  private static boolean startsWord(String text, String query) {
+    return (" " + text.replaceAll("[,(]", " ")).contains(" " + query);
   }
 
   /// Whether the text contains every word of the query.

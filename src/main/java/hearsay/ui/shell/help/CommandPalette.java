@@ -3,7 +3,6 @@ package hearsay.ui.shell.help;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FxmlForm;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.ActionSearch;
 import java.util.function.Predicate;
@@ -23,7 +22,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
-/// An overlay with one text field, which searches the actions and lessons or asks for an action's
+/// An overlay with one text field, which searches the actions and course or asks for an action's
 /// argument. It is part of the scene only while it is open.
 public final class CommandPalette extends StackPane {
   private static final Texts TEXTS = Texts.of(CommandPalette.class);
@@ -72,13 +71,13 @@ public final class CommandPalette extends StackPane {
         .ifPresent(palette -> ((CommandPalette) palette).close());
   }
 
-  public static void search(Scene scene, ActionList actions, Lessons lessons) {
+  public static void search(Scene scene, ActionList actions, UnlistedActions unlisted) {
     if (!isOpen(scene)) {
       var search = new ActionSearch(actions);
+      search.addMenus(unlisted.groups());
       var palette = new CommandPalette(scene, TEXTS.get("palette"));
       palette.showResults(search);
-      LessonSearch.load(
-          lessons,
+      unlisted.load(
           results -> {
             search.addAll(results);
             var selected = palette.commandResults.getSelectionModel().getSelectedItem();

@@ -2,7 +2,6 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
-import hearsay.teach.practice.Topic;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
@@ -16,6 +15,7 @@ import hearsay.ui.shell.dialog.Dialogs;
 import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.presenter.Projection;
+import hearsay.ui.shell.help.UnlistedActions;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.List;
 import java.util.Optional;
@@ -98,28 +98,15 @@ public final class MainMenu {
     var restart = Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying);
     return ActionGroup.of(
             "menu.lessons",
-            new LectureMenu(lab).menu(),
-            Action.of("lessons.next", lessons::startNextLesson).enabledIf(lessons::areOffered),
-            restart,
-            practice(),
-            SEPARATOR,
             Action.of(KeyCommand.LESSONS, this::toggleLessons)
                 .enabledIf(lessons::areOffered)
                 .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
+            Action.of("lessons.next", lessons::startNextLesson).enabledIf(lessons::areOffered),
+            restart,
+            SEPARATOR,
             Action.of(KeyCommand.NOTES, lab.notes()::toggle)
                 .checkedIf(lab.notes().shownProperty()::get))
         .keeping(entry -> !entry.equals(restart) || restart.isEnabled());
-  }
-
-  private ActionGroup practice() {
-    var practice = lab.lessons().practice();
-    return ActionGroup.dynamic(
-            "lessons.practice",
-            () ->
-                Stream.of(Topic.values())
-                    .map(topic -> Action.named(topic.title(), () -> practice.open(topic)))
-                    .toList())
-        .enabledIf(lab.lessons()::areOffered);
   }
 
   private void editStory() {
@@ -130,7 +117,10 @@ public final class MainMenu {
   private void toggleLessons() {
     lab.lessons().toggle();
     stage.getScene().getRoot().applyCss(); // creates the skins, which the lookup needs
-    Optional.ofNullable(stage.getScene().lookup("#justPlay")).ifPresent(Node::requestFocus);
+    if (lab.lessons().viewProperty().get() instanceof Lessons.View.Choice) {
+      Optional.ofNullable(stage.getScene().lookup("#lessonPane .pane-tab:selected"))
+          .ifPresent(Node::requestFocus);
+    }
   }
 
   private ActionGroup help(Overlays overlays) {
@@ -140,7 +130,7 @@ public final class MainMenu {
                 "palette",
                 () -> {
                   overlays.closeTopmost();
-                  CommandPalette.search(stage.getScene(), actions(), lab.lessons());
+                  CommandPalette.search(stage.getScene(), actions(), new UnlistedActions(lab));
                 })
             .withKeys(Shortcut.control(KeyCode.K), Shortcut.control(KeyCode.P).withShift(true)),
         Action.of("help.title", () -> overlays.helpShownProperty().set(true))

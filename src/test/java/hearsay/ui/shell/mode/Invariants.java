@@ -119,12 +119,14 @@ final class Invariants {
     if (press.equals(Presses.RESET)) {
       assertThat(now.parts()).as("the first screen").isEqualTo(reference.first().parts());
       assertThat(lab.timeline().script().outline().nextPress()).isEmpty();
-    } else if (press.equals("open lecture") || press.startsWith("menu.lessons/lectures/")) {
+    } else if (press.matches("open (lecture|scene)")
+        || press.startsWith("menu.lessons/lectures/")) {
       assertThat(now.only("practice", "lesson", "recording", "editor"))
           .as("the lecture has the stage")
           .isEqualTo(reference.first().only("practice", "lesson", "recording", "editor"));
       assertThat(now.has("comparison")).as("the lecture has one cluster").isFalse();
-      assertThat(pressShown(lab)).hasValueSatisfying(it -> assertThat(it.get(1)).isEqualTo(0));
+      int scene = press.equals("open scene") ? Presses.SCENE : 0;
+      assertThat(pressShown(lab)).hasValueSatisfying(it -> assertThat(it.get(1)).isEqualTo(scene));
     } else if (press.equals("return")) {
       assertThat(lab.steps().scenesProperty().get().canReturn()).as("back in the story").isFalse();
     }

@@ -1,11 +1,13 @@
 package hearsay.ui.shell.mode;
 
+import hearsay.story.BundledLecture;
 import hearsay.teach.practice.Handout;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
+import hearsay.ui.shell.help.UnlistedActions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// All that the user can press in a [TestWindow], by name: every command of its menus, and the
-/// buttons and files that no menu has.
+/// All that the user can press in a [TestWindow], by name: every command of its menus and search,
+/// and the buttons and files that no menu has.
 record Presses(TestWindow window, Samples samples) {
   /// What the user has on disk.
   record Samples(Path lecture, Path story, Path recording, Handout problem) {}
@@ -30,6 +32,9 @@ record Presses(TestWindow window, Samples samples) {
   static final String START_OVER = "menu.cluster/name.startOver";
   static final String END_COMPARISON = "menu.cluster/twin/twin.end";
   static final String CLOSE_RECORDING = "menu.file/file.close";
+
+  /// The index of the scene that "open scene" presents.
+  static final int SCENE = 4;
 
   /// Commands that need a dialog or a real window, or change the texts by which others are found.
   private static final Set<String> SKIPPED =
@@ -114,6 +119,7 @@ record Presses(TestWindow window, Samples samples) {
   private Map<String, Runnable> commands() {
     var found = new LinkedHashMap<String, Runnable>();
     window.actions.menus().forEach(menu -> collect(menu, "", found));
+    new UnlistedActions(window.lab).groups().forEach(group -> collect(group, "", found));
     found.put("menu.file/file.quit", this::quit);
     return found;
   }
@@ -149,6 +155,7 @@ record Presses(TestWindow window, Samples samples) {
     found.put("open lecture", () -> openCopy(samples.lecture()));
     found.put("open story", () -> openCopy(samples.story()));
     found.put("open recording", () -> window.files.open(samples.recording()));
+    found.put("open scene", () -> lab.run().present(BundledLecture.REPLICAS, SCENE));
     var practice = lab.lessons().practice();
     if (screen.has("practice")) {
       found.put("practice close", practice::close);

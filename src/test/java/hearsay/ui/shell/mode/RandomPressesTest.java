@@ -69,6 +69,7 @@ class RandomPressesTest {
     return Stream.of(
         List.of("practice open", "practice close", REPLICAS, Presses.NEXT, Presses.NEXT),
         List.of("practice open", "watch", Presses.RESET),
+        List.of("menu.lessons/lessons.practice/OR-Set", "open scene", Presses.BACK, "open scene"),
         List.of(REPLICAS, Presses.NEXT, "practice open", "watch", "practice close"),
         List.of(REPLICAS, "scene 6", Presses.NEXT, "menu.view/view.history/command.start"),
         List.of(

@@ -1,4 +1,4 @@
-package hearsay.ui.shell.menu;
+package hearsay.ui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.GossipSettings;
 import hearsay.story.BundledLecture;
 import hearsay.story.StoryException;
-import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.settings.StageView;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("long")
-class LectureMenuTest {
+class OpenLectureTest {
   private static final long HOP_NANOS = 20_000_000;
 
   @TempDir private Path directory;
@@ -56,7 +55,7 @@ class LectureMenuTest {
       var expected = lecture.stories().getFirst().setup(model.choice().setup());
       use(use, lab);
 
-      model.run().open(BundledLecture.REPLICAS);
+      model.run().present(BundledLecture.REPLICAS, 0);
       lab.until(
           () -> model.timeline().run().scene().steps().equals(lecture.scenes().getFirst().steps()));
 

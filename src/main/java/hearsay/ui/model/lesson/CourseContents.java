@@ -1,0 +1,64 @@
+package hearsay.ui.model.lesson;
+
+import hearsay.ui.model.settings.UserActivity;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.beans.Observable;
+import javafx.beans.property.IntegerProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleIntegerProperty;
+import javafx.collections.ObservableList;
+
+/// View model of the course panel: its selected tab, and what it lists besides the [Lessons].
+/// Application thread only.
+public final class CourseContents {
+  public static final int PRESENT_TAB = 0;
+  public static final int LEARN_TAB = 1;
+  public static final int PRACTISE_TAB = 2;
+
+  private final UserActivity activity;
+  private final LessonLoader loader;
+  private final IntegerProperty tab = new SimpleIntegerProperty(PRESENT_TAB);
+  private final ReadOnlyObjectWrapper<List<LectureScene>> scenes =
+      new ReadOnlyObjectWrapper<>(List.of());
+
+  CourseContents(UserActivity activity, LessonLoader loader) {
+    this.activity = activity;
+    this.loader = loader;
+    if (!activity.completedLessons().isEmpty()) {
+      tab.set(LEARN_TAB);
+    } else if (activity.recentProblems().findAny().isPresent()) {
+      tab.set(PRACTISE_TAB);
+    }
+  }
+
+  /// The tab last used. At start-up, the user's saved progress chooses it.
+  public IntegerProperty tabProperty() {
+    return tab;
+  }
+
+  /// The scenes of all lectures; empty until [#loadScenes] has read them.
+  public ReadOnlyObjectProperty<List<LectureScene>> scenesProperty() {
+    return scenes.getReadOnlyProperty();
+  }
+
+  /// Passes the scenes to `found`. The first time, it reads them in the background.
+  public void loadScenes(Consumer<List<LectureScene>> found) {
+    if (scenes.get().isEmpty()) {
+      loader.loadScenes(found.andThen(scenes::set));
+    } else {
+      found.accept(scenes.get());
+    }
+  }
+
+  public ObservableList<Path> recentFiles() {
+    return activity.recentFiles();
+  }
+
+  /// Changes whenever [Practice#solved] does.
+  public Observable solvedProblems() {
+    return activity.solvedProblems();
+  }
+}

@@ -1,0 +1,81 @@
+package hearsay.ui.model.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.story.BundledLecture;
+import hearsay.story.Press;
+import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.UserActivity;
+import java.io.IOException;
+import java.util.ResourceBundle;
+import org.junit.jupiter.api.Test;
+
+class CourseContentsTest {
+  @Test
+  void everySceneHasAConceptAndEveryConceptAScene() throws Exception {
+    var concepts = ResourceBundle.getBundle("hearsay.ui.model.lesson.concepts");
+
+    assertThat(LectureScene.readAll())
+        .map(LectureScene::id)
+        .containsExactlyInAnyOrderElementsOf(concepts.keySet());
+  }
+
+  @Test
+  void savedProgressOpensLearn() {
+    var activity = new UserActivity(LabSettings.Activity.NONE);
+    activity.completedLessons().add("one-click");
+
+    assertThat(new CourseContents(activity, /* loader= */ null).tabProperty().get())
+        .isEqualTo(CourseContents.LEARN_TAB);
+  }
+
+  @Test
+  void panelOpensOnThePartLastUsed() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var lessons = lab.model().lessons();
+      var tab = lessons.contents().tabProperty();
+      assertThat(tab.get()).isEqualTo(CourseContents.PRESENT_TAB);
+
+      lessons.startBuiltIn("one-click");
+      lab.until(lessons::isPlaying);
+      assertThat(lessons.contents().scenesProperty().get()).as("read on demand").isEmpty();
+      lessons.close();
+      lessons.toggle();
+      lab.until(() -> lessons.viewProperty().get() instanceof Lessons.View.Choice);
+      assertThat(tab.get()).isEqualTo(CourseContents.LEARN_TAB);
+
+      lessons.practice().open();
+      lab.until(() -> tab.get() == CourseContents.PRACTISE_TAB);
+      lab.model().run().present(BundledLecture.TIME, 0);
+      lab.until(() -> tab.get() == CourseContents.PRESENT_TAB);
+    }
+  }
+
+  @Test
+  void sceneIsPresentedOnlyOnceUnsavedWorkIsGivenUp() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var model = lab.model();
+      var question = model.gate().confirmation();
+      model.editor().open();
+      lab.until(model.editor().shownProperty()::get);
+      model.editor().type("say: Mine");
+
+      model.run().present(BundledLecture.REPLICAS, 4);
+      lab.until(() -> !question.questionProperty().get().isEmpty());
+      question.dismiss();
+      lab.until(() -> !model.isBusy());
+      assertThat(model.appearance().projectorProperty().get()).isFalse();
+      assertThat(model.editor().textProperty().get()).isEqualTo("say: Mine");
+
+      model.run().present(BundledLecture.REPLICAS, 4);
+      lab.until(() -> !question.questionProperty().get().isEmpty());
+      question.chooseAlternative();
+      model.steps().next(); // pressed before the scene is shown
+      lab.until(() -> model.appearance().projectorProperty().get() && !model.isBusy());
+      var outline = model.timeline().script().outline();
+      assertThat(outline.index()).isEqualTo(4);
+      assertThat(outline.press().map(Press::kind)).contains(Press.Kind.SAY);
+    }
+  }
+}
