@@ -18,6 +18,8 @@ import javafx.scene.TraversalDirection;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 
 /// The three parts of the course panel: Present, Learn and Practise. Each is rebuilt only when its
@@ -27,7 +29,7 @@ final class CourseTabs {
 
   private CourseTabs() {}
 
-  static PaneTabs create(Lessons lessons, LessonPane.FileActions files) {
+  static Region create(Lessons lessons, LessonPane.FileActions files) {
     var course = lessons.contents();
     var tabs =
         PaneTabs.of(
@@ -40,14 +42,19 @@ final class CourseTabs {
                 tab("learn", new LessonList(lessons, files.open())::rows, lessons.viewProperty()),
                 tab("practise", () -> topics(lessons.practice()), course.solvedProblems())),
             course.tabProperty());
-    tabs.header()
-        .addEventFilter(KeyEvent.KEY_PRESSED, key -> onKey(key, tabs, course.tabProperty()));
-    return tabs;
+    // The tabs wrap if the panel is too narrow for their names.
+    var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
+    header.getStyleClass().add("course-tabs");
+    header.addEventFilter(
+        KeyEvent.KEY_PRESSED, key -> onKey(key, header.getChildren(), course.tabProperty()));
+    var panel = new BorderPane();
+    panel.setTop(header);
+    panel.setCenter(tabs.content());
+    return panel;
   }
 
   /// Left and Right choose a tab, and Down enters its list.
-  private static void onKey(KeyEvent key, PaneTabs tabs, IntegerProperty selected) {
-    var buttons = tabs.header().getChildren();
+  private static void onKey(KeyEvent key, List<Node> buttons, IntegerProperty selected) {
     switch (key.getCode()) {
       case LEFT, RIGHT -> {
         int step = key.getCode() == KeyCode.LEFT ? -1 : 1;

@@ -8,7 +8,6 @@ import hearsay.base.text.Texts;
 import hearsay.story.BundledLecture;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.control.LocalizedBindings;
-import hearsay.ui.control.PaneTabs;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
@@ -26,6 +25,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.skin.ScrollPaneSkin;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -58,7 +58,7 @@ public final class LessonPane extends BorderPane {
   private final Button allLessons = new Button();
   private final ScrollPane scrollPane = new ScrollPane();
   private final VBox content = new VBox(scrollPane);
-  private final PaneTabs course;
+  private final Region course;
 
   /// The pane's commands that open or save files.
   ///
@@ -85,6 +85,8 @@ public final class LessonPane extends BorderPane {
     restart.getStyleClass().add("flat");
     var header = new HBox(title, restart, close);
     header.getStyleClass().add("lesson-header");
+    // A skin that is created later would keep the first page alive.
+    scrollPane.setSkin(new ScrollPaneSkin(scrollPane));
     scrollPane.setFitToWidth(true);
     VBox.setVgrow(scrollPane, Priority.ALWAYS);
     scrollPane.getStyleClass().add("lesson-middle");
@@ -102,7 +104,7 @@ public final class LessonPane extends BorderPane {
     var navigation = new BorderPane(null, null, pageNumber, null, allLessons);
     BorderPane.setAlignment(pageNumber, Pos.CENTER);
     content.layoutBoundsProperty().subscribe((_, _) -> Platform.runLater(this::fitAnswers));
-    setTop(new VBox(navigation, header, new DraftProblems(lessons), course.header()));
+    setTop(new VBox(navigation, header, new DraftProblems(lessons)));
     content.setMinHeight(0);
     Runnable showAgain = () -> show(lessons.viewProperty().get());
     lessons.viewProperty().addListener(any -> showAgain.run());
@@ -131,8 +133,7 @@ public final class LessonPane extends BorderPane {
     var isHelpFocused =
         HELP.stream().map(this::lookup).anyMatch(it -> it != null && it.isFocused());
     boolean isCourse = view instanceof View.Choice;
-    Visibility.set(course.header(), isCourse);
-    setCenter(isCourse ? course.content() : content);
+    setCenter(isCourse ? course : content);
     content.getChildren().retainAll(scrollPane);
     var whatIf = lessons.comparison().shownProperty().get();
     pseudoClassStateChanged(WHAT_IF, whatIf != null);
@@ -158,8 +159,8 @@ public final class LessonPane extends BorderPane {
     fitAnswers();
     var number = lookup(".answer-number");
     if (isCourse) {
-      if (hadFocus && !course.content().isFocusWithin() && !course.header().isFocusWithin()) {
-        course.header().lookup(".pane-tab:selected").requestFocus();
+      if (hadFocus && !course.isFocusWithin()) {
+        course.lookup(".pane-tab:selected").requestFocus();
       }
     } else if (hadFocus) {
       focusTarget(isHelpFocused ? HELP : List.of()).ifPresent(Node::requestFocus);

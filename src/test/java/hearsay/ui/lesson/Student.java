@@ -19,6 +19,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.BorderPane;
 
 /// Takes lessons through the controls of the lesson pane. For the test's thread.
 record Student(LabOnScreen lab) {
@@ -36,15 +37,20 @@ record Student(LabOnScreen lab) {
     lab.run(lessons()::choose);
     lab.until(() -> find("#lesson-one-click") != null);
     lab.run(
-        () ->
-            ((ScrollPane) find(".lesson-middle"))
-                .contentProperty()
-                .subscribe(
-                    page -> {
-                      if (page != null) {
-                        pages.watch(describe(lessons().viewProperty().get()), page);
-                      }
-                    }));
+        () -> {
+          pages.watch("list", find("#lesson-one-click"));
+          var list = ((BorderPane) find("#lessonPane")).getCenter();
+          ((BorderPane) list.getParent())
+              .centerProperty()
+              .map(it -> it.equals(list) ? null : (ScrollPane) it.lookup(".lesson-middle"))
+              .flatMap(ScrollPane::contentProperty)
+              .subscribe(
+                  page -> {
+                    if (page != null) {
+                      pages.watch(describe(lessons().viewProperty().get()), page);
+                    }
+                  });
+        });
     return pages;
   }
 
