@@ -1,6 +1,7 @@
 package hearsay.ui.tour;
 
 import hearsay.ui.export.picture.FxThread;
+import hearsay.ui.graph.GraphView;
 import hearsay.ui.shell.LabWindow;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -188,7 +189,11 @@ final class TourRobot {
     return node != null
         && node.isVisible()
         && !node.isDisabled()
-        && node.getBoundsInLocal().getWidth() > 0;
+        && node.getBoundsInLocal().getWidth() > 0
+        // A click would miss a card that is sliding to or from an island.
+        && !(node.getScene().lookup("#graph") instanceof GraphView graph
+            && graph.isVisible()
+            && graph.areCardsMoving());
   }
 
   private Node node(String id) {
