@@ -50,7 +50,7 @@ final class LessonSearch {
     var title = lessons.text(lesson.title());
     return new Result(
         Action.named(title, () -> lessons.startBuiltIn(id)).enabledIf(lessons::areOffered),
-        TEXTS.get("menu.lessons"),
+        TEXTS.get("menu.course"),
         Course.number(id).orElseThrow() + " " + title,
         Course.summary(id));
   }

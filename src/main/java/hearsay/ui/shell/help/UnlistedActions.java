@@ -28,7 +28,7 @@ public record UnlistedActions(LabViewModel lab) {
     var topics = Stream.of(Topic.values()).map(this::topic).toList();
     return List.of(
         ActionGroup.of(
-            "menu.lessons",
+            "menu.course",
             ActionGroup.dynamic("lectures", () -> lectures).enabledIf(lab.lessons()::areOffered),
             ActionGroup.dynamic("lessons.practice", () -> topics)
                 .enabledIf(lab.lessons()::areOffered)),
@@ -56,7 +56,7 @@ public record UnlistedActions(LabViewModel lab) {
     return new Result(
         Action.named(scene.concept(), () -> lab.run().present(scene.lecture(), scene.index()))
             .enabledIf(lab.lessons()::areOffered),
-        TEXTS.get("menu.lessons"),
+        TEXTS.get("menu.course"),
         SEARCH.get("scene", scene.concept(), scene.title()),
         "");
   }

@@ -108,7 +108,7 @@ public final class BarController {
         projector,
         actions
             .get("name.projector")
-            .withText(() -> TEXTS.get(presenting.get() ? "present.end" : "name.projector")),
+            .withText(() -> TEXTS.get(presenting.get() ? "present.end" : "present.start")),
         presenting);
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
     bindRule();

@@ -119,8 +119,7 @@ final class Invariants {
     if (press.equals(Presses.RESET)) {
       assertThat(now.parts()).as("the first screen").isEqualTo(reference.first().parts());
       assertThat(lab.timeline().script().outline().nextPress()).isEmpty();
-    } else if (press.matches("open (lecture|scene)")
-        || press.startsWith("menu.lessons/lectures/")) {
+    } else if (press.matches("open (lecture|scene)") || press.startsWith("menu.course/lectures/")) {
       assertThat(now.only("practice", "lesson", "recording", "editor"))
           .as("the lecture has the stage")
           .isEqualTo(reference.first().only("practice", "lesson", "recording", "editor"));

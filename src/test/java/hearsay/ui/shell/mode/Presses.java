@@ -41,6 +41,7 @@ record Presses(TestWindow window, Samples samples) {
       Set.of(
           "file.open",
           "file.rule",
+          "file.save_lesson",
           "file.save_story",
           "file.save_story_as",
           "file.save",
@@ -71,7 +72,7 @@ record Presses(TestWindow window, Samples samples) {
           "menu.cluster/twin/",
           "menu.cluster/twin/",
           "menu.cluster/updates/node.increment/",
-          "menu.lessons/lectures/",
+          "menu.course/lectures/",
           "menu.lessons/command.lessons",
           "menu.lessons/lessons.next",
           "menu.view/view.history/");

@@ -34,7 +34,7 @@ import org.testfx.util.WaitForAsyncUtils;
 /// `-Dsequences=1000` runs more sequences in memory, and `-DfirstSeed` chooses where they begin.
 class RandomPressesTest {
   private static final int PRESSES = 60;
-  private static final String REPLICAS = "menu.lessons/lectures/lectures.replicas";
+  private static final String REPLICAS = "menu.course/lectures/lectures.replicas";
 
   @TempDir private static Path directory;
   private static Presses.Samples samples;
@@ -55,7 +55,7 @@ class RandomPressesTest {
               try (var window = new TestWindow(new MemoryHost(), directory)) {
                 var lectures =
                     Stream.of(BundledLecture.values())
-                        .map(it -> "menu.lessons/lectures/lectures." + it.id());
+                        .map(it -> "menu.course/lectures/lectures." + it.id());
                 var found =
                     Invariants.Reference.of(new Presses(window, samples), lectures.toList());
                 window.lab.sessions().save(samples.recording(), _ -> {});
@@ -69,15 +69,15 @@ class RandomPressesTest {
     return Stream.of(
         List.of("practice open", "practice close", REPLICAS, Presses.NEXT, Presses.NEXT),
         List.of("practice open", "watch", Presses.RESET),
-        List.of("menu.lessons/lessons.practice/OR-Set", "open scene", Presses.BACK, "open scene"),
+        List.of("menu.course/lessons.practice/OR-Set", "open scene", Presses.BACK, "open scene"),
         List.of(REPLICAS, Presses.NEXT, "practice open", "watch", "practice close"),
         List.of(REPLICAS, "scene 6", Presses.NEXT, "menu.view/view.history/command.start"),
         List.of(
-            "menu.lessons/lectures/lectures.gossip",
+            "menu.course/lectures/lectures.gossip",
             "scene 3",
             "menu.view/view.history/command.start"),
         List.of(
-            "menu.lessons/lectures/lectures.gossip",
+            "menu.course/lectures/lectures.gossip",
             "scene 2",
             "menu.cluster/name.newRace",
             Presses.BACK,

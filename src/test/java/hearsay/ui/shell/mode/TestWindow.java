@@ -16,6 +16,8 @@ import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.menu.MainMenu;
 import hearsay.ui.shell.menu.ScaleWindow;
+import hearsay.ui.shell.presenter.Desktop;
+import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import javafx.scene.Scene;
 import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 
 /// A new window's view model and menus, without the drawing. Its save dialogs choose new files in
@@ -65,7 +68,14 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
     var scale = new ScaleWindow(lab.pulses(), lab.appearance(), lab.sessions(), files, stage);
     var cluster = new ClusterMenus(lab, stage, scale, files);
     var overlays = new Overlays(lab.appearance());
-    actions = new MainMenu(cluster, files, overlays, new TeacherPen()).actions();
+    actions =
+        new MainMenu(
+                cluster,
+                files,
+                overlays,
+                new TeacherPen(),
+                new Projection(lab, stage, Desktop.none(), _ -> new Region()))
+            .actions();
     settle();
   }
 
