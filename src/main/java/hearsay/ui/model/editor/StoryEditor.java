@@ -286,6 +286,10 @@ public final class StoryEditor {
   }
 
   private void applyNow(Runnable then) {
+    parse().ifPresent(story -> play(story, then));
+  }
+
+  private void play(Lecture story, Runnable then) {
     var applied = text.get();
     var document = owner;
     Runnable done =
@@ -296,12 +300,13 @@ public final class StoryEditor {
           }
           documents.values().remove(document);
           documents.put(run.script().story(), document);
+          // The editor may close before it has followed the new run.
+          document.setEdited(story, /* hasText= */ !story.text().isEmpty());
           original = applied;
           then.run();
           keepsCaret = true;
         };
-    parse()
-        .ifPresent(it -> player.start(it, /* isRevision= */ owner.equals(shownDocument()), done));
+    player.start(story, /* isRevision= */ owner.equals(shownDocument()), done);
   }
 
   public void onFrame() {
