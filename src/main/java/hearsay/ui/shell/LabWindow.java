@@ -110,15 +110,12 @@ public final class LabWindow {
     var scene = new Scene(load(pictures, menus), DEFAULT_SCENE_WIDTH, DEFAULT_SCENE_HEIGHT);
     LabTheme.apply(scene, viewModel.appearance());
     var strip = new KeyStrip((BorderPane) scene.lookup("#room"), viewModel.appearance());
-    new LabKeys(viewModel, panels, graph, actions, pen, strip, projection).install(scene);
+    var keys = new LabKeys(viewModel, panels, graph, actions, pen, strip, projection);
+    keys.install(scene);
     pen.install(scene);
     files.acceptDrops(scene, panels.dropHoveredProperty());
     FocusGuard.install(scene, pictures, panels);
-    var secondClick = new DoubleClickGuard(System::nanoTime);
-    secondClick.protect(scene.lookup("#room"));
-    secondClick.protect(scene.lookup("#question"));
-    secondClick.watchMenu(scene.lookup(".partition-panel"));
-    MenuPlacement.keepWithin(stage, menu -> secondClick.watchMenu(menu.getScene().getRoot()));
+    guardMenus(scene, keys);
     scene.addEventFilter(InputEvent.ANY, event -> clock.onInput());
     var root = (Region) scene.getRoot();
     viewModel.partitions().setPositionSource(graph::places);
@@ -146,6 +143,19 @@ public final class LabWindow {
     stage.setFullScreenExitHint("");
     stage.setMinWidth(LabSettings.MIN_WIDTH);
     stage.setMinHeight(LabSettings.MIN_HEIGHT);
+  }
+
+  private void guardMenus(Scene scene, LabKeys keys) {
+    var secondClick = new DoubleClickGuard(System::nanoTime);
+    secondClick.protect(scene.lookup("#room"));
+    secondClick.protect(scene.lookup("#question"));
+    secondClick.watchMenu(scene.lookup(".partition-panel"));
+    MenuPlacement.keepWithin(
+        stage,
+        menu -> {
+          secondClick.watchMenu(menu.getScene().getRoot());
+          keys.watch(menu);
+        });
   }
 
   private Parent notesView(Projection projection) {

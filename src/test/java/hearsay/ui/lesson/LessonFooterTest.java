@@ -57,6 +57,7 @@ class LessonFooterTest {
   @CsvSource({"timeout-and-retry, false", "last-ticket, false", "timeout-and-retry, true"})
   void questionStaysInViewAfterAWrongAnswer(String id, boolean isProjector) {
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(isProjector));
+    openPane();
     var lesson = LessonDriver.builtIn(id);
 
     show(lesson, 2, Phase.REVEALED, wrongAnswer(lesson, 2));

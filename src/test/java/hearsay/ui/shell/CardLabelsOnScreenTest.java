@@ -39,11 +39,11 @@ class CardLabelsOnScreenTest {
 
   @Test
   void theLabelsOfAQuorumCardAreWholeAndOnTheScreenInEveryLanguage() {
-    lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
-    lab.showControls();
+
     lab.choose(
         "#consistency",
         SHELL.text("consistency.majority", ConsistencyText.sizes(Consistency.MAJORITY, 5)));
+    lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
     lab.run(() -> lab.viewModel().links().isolate("n2"));
     lab.untilSnapshot(now -> now.groups().size() == 2);
     lab.click("#plus-n2");

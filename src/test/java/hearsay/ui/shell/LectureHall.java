@@ -18,7 +18,6 @@ import hearsay.ui.shell.presenter.Desktop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
@@ -105,8 +104,10 @@ final class LectureHall implements BeforeEachCallback, AfterEachCallback {
   /// Presses a key, and runs `check` after each frame until all its consequences are shown.
   void press(KeyCode key, Runnable check) {
     spoken.clear();
-    var target = Objects.requireNonNullElse(lab.stage().getScene().getFocusOwner(), root());
     for (var type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)) {
+      // JavaFX takes the focus from a removed node only in its next pulse.
+      var focused = lab.stage().getScene().getFocusOwner();
+      var target = focused == null || focused.getScene() == null ? root() : focused;
       target.fireEvent(new KeyEvent(type, "", "", key, false, false, false, false));
     }
     settle(check);

@@ -19,11 +19,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -75,6 +80,7 @@ class PresentOnScreenTest {
           assertThat(Desktop.bounds(mainWindow())).isEqualTo(before);
           assertThat(notes()).isEmpty();
           assertThat(isShown("#healAll")).isTrue();
+          assertThat(hall.root().lookup("#edgeControls")).isNull();
         });
   }
 
@@ -244,6 +250,64 @@ class PresentOnScreenTest {
           hall.settle();
           assertThat(hall.model().appearance().presenting().get()).isFalse();
           assertThat(editor.textProperty().get()).contains("Edited");
+        });
+  }
+
+  @Test
+  void textThatPresentHasAppliedCountsAsUnsaved() {
+    hall.run(
+        () -> {
+          openOn(LAPTOP);
+          var editor = hall.model().editor();
+          editor.open();
+          hall.settle();
+          editor.type(editor.textProperty().get().replace(TITLE, "Edited"));
+
+          hall.press(F5);
+
+          assertThat(hall.model().run().mayQuit(() -> {})).isFalse();
+        });
+  }
+
+  @Test
+  void editorOpensOnTheLaptopAfterTheProjectorHasTakenItsCoordinates() {
+    hall.run(
+        () -> {
+          var movedLaptop = new Rectangle2D(1024, 0, 1100, 800);
+          openOn(LAPTOP);
+          hall.press(F5);
+          connect(movedLaptop, new Rectangle2D(0, 0, 1024, 768));
+
+          hall.model().editor().open();
+          hall.settle();
+
+          assertThat(isShown("#storyText")).isTrue();
+          assertThat(Desktop.bounds(mainWindow())).matches(movedLaptop::contains);
+        });
+  }
+
+  @Test
+  void remoteClosesWhateverTheMouseHasLeftOpen() {
+    hall.run(
+        () -> {
+          hall.open(LECTURE);
+          for (var id :
+              List.of("#rule", "#menu-view", "#sceneMenu", "#partition", "#lessons", "#commands")) {
+            for (var next : List.of(PAGE_DOWN, RIGHT, DOWN)) {
+              hall.root().fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_PRESSED, 500, 767));
+              switch (hall.root().lookup(id)) {
+                case MenuButton menu -> menu.show();
+                case Node button -> ((ButtonBase) button).fire();
+              }
+              hall.settle();
+
+              hall.press(next);
+
+              assertThat(hall.words()).as("%s after %s", next, id).isEqualTo(QUESTION);
+              assertThat(Window.getWindows()).noneMatch(ContextMenu.class::isInstance);
+              hall.press(PAGE_UP);
+            }
+          }
         });
   }
 

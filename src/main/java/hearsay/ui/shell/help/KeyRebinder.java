@@ -35,6 +35,11 @@ public final class KeyRebinder {
     return message.getReadOnlyProperty();
   }
 
+  /// Whether the next key will be assigned to a command.
+  public boolean isWaiting() {
+    return chosen.get() != null;
+  }
+
   void choose(KeyCommand command) {
     chosen.set(command);
     message.set(TEXTS.get("change.ask", name(command)));

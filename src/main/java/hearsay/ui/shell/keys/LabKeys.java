@@ -26,6 +26,7 @@ import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.Optional;
 import java.util.Set;
 import javafx.event.Event;
+import javafx.event.EventHandler;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
@@ -38,6 +39,7 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +65,15 @@ public final class LabKeys {
   /// Whether an input method is composing text and therefore needs all keys.
   private boolean isComposing;
 
+  /// Whether the user last acted with the keyboard, and not with the mouse or a remote. Only then
+  /// may a menu or a panel keep the arrows, because a remote has no key that would close it.
+  private boolean isAtKeyboard;
+
   private final KeyTranslator reader = new KeyTranslator();
   private final ActionList actions;
   private final HeldKeys held = new HeldKeys();
+  private final EventHandler<KeyEvent> inMenu = this::pressedInMenu;
+  private @Nullable Scene installedIn;
 
   public LabKeys(
       LabViewModel viewModel,
@@ -89,14 +97,28 @@ public final class LabKeys {
   }
 
   public void install(Scene scene) {
+    installedIn = scene;
     scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> pressed(scene, event));
     scene.addEventFilter(KeyEvent.KEY_RELEASED, event -> released(scene, event));
     scene.addEventFilter(KeyEvent.KEY_TYPED, event -> typed(scene, event));
     scene.addEventFilter(
         InputMethodEvent.INPUT_METHOD_TEXT_CHANGED,
         event -> isComposing = !event.getComposed().isEmpty());
+    scene.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> isAtKeyboard = false);
     // A key released in another window sends no event here.
     scene.windowProperty().flatMap(Window::focusedProperty).subscribe(any -> held.clear());
+  }
+
+  /// Lets a remote close an open menu, which gets the keys before the window does.
+  public void watch(ContextMenu menu) {
+    menu.removeEventFilter(KeyEvent.KEY_PRESSED, inMenu);
+    menu.addEventFilter(KeyEvent.KEY_PRESSED, inMenu);
+  }
+
+  private void pressedInMenu(KeyEvent event) {
+    if (installedIn != null && !practice.isActive()) {
+      pressedOnRemote(installedIn, event, reader.translate(event));
+    }
   }
 
   private void pressedInPractice(KeyEvent event, KeyCode code) {
@@ -129,18 +151,25 @@ public final class LabKeys {
   private boolean isQuestionCovered(Scene scene, KeyCode code) {
     return isComposing
         || panels.blankProperty().get()
-        || isMenuOpen()
-        || isForMenuBar(scene, code)
+        || OpenMenus.exist()
+        || OpenMenus.isForBar(scene, code)
         || CommandPalette.isOpen(scene);
   }
 
   private void pressed(Scene scene, KeyEvent event) {
+    if (OpenMenus.isLeavingBar(event)) {
+      event.consume();
+      return;
+    }
     var code = reader.translate(event);
     if (pressedInQuestion(scene, event, code)) {
       return;
     }
     if (practice.isActive()) {
       pressedInPractice(event, code);
+      return;
+    }
+    if (pressedOnRemote(scene, event, code)) {
       return;
     }
     if (Modifiers.isShortcut(event) && actions.find(Shortcut.of(event, code)).isPresent()) {
@@ -151,17 +180,12 @@ public final class LabKeys {
       return;
     }
     if (panels.unblank()
-        || isMenuOpen()
-        || isForMenuBar(scene, code)
+        || OpenMenus.exist()
+        || OpenMenus.isForBar(scene, code)
         || isSwallowedByPartitions(code)
         || panels.keyRebinder().handleKey(code)) {
       isHandled = true;
       event.consume();
-      return;
-    }
-    var remote = RemoteKeys.meaning(event, code).filter(_ -> isForRemote(scene, code));
-    if (remote.isPresent()) {
-      runForRemote(event, code, remote.get());
       return;
     }
     // On some layouts, ? is a shifted digit.
@@ -184,13 +208,44 @@ public final class LabKeys {
     }
   }
 
-  /// Whether a key of [RemoteKeys#meaning] has that meaning now. It does while presenting and in a
-  /// story, unless a text field or an open panel needs the key.
-  private boolean isForRemote(Scene scene, KeyCode code) {
-    if (!followsRemote() || isComposing || CommandPalette.isOpen(scene)) {
+  /// Runs the command of a remote's key, after closing whatever is in its way. Returns whether the
+  /// key was one.
+  private boolean pressedOnRemote(Scene scene, KeyEvent event, KeyCode code) {
+    var command = RemoteKeys.meaning(event, code).filter(_ -> isForRemote(scene, code));
+    if (command.isEmpty()) {
+      isAtKeyboard = true;
       return false;
     }
-    if (isEditingText(scene)) {
+    isAtKeyboard = false;
+    isHandled = true;
+    event.consume();
+    if (!held.press(event, code) && !panels.unblank()) {
+      closeMenus();
+      OpenMenus.leaveBar(scene);
+      CommandPalette.closeIfOpen(scene);
+      panels.helpShownProperty().set(false);
+      viewModel.appearance().controlsShownProperty().set(false);
+      viewModel.lessons().closeList();
+      var action = actions.find(Shortcut.of(command.get())).filter(Action::isEnabled);
+      action.ifPresent(Action::run);
+      action.ifPresent(it -> strip.show(event, code, it.text().get()));
+    }
+    return true;
+  }
+
+  /// Whether a key of [RemoteKeys#meaning] has that meaning now. It does while presenting and in a
+  /// story, unless the user is typing, or moving through a menu or a panel with the keyboard.
+  private boolean isForRemote(Scene scene, KeyCode code) {
+    if (!followsRemote()
+        || isComposing
+        || panels.keyRebinder().isWaiting()
+        || StoryPane.needs(scene.getFocusOwner(), code)) {
+      return false;
+    } else if (code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP) {
+      return true;
+    } else if (CommandPalette.isOpen(scene)) {
+      return code.isArrowKey() && !isAtKeyboard;
+    } else if (isEditingText(scene)) {
       // A lesson focuses these fields by itself, and a remote cannot leave them.
       return scene.getFocusOwner() instanceof TextInputControl field
           && (field.getStyleClass().contains("vote-hands")
@@ -200,7 +255,10 @@ public final class LabKeys {
     var owner = scene.getFocusOwner();
     var hasTabbedToPane = (owner instanceof Slider || isInPane(owner)) && owner.isFocusVisible();
     return !code.isArrowKey()
+        || !isAtKeyboard
         || !(hasTabbedToPane
+            || OpenMenus.exist()
+            || OpenMenus.isForBar(scene, code)
             || viewModel.lessons().viewProperty().get() instanceof Lessons.View.Choice
             || panels.partitionShownProperty().get()
             || panels.helpShownProperty().get());
@@ -208,17 +266,6 @@ public final class LabKeys {
 
   private boolean followsRemote() {
     return projection.isOn() || viewModel.modes().get() instanceof WindowMode.Presenting;
-  }
-
-  private void runForRemote(KeyEvent event, KeyCode code, KeyCommand command) {
-    isHandled = true;
-    event.consume();
-    var action = actions.find(Shortcut.of(command)).filter(Action::isEnabled);
-    if (!held.press(event, code) && action.isPresent()) {
-      panels.helpShownProperty().set(false);
-      action.get().run();
-      strip.show(event, code, action.get().text().get());
-    }
   }
 
   /// Replaces the press of a digit key that types +, because the views zoom by key code.
@@ -257,24 +304,7 @@ public final class LabKeys {
 
   private void closeMenus() {
     panels.partitionShownProperty().set(false);
-    Window.getWindows().stream()
-        .filter(ContextMenu.class::isInstance)
-        .toList()
-        .forEach(Window::hide);
-  }
-
-  private static boolean isMenuOpen() {
-    return Window.getWindows().stream().anyMatch(ContextMenu.class::isInstance);
-  }
-
-  /// Whether the key navigates the menu bar after F10 or Alt. In that mode, JavaFX marks a menu as
-  /// hovered and leaves the focus where it was.
-  private static boolean isForMenuBar(Scene scene, KeyCode code) {
-    if (!code.isArrowKey() && code != KeyCode.ENTER && code != KeyCode.ESCAPE) {
-      return false;
-    }
-    var bar = scene.lookup("#menuBar");
-    return !bar.isHover() && bar.lookupAll(".menu-button").stream().anyMatch(Node::isHover);
+    OpenMenus.close();
   }
 
   /// Whether the open Partition menu blocks this key, as a real popup menu would.

@@ -39,16 +39,16 @@ public final class RemoteKeys {
     this.projection = projection;
   }
 
-  /// Returns the command that some remotes mean by a key which has another use in the window. With
-  /// a modifier, the key keeps that use.
+  /// Returns the command that remotes mean by a key. With a modifier, the key keeps its usual use
+  /// in the window.
   static Optional<KeyCommand> meaning(KeyEvent event, KeyCode code) {
     if (event.isShiftDown() || Modifiers.of(event) != Modifiers.NONE) {
       return Optional.empty();
     }
     return switch (code) {
-      case RIGHT, DOWN -> Optional.of(KeyCommand.FORWARD);
-      case LEFT, UP -> Optional.of(KeyCommand.BACK);
-      case B -> Optional.of(KeyCommand.BLANK);
+      case RIGHT, DOWN, PAGE_DOWN -> Optional.of(KeyCommand.FORWARD);
+      case LEFT, UP, PAGE_UP -> Optional.of(KeyCommand.BACK);
+      case B, PERIOD -> Optional.of(KeyCommand.BLANK);
       default -> Optional.empty();
     };
   }

@@ -37,6 +37,7 @@ public final class EdgeControls {
   private static final Duration LINGER = Duration.seconds(1.5);
 
   private final BorderPane room;
+  private final StackPane window;
   private final Node header;
   private final Node steps;
   private final HBox stepsRow;
@@ -44,7 +45,6 @@ public final class EdgeControls {
   private final BooleanProperty shown;
   private final BooleanProperty isPointerMoving = new SimpleBooleanProperty();
   private final VBox controls = new VBox();
-  private final StackPane layer = new StackPane(controls);
   private final PauseTransition hiding = new PauseTransition(LINGER);
   private final PauseTransition resting = new PauseTransition(LINGER);
   private final Node footer;
@@ -52,7 +52,7 @@ public final class EdgeControls {
 
   /// Creates the controls when the user first presents.
   ///
-  /// @param room has the menus and the toolbar at its top
+  /// @param room has the menus and the toolbar at its top, and is the first child of a [StackPane]
   /// @param stepsRow has the steps as its first child
   public static void install(LabViewModel lab, BorderPane room, HBox stepsRow, Overlays overlays) {
     var isUnused = new SimpleBooleanProperty(true);
@@ -79,21 +79,15 @@ public final class EdgeControls {
     controls.setId("edgeControls");
     controls.setMaxHeight(Region.USE_PREF_SIZE);
     controls.setMinWidth(0);
-    controls.visibleProperty().bind(shown);
-    layer.setAlignment(Pos.BOTTOM_CENTER);
-    layer.setManaged(false);
-    layer.setPickOnBounds(false);
-    layer.setViewOrder(-1);
-    room.getChildren().add(layer);
-    room.layoutBoundsProperty().subscribe(it -> layer.resize(it.getWidth(), it.getHeight()));
-    room.addEventFilter(MouseEvent.MOUSE_MOVED, this::pointed);
-    room.addEventFilter(MouseEvent.MOUSE_PRESSED, this::pointed);
-    room.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> isPointedAt = false);
-    room.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+    controls.visibleProperty().bind(shown.and(room.visibleProperty()));
+    StackPane.setAlignment(controls, Pos.BOTTOM_CENTER);
+    window = (StackPane) room.getParent();
+    window.addEventFilter(MouseEvent.MOUSE_MOVED, this::pointed);
+    window.addEventFilter(MouseEvent.MOUSE_PRESSED, this::pointed);
+    window.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> isPointedAt = false);
+    window.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
     hiding.setOnFinished(_ -> setShown(shown.get() && (isPointedAt || isInUse())));
     resting.setOnFinished(_ -> isPointerMoving.set(false));
-    // The presenter may leave the pointer on the controls and pick up the remote.
-    lab.presentation().property().subscribe((_, _) -> isPointedAt &= isPointerMoving.get());
   }
 
   /// Returns what stands in the place of the steps: the way to the controls, and the scene's title.
@@ -132,10 +126,15 @@ public final class EdgeControls {
     isPointedAt = false;
     setShown(false);
     controls.getChildren().clear();
+    // JavaFX's renderer keeps the old children of an invisible parent, and then fails to redraw
+    // them
+    // in their new place.
+    window.getChildren().remove(controls);
     room.setTop(isPresenting ? null : header);
     stepsRow.getChildren().set(0, isPresenting ? footer : steps);
     if (isPresenting) {
       controls.getChildren().addAll(steps, header);
+      window.getChildren().add(1, controls);
     }
   }
 

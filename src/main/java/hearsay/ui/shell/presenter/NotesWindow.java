@@ -85,7 +85,8 @@ final class NotesWindow {
         window,
         last == null
             ? screens.centred(USUAL_SIZE)
-            : screens.placeNotes(new Rectangle2D(last.x(), last.y(), last.width(), last.height())));
+            : screens.forPresenter(
+                new Rectangle2D(last.x(), last.y(), last.width(), last.height())));
     Stream.of(
             window.xProperty(), window.yProperty(), window.widthProperty(), window.heightProperty())
         .forEach(side -> side.subscribe((_, _) -> onMoved()));

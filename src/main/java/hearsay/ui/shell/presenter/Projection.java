@@ -135,7 +135,7 @@ public final class Projection {
       openNotes(!isQuestionOpen());
       fillScreen();
     } else if (windowed != null) {
-      desktop.restore(main, roles.keepOnScreen(windowed.bounds()), windowed.isMaximised());
+      desktop.restore(main, windowed.bounds(), windowed.isMaximised());
     }
   }
 
@@ -153,6 +153,7 @@ public final class Projection {
   /// Open notes stay where they are if that is private, and otherwise close.
   private void onScreensChanged(List<Rectangle2D> screens) {
     roles = roles.changedTo(screens);
+    endOnPresentersScreen();
     notes.revealedProperty().set(false);
     if (notes.shownProperty().get()) {
       notes.shownProperty().set(notesWindow.isPrivate());
@@ -168,8 +169,16 @@ public final class Projection {
   private void onEditor(boolean isShown) {
     if (isShown && isOn()) {
       lab.editor().hide();
+      endOnPresentersScreen();
       end();
       desktop.afterMoving(lab.editor()::open);
+    }
+  }
+
+  /// The window's old place may now belong to the audience's screen, or to none.
+  private void endOnPresentersScreen() {
+    if (windowed != null) {
+      windowed = new Windowed(roles.forPresenter(windowed.bounds()), windowed.isMaximised());
     }
   }
 

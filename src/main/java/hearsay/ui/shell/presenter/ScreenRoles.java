@@ -65,14 +65,10 @@ record ScreenRoles(List<Rectangle2D> screens, int audienceIndex) {
     return isOnScreen(window) && !screens.get(audienceIndex).intersects(withoutBorder(window));
   }
 
-  /// Returns the bounds for the notes: those given if they suit, or else the presenter's screen.
-  Rectangle2D placeNotes(Rectangle2D last) {
-    return hasTwo() && !isPrivate(last) ? centred(last) : keepOnScreen(last);
-  }
-
-  /// Brings a window back from a screen that has gone.
-  Rectangle2D keepOnScreen(Rectangle2D window) {
-    return isOnScreen(window) ? window : centred(window);
+  /// Returns a window's bounds if they are private, and otherwise a place on the presenter's
+  /// screen.
+  Rectangle2D forPresenter(Rectangle2D last) {
+    return (hasTwo() ? !isPrivate(last) : !isOnScreen(last)) ? centred(last) : last;
   }
 
   /// Puts a window in the middle of the presenter's screen.

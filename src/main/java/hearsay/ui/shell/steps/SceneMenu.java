@@ -7,41 +7,20 @@ import hearsay.ui.control.MenuItems;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.steps.SceneList;
 import hearsay.ui.model.steps.Steps;
-import java.util.Set;
 import java.util.stream.IntStream;
-import javafx.event.EventHandler;
 import javafx.geometry.Side;
 import javafx.scene.Group;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 
 /// The button that names the current scene and lists all of them. JavaFX thread only.
 final class SceneMenu extends MenuButton {
   /// The share of the window's width at which a title in the list wraps.
   private static final double LIST_SHARE = 0.85;
 
-  /// The keys of a remote, which close the list and then act as usual.
-  private static final Set<KeyCode> REMOTE_KEYS =
-      Set.of(
-          KeyCode.PAGE_DOWN,
-          KeyCode.PAGE_UP,
-          KeyCode.LEFT,
-          KeyCode.RIGHT,
-          KeyCode.B,
-          KeyCode.PERIOD,
-          KeyCode.F5);
-
   private final Steps steps;
-  private final EventHandler<KeyEvent> closeForRemote =
-      key -> {
-        if (REMOTE_KEYS.contains(key.getCode())) {
-          hide();
-        }
-      };
 
   /// Apart from the button's text, so that a long title is shortened and the position is not.
   private final Label title = new Label();
@@ -86,7 +65,6 @@ final class SceneMenu extends MenuButton {
   }
 
   private void arrange(ContextMenu list) {
-    list.getScene().addEventFilter(KeyEvent.KEY_PRESSED, closeForRemote);
     // JavaFX places a menu by the height that it would have without scrolling.
     list.setY(localToScreen(0, 0).getY() - list.getHeight());
   }

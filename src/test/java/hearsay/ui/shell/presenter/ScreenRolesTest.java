@@ -59,10 +59,10 @@ class ScreenRolesTest {
 
   @Test
   void notesOpenWhereTheyWereUnlessThatIsTheAudiencesScreenOrNone() {
-    assertThat(TWO.placeNotes(ON_LAPTOP)).isEqualTo(ON_LAPTOP);
-    assertThat(ONE.placeNotes(ON_LAPTOP)).isEqualTo(ON_LAPTOP);
-    assertThat(TWO.placeNotes(ON_PROJECTOR)).matches(LAPTOP::contains);
-    assertThat(ONE.placeNotes(ON_PROJECTOR)).matches(LAPTOP::contains);
-    assertThat(TWO.swapped().placeNotes(ON_LAPTOP)).matches(PROJECTOR::contains);
+    assertThat(TWO.forPresenter(ON_LAPTOP)).isEqualTo(ON_LAPTOP);
+    assertThat(ONE.forPresenter(ON_LAPTOP)).isEqualTo(ON_LAPTOP);
+    assertThat(TWO.forPresenter(ON_PROJECTOR)).matches(LAPTOP::contains);
+    assertThat(ONE.forPresenter(ON_PROJECTOR)).matches(LAPTOP::contains);
+    assertThat(TWO.swapped().forPresenter(ON_LAPTOP)).matches(PROJECTOR::contains);
   }
 }
