@@ -37,6 +37,7 @@ class CoursePanelTest {
     assertThat(lab.node(PARTITIONS).getAccessibleText()).contains("The ocean cable fails", "4");
 
     lab.click(PARTITIONS);
+    lab.until(lab.viewModel().appearance().presenting()::get);
     lab.robot().type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
 
     var script = lab.viewModel().timeline().script();
