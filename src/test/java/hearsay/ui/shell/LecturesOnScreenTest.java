@@ -124,9 +124,9 @@ class LecturesOnScreenTest {
   void feedbackAppearsBelowTheWords() {
     hall.run(
         () -> {
-          hall.model().appearance().controlsShownProperty().set(true);
           hall.open("scene: " + "Title ".repeat(13) + "\nn1+1");
           hall.press(PAGE_UP);
+          hall.model().appearance().controlsShownProperty().set(true);
 
           var refusal = hall.model().captions().currentProperty().get().text();
           assertThat(refusal).isNotEmpty();
