@@ -197,7 +197,7 @@ record Navigator(
     }
   }
 
-  /// Plays the scene's next step, together with those that are concurrent with it.
+  /// Plays the steps of the scene's next press.
   private void playPlanned() {
     var run = script.live();
     var steps = run.scene().steps();
@@ -206,14 +206,16 @@ record Navigator(
       return;
     }
     run.slot.setSaid(run.planned(), script.said());
-    play(Story.firstGroup(steps.subList(run.planned(), steps.size())));
+    var press = run.presses().get(Press.indexAt(run.presses(), run.planned() + 1, 0));
+    play(steps.subList(run.planned(), press.taken()));
   }
 
-  private void play(List<Story.Entry> group) {
+  private void play(List<Story.Entry> steps) {
     var run = script.live();
     var timing = new StoryTiming(clusters.engines());
-    var wait = timing.longestWait(group);
-    int wanted = run.planned() + group.size();
+    var wait = timing.longestWait(steps);
+    var laterPress = queue.laterPress();
+    int wanted = run.planned() + steps.size();
     run.setPlanned(wanted);
     queue.start(
         new Job<>(
@@ -221,9 +223,8 @@ record Navigator(
             TEXTS.get("story.playing"),
             () -> clusters.patience().plus(wait),
             () -> {
-              timing.hurry();
-              timing.play(group);
-              return CompletableFuture.completedFuture(group);
+              timing.playPress(steps, laterPress);
+              return CompletableFuture.completedFuture(steps);
             },
             new Callback<>(
                 _ -> {},

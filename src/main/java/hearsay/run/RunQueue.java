@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,9 @@ final class RunQueue {
 
   private volatile boolean isClosed;
 
+  /// Counts the presses, so that a job can tell when another has been made.
+  private final AtomicLong pressed = new AtomicLong();
+
   private record Press(Runnable action, boolean isStep) {}
 
   RunQueue(Executor executor, LongSupplier nanoTime, Consumer<Phrase> say) {
@@ -63,6 +68,7 @@ final class RunQueue {
     if (parts == null && waiting.size() + jobs.size() >= MAX_PRESSES) {
       say.accept(TEXTS.phrase("queue.full"));
     } else if (parts == null) {
+      pressed.incrementAndGet();
       waiting.add(press);
       runDuePresses();
     } else if (parts.isEmpty() && isDue(press)) {
@@ -98,6 +104,13 @@ final class RunQueue {
     var previous = jobs.isEmpty() ? null : jobs.getLast();
     jobs.add(job);
     job.startAfter(previous, executor, nanoTime);
+  }
+
+  /// Returns a test for any thread: whether a press is waiting for the running one.
+  BooleanSupplier laterPress() {
+    boolean isWaiting = !waiting.isEmpty();
+    long before = pressed.get();
+    return () -> isWaiting || isClosed || pressed.get() > before;
   }
 
   /// Runs the callbacks of finished jobs, and the presses whose turn has come.

@@ -94,9 +94,7 @@ public record Scene(
         kind,
         setup,
         IntStream.range(0, steps.size()).filter(isKept).mapToObj(steps::get).toList(),
-        cues.stream()
-            .map(it -> it.movedTo((int) IntStream.range(0, it.after()).filter(isKept).count()))
-            .toList(),
+        cues.stream().map(it -> it.keeping(isKept)).toList(),
         source);
   }
 

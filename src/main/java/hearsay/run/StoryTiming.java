@@ -5,6 +5,7 @@ import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.Engine;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.event.Command;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /// Gives the steps of a story their timing: concurrent ones with no delivery between them, and
@@ -32,6 +34,9 @@ public final class StoryTiming {
 
   /// The least message delay at which a step can catch a moving message.
   private static final long MIN_INTERCEPT_HOP_NANOS = 20_000_000L;
+
+  /// The most message delays for which the class watches the gossip between two steps of a press.
+  private static final int WATCHED_HOPS = 60;
 
   /// How long ago replayed steps seem, in real time, so that no card marks them as recent.
   private static final long AGE_NANOS = 5_000_000_000L;
@@ -95,17 +100,43 @@ public final class StoryTiming {
     }
   }
 
-  /// Lets the gossip of the previous step finish at full speed, because the next step is due.
-  void hurry() {
+  /// Plays the steps of one press. The gossip of the previous press finishes at full speed. Between
+  /// its own steps, gossip keeps its pace until `isUrgent`.
+  void playPress(List<Story.Entry> steps, BooleanSupplier isUrgent) throws IOException {
     clusters.forEach(GossipWait::hurry);
+    for (var rest = steps; !rest.isEmpty(); ) {
+      var group = Story.firstGroup(rest);
+      rest = rest.subList(group.size(), rest.size());
+      play(group);
+      if (!rest.isEmpty()) {
+        watch(group.getLast().command(), isUrgent);
+        clusters.forEach(GossipWait::hurry);
+      }
+    }
   }
 
-  /// How long [#hurry] and [#play] may wait for messages. This method does not block.
-  Duration longestWait(List<Story.Entry> group) {
-    long intercepts = group.stream().filter(it -> it.command() instanceof Step.Intercept).count();
+  /// Waits for a step's gossip, and then for one message delay, in which the class sees the result.
+  private void watch(Command step, BooleanSupplier isUrgent) {
+    var cluster = clusters.getFirst();
+    var hop = Duration.ofNanos(cluster.clock().pace().hopNanos());
+    GossipWait.await(
+        cluster,
+        now -> isUrgent.getAsBoolean() || now.isPaused() || GossipWait.isOver(now),
+        hop.multipliedBy(WATCHED_HOPS));
+    if (!(step instanceof Step.SetManual)) {
+      GossipWait.await(cluster, _ -> isUrgent.getAsBoolean(), hop);
+    }
+  }
+
+  /// How long [#playPress] may wait for messages. This method does not block.
+  Duration longestWait(List<Story.Entry> steps) {
+    long gaps = steps.stream().skip(1).filter(it -> !it.isConcurrent()).count();
+    long intercepts = steps.stream().filter(it -> it.command() instanceof Step.Intercept).count();
     var total = Duration.ZERO;
     for (var cluster : clusters) {
       total = total.plus(answerLimit(cluster).multipliedBy(intercepts));
+      long watchedNanos = (WATCHED_HOPS + 1) * cluster.clock().pace().hopNanos();
+      total = total.plus(GossipWait.HURRY_LIMIT.plusNanos(watchedNanos).multipliedBy(gaps));
       total =
           Settling.isSettled(cluster.journal().latest())
               ? total

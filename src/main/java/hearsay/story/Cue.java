@@ -1,6 +1,9 @@
 package hearsay.story;
 
 import hearsay.journal.spacetime.EventLabels;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /// A line of a story that is for the class or the presenter, and changes nothing in the cluster.
 ///
@@ -9,16 +12,49 @@ import hearsay.journal.spacetime.EventLabels;
 public record Cue(int after, Content content, int line) {
   public sealed interface Content {}
 
+  /// `title:`, which names the whole lecture. Only its first scene has one.
+  public record Title(String text) implements Content {}
+
   /// `say:` or `ask:`, which takes one press.
-  public record Words(String text, boolean isQuestion) implements Content {}
+  ///
+  /// @param choices those of a question, in the order written; empty if it has none
+  public record Words(String text, boolean isQuestion, List<Choice> choices) implements Content {
+    public Words {
+      choices = List.copyOf(choices);
+    }
+  }
+
+  /// `right:` or `wrong:`.
+  ///
+  /// @param why the explanation, which may be empty
+  public record Choice(String text, boolean isRight, String why) {
+    /// Returns the letter of the choice at an index, counted from 0.
+    public static String letter(int index) {
+      return Character.toString('A' + index);
+    }
+  }
+
+  /// `caption:`, which gives the next `steps` entries one press.
+  public record Caption(String text, int steps) implements Content {}
 
   /// `note:`, which belongs to the press before it.
   public record Note(String text) implements Content {}
 
-  /// `show`, which applies from the next press on. Before a scene's first press, it applies at
-  /// once.
+  /// `show`, which applies from the next press on. At a scene's start or end, it applies at once.
   public record Show(Stage stage, EventLabels labels) implements Content {
     static final Show DEFAULT = new Show(Stage.GRAPH, EventLabels.NONE);
+  }
+
+  /// Consecutive `board:` lines, which apply as [Show] does.
+  ///
+  /// @param lines plain text for a fixed-width typeface; empty if there is no board
+  /// @param isAlone whether the scene has no setup and no steps, and so shows no cluster
+  public record Board(List<String> lines, boolean isAlone) implements Content {
+    public static final Board NONE = new Board(List.of(), false);
+
+    public Board {
+      lines = List.copyOf(lines);
+    }
   }
 
   public enum Stage {
@@ -27,7 +63,21 @@ public record Cue(int after, Content content, int line) {
     DIAGRAM
   }
 
-  public Cue movedTo(int entries) {
+  Cue movedTo(int entries) {
     return new Cue(entries, content, line);
+  }
+
+  /// Returns this cue for a scene that has only the entries whose index passes a test.
+  public Cue keeping(IntPredicate isKept) {
+    return new Cue(
+        count(0, after, isKept),
+        content instanceof Caption(var text, int steps)
+            ? new Caption(text, count(after, after + steps, isKept))
+            : content,
+        line);
+  }
+
+  private static int count(int from, int to, IntPredicate isKept) {
+    return (int) IntStream.range(from, to).filter(isKept).count();
   }
 }

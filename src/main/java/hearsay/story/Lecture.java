@@ -60,6 +60,11 @@ public record Lecture(List<Story> stories) {
     return LectureParser.parse(text, _ -> false);
   }
 
+  /// The text of the `title:` line; empty if there is none.
+  public String title() {
+    return stories.isEmpty() ? "" : stories.getFirst().prose().lectureTitle();
+  }
+
   /// The text, with all its comments.
   public String text() {
     return stories.stream().map(it -> it.prose().text()).collect(Collectors.joining());

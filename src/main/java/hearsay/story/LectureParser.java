@@ -5,7 +5,6 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,28 +20,21 @@ final class LectureParser {
 
   /// The start of words, or else of a comment.
   private static final Pattern KEYWORD =
-      Pattern.compile("(?i)#|(?<![^;；])" + GAP + "(scene|say|ask|note)" + GAP + "[:：]");
+      Pattern.compile("(?i)#|(?<![^;；])" + GAP + "(" + Keyword.ANY + ")" + GAP + "[:：]");
 
   private static final Pattern MARGINS = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
 
-  private enum Keyword {
-    SCENE(80),
-    SAY(200),
-    ASK(200),
-    NOTE(2_000);
+  /// The longest explanation of a choice.
+  private static final int MAX_WHY_CHARS = 300;
 
-    final int maxChars;
-
-    Keyword(int maxChars) {
-      this.maxChars = maxChars;
-    }
-  }
+  private static final int TAB_COLUMNS = 4;
 
   private final List<String> lines;
   private final Predicate<String> mayBeGarbled;
   private final int maxNode;
   private final List<Story> stories = new ArrayList<>();
   private final BitSet linesWithWords = new BitSet();
+  private @Nullable Cue lectureTitle;
 
   // The scene that is being read
   private final StringBuilder text = new StringBuilder();
@@ -117,41 +109,85 @@ final class LectureParser {
     }
     if (hasWords) {
       linesWithWords.set(index);
-      readWords(
-          found.group(1),
-          MARGINS.matcher(line.substring(found.end())).replaceAll(""),
-          number(index));
+      readWords(found.group(1), line.substring(found.end()), number(index));
     } else {
       commands.read(number(index), line.substring(from));
     }
     text.append(line, from, line.length()).append(index + 1 < lines.size() ? "\n" : "");
   }
 
-  private void readWords(String typed, String written, int line) throws StoryException {
-    var keyword = Keyword.valueOf(typed.toUpperCase(Locale.ROOT));
+  private void readWords(String typed, String rest, int line) throws StoryException {
     commands.closeStep();
-    if (mayBeGarbled.test(written)) {
+    if (mayBeGarbled.test(rest)) {
       throw StoryException.of("words.encoding", typed);
     }
     // Some editors save accents apart from their letters. Composing them can take quadratic time.
-    var words =
-        written.length() > Story.MAX_CHARS
-            ? written
-            : Normalizer.normalize(written, Normalizer.Form.NFC);
-    long length = words.codePoints().count();
-    if (length > keyword.maxChars) {
-      throw StoryException.of("words.long", typed, keyword.maxChars, length);
-    }
+    var written =
+        rest.length() > Story.MAX_CHARS ? rest : Normalizer.normalize(rest, Normalizer.Form.NFC);
+    var keyword = Keyword.of(typed);
+    var cues = commands.cues();
     switch (keyword) {
-      case SCENE -> beginScene(words, line);
-      case NOTE -> commands.add(new Cue.Note(words), line);
-      case SAY, ASK -> {
-        if (words.isEmpty()) {
-          throw StoryException.of("words.empty", typed);
-        }
-        commands.add(new Cue.Words(words, keyword == Keyword.ASK), line);
-      }
+      case TITLE -> readTitle(required(typed, written), line);
+      case SCENE -> beginScene(limited(typed, trimmed(written)), line);
+      case NOTE -> cues.add(new Cue.Note(limited(typed, trimmed(written))), line);
+      case SAY, ASK ->
+          cues.add(
+              new Cue.Words(required(typed, written), keyword == Keyword.ASK, List.of()), line);
+      case RIGHT, WRONG -> cues.add(choice(typed, written), typed);
+      case CAPTION -> cues.add(new Cue.Caption(required(typed, written), 0), line);
+      case BOARD ->
+          cues.add(new Cue.Board(List.of(limited(typed, boardLine(written))), false), line);
     }
+  }
+
+  private static String trimmed(String written) {
+    return MARGINS.matcher(written).replaceAll("");
+  }
+
+  private static String required(String keyword, String written) throws StoryException {
+    var words = trimmed(written);
+    if (words.isEmpty()) {
+      throw StoryException.of("words.empty", keyword);
+    }
+    return limited(keyword, words);
+  }
+
+  private static String limited(String keyword, String words) throws StoryException {
+    int most = Keyword.of(keyword).maxChars;
+    if (length(words) > most) {
+      throw StoryException.of("words.long", keyword, most, length(words));
+    }
+    return words;
+  }
+
+  private static int length(String words) {
+    return words.codePointCount(0, words.length());
+  }
+
+  private static Cue.Choice choice(String keyword, String written) throws StoryException {
+    var parts = written.split("[|｜]", 2);
+    var why = parts.length == 1 ? "" : trimmed(parts[1]);
+    int most = Keyword.of(keyword).maxChars;
+    if (length(trimmed(parts[0])) > most || length(why) > MAX_WHY_CHARS) {
+      throw StoryException.of("choice.long", most, MAX_WHY_CHARS);
+    }
+    return new Cue.Choice(required(keyword, parts[0]), Keyword.of(keyword) == Keyword.RIGHT, why);
+  }
+
+  /// Keeps the spaces after the first one, and turns tabs into spaces.
+  private static String boardLine(String written) {
+    var line = new StringBuilder();
+    for (char sign : written.replaceAll("^\\h|(?<!\\h)\\h++$", "").toCharArray()) {
+      line.append(sign == '\t' ? " ".repeat(TAB_COLUMNS - line.length() % TAB_COLUMNS) : sign);
+    }
+    return trimmed(line.toString()).isEmpty() ? "" : line.toString();
+  }
+
+  private void readTitle(String words, int line) throws StoryException {
+    if (lectureTitle != null || title != null || !commands.isEmpty()) {
+      throw StoryException.of("title.first");
+    }
+    lectureTitle = new Cue(0, new Cue.Title(words), line);
   }
 
   private void beginScene(String next, int line) throws StoryException {
@@ -169,7 +205,11 @@ final class LectureParser {
 
   private void endScene() throws StoryException {
     try {
-      stories.add(commands.story(title, firstLine, text.toString()));
+      var story = commands.story(title, firstLine, text.toString());
+      stories.add(
+          stories.isEmpty() && lectureTitle != null
+              ? story.with(story.prose().startingWith(lectureTitle))
+              : story);
       text.setLength(0);
       if (title != null) {
         requireRoom(0);

@@ -24,7 +24,10 @@ public final class LectureWriter {
           || (text.isEmpty() && stories.get(1).prose().title() != null)) {
         text += own;
       } else {
-        text = text.isEmpty() ? "scene:\n" + own : insert(text, "\nscene:\n" + own);
+        text =
+            text.isEmpty()
+                ? story.prose().textBelowHeadings("scene:")
+                : insert(text, "\nscene:\n" + own);
       }
     }
     return stories.isEmpty() ? new Lecture(List.of()) : Lecture.parse(text);

@@ -6,15 +6,13 @@ import hearsay.base.text.ProcessNames;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Recognises the usual mistakes with `scene:`, `say:`, `ask:` and `note:` in a line that has
-/// already been refused.
+/// Recognises the usual mistakes with a [Keyword] in a line that has already been refused.
 final class LineSlips {
   /// The first word, its optional number and colon, as in `Scene 2:`.
   private static final Pattern START =
       Pattern.compile("([\\p{L}\\p{M}]{2,}+)(?![-+>=_])\\h*+\\d*+\\h*+(:(?!\\h*+(?i:restart)))?");
 
-  private static final String KEYWORD = "(?i:scene|say|ask|note)";
-  private static final Pattern EMBEDDED = Pattern.compile("\\b(" + KEYWORD + ")\\h*+:");
+  private static final Pattern EMBEDDED = Pattern.compile("\\b(" + Keyword.ANY + ")\\h*+:");
 
   /// A sign that steps have and sentences lack.
   private static final Pattern STEP =
@@ -36,7 +34,7 @@ final class LineSlips {
     var start = START.matcher(text);
     var word = start.lookingAt() && names.node(start.group(1)).isEmpty() ? start.group(1) : "";
     var verb = ShortNotation.lowerCase(word);
-    if (verb.matches(KEYWORD)) {
+    if (verb.matches(Keyword.ANY)) {
       return slip("slip.colon", verb);
     }
     if (!word.isEmpty() && start.group(2) != null) {

@@ -3,6 +3,7 @@ package hearsay.story;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All that a [Story] has beside its setup and steps.
@@ -27,6 +28,30 @@ public record Prose(
     cues = List.copyOf(cues);
   }
 
+  /// The text of the `title:` line; empty if there is none.
+  String lectureTitle() {
+    return !cues.isEmpty() && cues.getFirst().content() instanceof Cue.Title(var words)
+        ? words
+        : "";
+  }
+
+  Prose startingWith(Cue cue) {
+    return new Prose(
+        title, line, setupLines, Stream.concat(Stream.of(cue), cues.stream()).toList(), text);
+  }
+
+  /// Returns the text with one more line, below those of `title:` and `scene:`.
+  String textBelowHeadings(String more) {
+    int headings = (lectureTitle().isEmpty() ? 0 : 1) + (title == null ? 0 : 1);
+    return HEADING
+        .matcher(text)
+        .results()
+        .limit(headings)
+        .reduce((_, last) -> last)
+        .map(it -> text.substring(0, it.end()) + "\n" + more + text.substring(it.end()))
+        .orElse(more + "\n" + text);
+  }
+
   /// Sets a command of the setup in the text, or removes it if `value` is null.
   Prose withSetup(String verb, @Nullable String value) {
     return new Prose(
@@ -42,11 +67,6 @@ public record Prose(
             + text.substring(piece.end());
       }
     }
-    if (command.isEmpty()) {
-      return text;
-    }
-    return title == null
-        ? command + "\n" + text
-        : HEADING.matcher(text).replaceFirst("$0\n" + command);
+    return command.isEmpty() ? text : textBelowHeadings(command);
   }
 }

@@ -133,6 +133,10 @@ public record Story(
     return new Story(rule, seed, opening.withNodes(nodes), consistency, entries, sources, written);
   }
 
+  Story with(Prose other) {
+    return new Story(rule, seed, opening, consistency, entries, sources, other);
+  }
+
   /// Returns the first `count` entries without words or text, to be played without an audience.
   public Story firstSteps(int count) {
     return new Story(

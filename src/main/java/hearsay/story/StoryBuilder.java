@@ -17,12 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the commands of a story in order, and completes them with what the whole story implies.
 final class StoryBuilder {
-  /// The most lines of words and notes in a scene.
-  private static final int MAX_CUES = 600;
-
   private final Opening opening;
-  private final List<Cue> cues = new ArrayList<>();
   private final List<Story.Source> sources = new ArrayList<>();
+  private final CueList cues = new CueList(sources);
   private final List<Boolean> concurrent = new ArrayList<>();
 
   /// The completed commands before those of [#messages].
@@ -50,12 +47,7 @@ final class StoryBuilder {
   }
 
   boolean hasPress() {
-    return !isEmpty() || endsInWords();
-  }
-
-  private boolean endsInWords() {
-    return cues.stream()
-        .anyMatch(it -> it.after() == sources.size() && it.content() instanceof Cue.Words);
+    return !isEmpty() || cues.endsInWords();
   }
 
   int nextPosition() {
@@ -86,11 +78,8 @@ final class StoryBuilder {
     };
   }
 
-  void add(Cue.Content cue, int line) throws StoryException {
-    if (cues.size() >= MAX_CUES) {
-      throw StoryException.of("words.many", MAX_CUES);
-    }
-    cues.add(new Cue(sources.size(), cue, line));
+  CueList cues() {
+    return cues;
   }
 
   /// Adds a command that has been parsed.
@@ -130,7 +119,7 @@ final class StoryBuilder {
       case Command _ -> throw StoryException.of("story.lesson", Printable.shortened(text));
     }
     boolean isAfterStart = !isEmpty() && sources.getLast().written() instanceof Command.StartOver;
-    if (isConcurrent && !isAfterStart && endsInWords()) {
+    if (isConcurrent && !isAfterStart && cues.endsInWords()) {
       throw StoryException.atStep("step.interrupted", nextPosition(), text);
     }
     concurrent.add(isConcurrent && !isAfterStart);
@@ -216,7 +205,7 @@ final class StoryBuilder {
             opening.consistency(),
             entries,
             sources,
-            new Prose(title, line, opening.lines(), cues, text));
+            new Prose(title, line, opening.lines(), cues.finish(!opening.isEmpty()), text));
     NodeCheck.check(story);
     checkWaiting(story);
     return story;

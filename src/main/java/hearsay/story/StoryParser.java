@@ -130,8 +130,8 @@ final class StoryParser {
                         || it.matches("(?i)m\\d+"));
   }
 
-  void add(Cue.Content cue, int line) throws StoryException {
-    steps.add(cue, line);
+  CueList cues() {
+    return steps.cues();
   }
 
   ProcessNames names() {
@@ -295,7 +295,7 @@ final class StoryParser {
       if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(NameList.VERB)) {
         opening.read(verb, place.line(), parser, tokens);
       } else if (verb.equals(SHOW)) {
-        steps.add(readShow(tokens), place.line());
+        cues().add(readShow(tokens), place.line());
       } else if (verb.equals(KEEP)) {
         readKeep(parser, tokens, shown);
       } else if (CommandParser.VERBS.contains(verb)) {

@@ -1,0 +1,167 @@
+package hearsay.story;
+
+import hearsay.journal.event.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Collects the [Cue]s of a story. It joins the lines that belong together, and checks them against
+/// the steps.
+final class CueList {
+  /// The most lines of words and notes in a scene. A board counts once, and so does a question with
+  /// its choices.
+  private static final int MAX_CUES = 600;
+
+  private static final int MAX_BOARD_LINES = 12;
+  private static final int MIN_CHOICES = 2;
+  private static final int MAX_CHOICES = 5;
+
+  /// The story's entries so far.
+  private final List<Story.Source> sources;
+
+  private final List<Cue> cues = new ArrayList<>();
+
+  CueList(List<Story.Source> sources) {
+    this.sources = sources;
+  }
+
+  boolean isEmpty() {
+    return cues.isEmpty();
+  }
+
+  /// Whether words or a caption follow the latest step.
+  boolean endsInWords() {
+    return lastWords().isPresent();
+  }
+
+  private Optional<Cue> lastWords() {
+    return cues.reversed().stream()
+        .takeWhile(it -> it.after() == sources.size())
+        .filter(CueList::takesPress)
+        .findFirst();
+  }
+
+  private static boolean takesPress(Cue cue) {
+    return cue.content() instanceof Cue.Words || cue.content() instanceof Cue.Caption;
+  }
+
+  /// Adds a line. [#finish] counts the steps of a caption.
+  void add(Cue.Content content, int line) throws StoryException {
+    var cue = new Cue(sources.size(), content, line);
+    if (takesPress(cue)) {
+      requireNoOpenCaption();
+    }
+    if (content instanceof Cue.Board more
+        && !cues.isEmpty()
+        && cues.getLast() instanceof Cue(int after, Cue.Board board, int first)
+        && after == cue.after()) {
+      var lines = Stream.concat(board.lines().stream(), more.lines().stream()).toList();
+      if (lines.size() > MAX_BOARD_LINES) {
+        throw StoryException.of("board.long", MAX_BOARD_LINES);
+      }
+      cues.set(cues.size() - 1, new Cue(after, new Cue.Board(lines, false), first));
+    } else if (cues.size() < MAX_CUES) {
+      cues.add(cue);
+    } else {
+      throw StoryException.of("words.many", MAX_CUES);
+    }
+  }
+
+  private void requireNoOpenCaption() throws StoryException {
+    var caption = lastWords().filter(it -> it.content() instanceof Cue.Caption);
+    if (caption.isPresent()) {
+      throw StoryException.of("caption.steps").orAtLine(caption.get().line());
+    }
+  }
+
+  /// Adds a choice to the question above it.
+  void add(Cue.Choice choice, String keyword) throws StoryException {
+    if (!(lastWords().orElse(null) instanceof Cue asked
+        && asked.content() instanceof Cue.Words(var text, boolean isQuestion, var earlier)
+        && isQuestion)) {
+      throw StoryException.of("choice.question", keyword);
+    }
+    if (earlier.size() == MAX_CHOICES) {
+      throw StoryException.of("choice.count", MIN_CHOICES, MAX_CHOICES);
+    }
+    var choices = Stream.concat(earlier.stream(), Stream.of(choice)).toList();
+    cues.set(
+        cues.lastIndexOf(asked),
+        new Cue(asked.after(), new Cue.Words(text, true, choices), asked.line()));
+  }
+
+  /// Returns the cues of the whole story.
+  List<Cue> finish(boolean hasSetup) throws StoryException {
+    requireNoOpenCaption();
+    boolean isBoardAlone =
+        !hasSetup
+            && sources.isEmpty()
+            && cues.stream().anyMatch(it -> it.content() instanceof Cue.Board);
+    var finished = new ArrayList<Cue>();
+    if (isBoardAlone) {
+      finished.add(new Cue(0, new Cue.Board(List.of(), true), 0));
+    }
+    for (var cue : withAnswers()) {
+      var content =
+          switch (cue.content()) {
+            case Cue.Board it -> new Cue.Board(withoutMargins(it.lines()), isBoardAlone);
+            case Cue.Caption it -> new Cue.Caption(it.text(), stepsOf(cue));
+            case Cue.Words it -> checked(it, cue.line());
+            case Cue.Content other -> other;
+          };
+      finished.add(new Cue(cue.after(), content, cue.line()));
+    }
+    return finished;
+  }
+
+  /// Repeats each question whose choices no press follows, so that its own press need not reveal
+  /// the answer.
+  private List<Cue> withAnswers() {
+    var all = new ArrayList<>(cues);
+    for (int index = 0; index < all.size(); index++) {
+      if (all.get(index) instanceof Cue(int after, Cue.Words asked, int line)
+          && !asked.choices().isEmpty()) {
+        int next = index + 1;
+        while (next < all.size() && all.get(next).after() == after && !takesPress(all.get(next))) {
+          next++;
+        }
+        boolean isUnanswered =
+            next < all.size() && all.get(next).after() == after
+                ? all.get(next).content() instanceof Cue.Words words && words.isQuestion()
+                : after == sources.size()
+                    || sources.get(after).written() instanceof Command.StartOver;
+        if (isUnanswered) {
+          all.add(next, new Cue(after, new Cue.Words(asked.text(), false, List.of()), line));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static List<String> withoutMargins(List<String> lines) {
+    var below = lines.stream().dropWhile(String::isEmpty).toList();
+    return below.reversed().stream().dropWhile(String::isEmpty).toList().reversed();
+  }
+
+  private int stepsOf(Cue caption) throws StoryException {
+    int line = sources.get(caption.after()).place().line();
+    var steps =
+        sources.stream().skip(caption.after()).takeWhile(it -> it.place().line() == line).toList();
+    if (steps.stream().anyMatch(it -> it.written() instanceof Command.StartOver)) {
+      throw StoryException.of("caption.scene").orAtLine(line);
+    }
+    return steps.size();
+  }
+
+  private static Cue.Words checked(Cue.Words words, int line) throws StoryException {
+    var choices = words.choices();
+    if (!choices.isEmpty() && choices.size() < MIN_CHOICES) {
+      throw StoryException.of("choice.count", MIN_CHOICES, MAX_CHOICES).orAtLine(line);
+    }
+    if (!choices.isEmpty() && choices.stream().noneMatch(Cue.Choice::isRight)) {
+      throw StoryException.of("choice.right").orAtLine(line);
+    }
+    return words;
+  }
+}

@@ -1,0 +1,128 @@
+package hearsay.story;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Divides the steps and cues of one scene into [Press]es.
+final class PressBuilder {
+  /// A press that later cues may still change.
+  private static final class Draft {
+    final Press.Kind kind;
+    final String text;
+    final int taken;
+    final int said;
+    final List<String> notes = new ArrayList<>();
+    List<Cue.Choice> choices = List.of();
+    Cue.@Nullable Show show;
+    Cue.Board board = Cue.Board.NONE;
+    Press.@Nullable Question question;
+    boolean isConcealed;
+    String lectureTitle = "";
+
+    Draft(Press.Kind kind, String text, int taken, int said) {
+      this.kind = kind;
+      this.text = text;
+      this.taken = taken;
+      this.said = said;
+    }
+
+    Press press() {
+      var note = String.join("\n", notes);
+      return new Press(
+          kind, text, taken, said, note, show, isConcealed, board, question, lectureTitle);
+    }
+  }
+
+  private final List<Story.Entry> steps;
+  private final List<Draft> drafts = new ArrayList<>();
+  private Cue.@Nullable Show show;
+  private Cue.Board board = Cue.Board.NONE;
+
+  /// Whether the last press is that of a caption, and its steps are still to be read.
+  private boolean isBeforeSteps;
+
+  PressBuilder(String title, List<Story.Entry> steps) {
+    this.steps = steps;
+    add(new Draft(Press.Kind.SCENE, title, 0, 0));
+  }
+
+  List<Press> build(List<Cue> cues) {
+    int read = 0;
+    for (var cue : cues) {
+      isBeforeSteps &= cue.after() == read;
+      read = cue.after();
+      addStepsUpTo(read);
+      add(cue);
+      if (isBeforeSteps || drafts.size() == 1) {
+        setStage(drafts.getLast());
+      }
+    }
+    addStepsUpTo(steps.size());
+    setStage(drafts.getLast());
+    for (int index = 0; index < drafts.size(); index++) {
+      if (!drafts.get(index).choices.isEmpty()) {
+        showChoices(index);
+      }
+    }
+    return drafts.stream().map(Draft::press).toList();
+  }
+
+  private void add(Cue cue) {
+    var last = drafts.getLast();
+    switch (cue.content()) {
+      case Cue.Title(var text) -> last.lectureTitle = text;
+      case Cue.Note(var text) -> last.notes.add(text);
+      case Cue.Show next -> show = next;
+      case Cue.Board next -> board = next;
+      case Cue.Caption(var text, int count) -> {
+        int end = cue.after() + count;
+        if (end > last.taken) { // a comparison may have left out all its steps
+          add(new Draft(Press.Kind.STEP, text, endOfGroup(end - 1), 0));
+          isBeforeSteps = true;
+        }
+      }
+      case Cue.Words(var text, boolean isQuestion, var choices) -> {
+        var kind = isQuestion ? Press.Kind.ASK : Press.Kind.SAY;
+        add(new Draft(kind, text, last.taken, last.said + 1));
+        drafts.getLast().choices = choices;
+        drafts.forEach(it -> it.isConcealed |= isQuestion && it.taken == last.taken);
+      }
+    }
+  }
+
+  private void add(Draft draft) {
+    setStage(draft);
+    drafts.add(draft);
+  }
+
+  private void setStage(Draft draft) {
+    draft.show = show;
+    draft.board = board;
+  }
+
+  private void addStepsUpTo(int count) {
+    while (drafts.getLast().taken < count) {
+      add(new Draft(Press.Kind.STEP, "", endOfGroup(drafts.getLast().taken), 0));
+    }
+  }
+
+  private int endOfGroup(int step) {
+    return step + Story.firstGroup(steps.subList(step, steps.size())).size();
+  }
+
+  /// The first `say:` reveals the answer, or else the last press before a question or the end.
+  private void showChoices(int asked) {
+    int last = asked;
+    while (last + 1 < drafts.size()
+        && drafts.get(last).kind != Press.Kind.SAY
+        && drafts.get(last + 1).kind != Press.Kind.ASK) {
+      last++;
+    }
+    var question = drafts.get(asked);
+    for (int index = asked; index <= last; index++) {
+      drafts.get(index).question =
+          new Press.Question(question.text, question.choices, index == last && index > asked);
+    }
+  }
+}
