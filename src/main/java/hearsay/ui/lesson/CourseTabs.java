@@ -38,6 +38,7 @@ final class CourseTabs {
                     "present",
                     new LectureList(course, files)::rows,
                     course.scenesProperty(),
+                    course.titlesProperty(),
                     course.recentFiles()),
                 tab("learn", new LessonList(lessons, files.open())::rows, lessons.viewProperty()),
                 tab("practise", () -> topics(lessons.practice()), course.solvedProblems())),

@@ -37,10 +37,11 @@ record LectureList(CourseContents course, LessonPane.FileActions files) {
 
   private Button file(Path file) {
     var folder = file.getParent();
+    var title = course.titlesProperty().get().get(file);
     return PageParts.entry(
         "recent-" + course.recentFiles().indexOf(file),
-        name(file),
-        folder == null ? "" : name(folder),
+        title == null ? name(file) : title,
+        title != null ? name(file) : folder == null ? "" : name(folder),
         new Region(),
         () -> files.openRecent().accept(file));
   }

@@ -127,6 +127,7 @@ public final class NotesPane extends ScrollPane {
         column,
         () -> {
           addAsWritten(column, "notes.next", page.next());
+          addAsWritten(column, "notes.answer", page.choices());
           addAsWritten(column, "notes.teacher", page.note());
         });
   }

@@ -11,6 +11,7 @@ import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.narration.SpokenEvents;
+import hearsay.ui.model.presentation.ChoiceText;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.rule.RuleStatus;
@@ -38,6 +39,7 @@ public final class Announcer {
   private final List<String> waiting = new ArrayList<>();
 
   private Optional<Object> pressShown = Optional.empty();
+  private List<String> boardShown = List.of();
 
   Announcer() {}
 
@@ -55,14 +57,26 @@ public final class Announcer {
     }
   }
 
-  /// Announces a story's words when their press is reached, even if they were also the last thing
-  /// said.
+  /// Announces a story's words and choices when their press is reached, even if they were also the
+  /// last thing said. A board is announced when it changes.
   void follow(Presentation shown, Scene scene) {
     var now = shown.press().<Object>map(it -> List.of(it, scene));
-    if (!now.equals(pressShown) && shown.press().filter(it -> !it.text().isEmpty()).isPresent()) {
-      line.set("");
-      waiting.add(shown.words().orElseThrow().text());
+    if (!now.equals(pressShown) && shown.press().isPresent()) {
+      var press = shown.press().get();
+      int before = waiting.size();
+      shown
+          .words()
+          .filter(_ -> !press.shownText().isEmpty())
+          .ifPresent(it -> waiting.add(it.text()));
+      shown.question().ifPresent(it -> waiting.addAll(ChoiceText.spoken(it, press.kind())));
+      if (!shown.board().lines().equals(boardShown)) {
+        shown.board().lines().stream().filter(it -> !it.isEmpty()).forEach(waiting::add);
+      }
+      if (waiting.size() > before) {
+        line.set("");
+      }
     }
+    boardShown = shown.board().lines();
     pressShown = now;
   }
 

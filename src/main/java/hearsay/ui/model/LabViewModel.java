@@ -667,7 +667,7 @@ public final class LabViewModel implements AutoCloseable {
     // After Back, the running cluster is ahead of the story and may have a question's answer.
     boolean isAhead = presentation.get().press().isPresent() && !timeline.isLive();
     announcer.onFrame(
-        isAhead ? List.of() : reading.fresh(),
+        isAhead || presentation.get().board().isAlone() ? List.of() : reading.fresh(),
         presentation.get(),
         diagram.isNarrated(now.nodes().size()),
         now.names());

@@ -14,6 +14,7 @@ import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.menu.FirstScreenButton;
+import hearsay.ui.shell.pane.BoardPane;
 import hearsay.ui.shell.pane.LessonPaneHost;
 import hearsay.ui.shell.pane.PaneFactory;
 import hearsay.ui.shell.pane.StoryPane;
@@ -81,7 +82,7 @@ public final class LabController {
             viewModel.appearance().projectorProperty().or(viewModel.presentation().pressShown()));
     var isLive = viewModel.timeline().liveProperty();
     var figures = new EntriesHost(pictures, viewModel.lessons(), viewModel.snapshotProperty());
-    stage.getChildren().addFirst(figures);
+    stage.getChildren().addFirst(new BoardPane(viewModel, figures));
     stage.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     // The engine's settings do not apply to the past.
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));

@@ -44,6 +44,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.fxml.FXMLLoader;
@@ -136,7 +137,8 @@ public final class LabWindow {
         () -> title(viewModel, bug.get()),
         viewModel.setupProperty(),
         bug,
-        viewModel.sessions().recordingProperty());
+        viewModel.sessions().recordingProperty(),
+        viewModel.steps().scenesProperty());
     stage.getIcons().setAll(AppIcon.sizes());
     // Esc closes panels and clears selections before it ends presenting.
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
@@ -220,16 +222,18 @@ public final class LabWindow {
     stage.hide();
   }
 
-  /// Returns the window title. If a recording is open, the title includes its name. Otherwise the
-  /// title names the live cluster's rule file, or its external discovery server and injected bug,
-  /// if any.
+  /// Returns the window title. It names the open recording or lecture, or else the live cluster's
+  /// rule file, or its external discovery server and injected bug, if any.
   private static String title(LabViewModel viewModel, InjectedBug bug) {
-    var recording = viewModel.sessions().recordingProperty().get();
-    if (!recording.isEmpty()) {
-      return recording + " – Hearsay";
-    }
-    if (!viewModel.choice().fileName().isEmpty()) {
-      return viewModel.choice().fileName() + " – Hearsay";
+    var name =
+        Stream.of(
+                viewModel.sessions().recordingProperty().get(),
+                viewModel.steps().scenesProperty().get().lectureTitle(),
+                viewModel.choice().fileName())
+            .filter(it -> !it.isEmpty())
+            .findFirst();
+    if (name.isPresent()) {
+      return name.get() + " – Hearsay";
     }
     var title =
         switch (viewModel.choice().discovery()) {

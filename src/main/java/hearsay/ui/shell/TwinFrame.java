@@ -13,6 +13,7 @@ import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.pane.StagePane;
+import hearsay.ui.shell.status.ChoiceBar;
 import hearsay.ui.shell.status.WordsBar;
 import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// The stage and the message bar of the main cluster and, during a comparison, those of a second
 /// cluster beside them. Headings name the setting in which the two clusters differ. One strip runs
 /// across the whole width, between the stages and the message bars, and so do a story's words and
-/// the result of a race. While presenting, the bars stand above the stages. JavaFX thread only.
+/// choices, and the result of a race. While presenting, the bars stand above the stages. JavaFX
+/// thread only.
 final class TwinFrame extends Region {
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
@@ -43,6 +45,7 @@ final class TwinFrame extends Region {
 
   private final Region strip;
   private final WordsBar words;
+  private final ChoiceBar choices;
   private final Region statusBar;
   private final BooleanExpression isLineBorrowed;
   private final TwinHeading mainHeading;
@@ -69,6 +72,7 @@ final class TwinFrame extends Region {
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(mainColumn, viewModel);
     words = new WordsBar(viewModel.presentation(), viewModel.appearance().barTextSize());
+    choices = new ChoiceBar(viewModel.presentation(), viewModel.appearance().barTextSize());
     statusBar = (Region) mainVerdict.lookup(".status-bar");
     isLineBorrowed =
         viewModel
@@ -82,7 +86,7 @@ final class TwinFrame extends Region {
     isLineBorrowed.subscribe((_, _) -> requestLayout());
     viewModel.races().resultProperty().subscribe((_, _) -> showResult());
     viewModel.pulses().add(mainHeading::isVisible, _ -> refreshHeadings());
-    getChildren().addAll(mainColumn, strip, words);
+    getChildren().addAll(mainColumn, strip, words, choices);
     setMinSize(0, 0);
     twin.shownProperty().subscribe(this::show);
     viewModel.appearance().presenting().subscribe(_ -> orderBars());
@@ -112,21 +116,25 @@ final class TwinFrame extends Region {
             .toList();
     var barHeight = bars.stream().mapToDouble(bar -> bar.prefHeight(barWidth)).reduce(0, Math::max);
     var stripHeight = snapSizeY(strip.prefHeight(getWidth()));
+    var choicesHeight = choices.prefHeight(getWidth());
     var isAbove = first.appearance().presenting().get();
     for (var bar : bars) {
       bar.setMinHeight(barHeight);
-      VBox.setMargin(bar, new Insets(isAbove ? 0 : stripHeight, width - barWidth, 0, 0));
+      VBox.setMargin(
+          bar, new Insets(isAbove ? 0 : stripHeight, width - barWidth, choicesHeight, 0));
     }
-    var stripTop = getHeight() - (isAbove ? 0 : snapSizeY(barHeight)) - stripHeight;
+    var barBottom = isAbove ? snapSizeY(barHeight) : getHeight() - choicesHeight;
+    var stripTop = (isAbove ? getHeight() : barBottom - snapSizeY(barHeight)) - stripHeight;
     mainColumn.resizeRelocate(0, 0, width, isAbove ? stripTop : getHeight());
     if (right != null) {
-      var top = isAbove && isShared ? snapSizeY(barHeight) : 0;
+      var top = isAbove && isShared ? barBottom + choicesHeight : 0;
       right.resizeRelocate(
           width, top, width + line, (isAbove || isShared ? stripTop : getHeight()) - top);
     }
     strip.resizeRelocate(0, stripTop, getWidth(), stripHeight);
     var wordsHeight = snapSizeY(statusBar.prefHeight(width));
-    words.cover(getWidth(), isAbove ? wordsHeight : getHeight(), wordsHeight, isLineBorrowed.get());
+    words.cover(getWidth(), isAbove ? wordsHeight : barBottom, wordsHeight, isLineBorrowed.get());
+    choices.resizeRelocate(0, barBottom, getWidth(), choicesHeight);
   }
 
   /// The result of a race concerns both clusters, so the main one's bar spans the whole width.

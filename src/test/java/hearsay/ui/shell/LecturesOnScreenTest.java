@@ -95,17 +95,22 @@ class LecturesOnScreenTest {
 
   private void pressAndCheck(KeyCode key, Press expected) {
     double height = hall.bounds("#stage").getHeight();
+    var room = hall.model().presentation().get().scene();
     hall.press(key);
 
-    assertThat(hall.bounds("#stage").getHeight()).as("stage at %s", expected).isEqualTo(height);
+    // Another scene may need more or less room for its choices.
+    if (room.questions().equals(hall.model().presentation().get().scene().questions())) {
+      assertThat(hall.bounds("#stage").getHeight()).as("stage at %s", expected).isEqualTo(height);
+    }
     check(expected);
   }
 
   private void check(Press press) {
     assertThat(hall.model().timeline().script().outline().press()).contains(press);
     var placeholder = press.isConcealed() ? Wording.QUESTION.text("question.follows") : "";
-    assertThat(hall.words()).isEqualTo(press.text().isEmpty() ? placeholder : press.text());
-    assertThat(hall.speech()).contains(press.text());
+    assertThat(hall.words())
+        .isEqualTo(press.shownText().isEmpty() ? placeholder : press.shownText());
+    assertThat(hall.speech()).contains(press.shownText());
     clipped.addAll(Clipped.in(hall.root()));
     if (!hall.words().isEmpty()) {
       assertThat(hall.bounds(".words-bar").contains(hall.bounds("#storyWords")))

@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import hearsay.ui.model.settings.UserActivity;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javafx.beans.Observable;
 import javafx.beans.property.IntegerProperty;
@@ -23,6 +24,9 @@ public final class CourseContents {
   private final IntegerProperty tab = new SimpleIntegerProperty(PRESENT_TAB);
   private final ReadOnlyObjectWrapper<List<LectureScene>> scenes =
       new ReadOnlyObjectWrapper<>(List.of());
+
+  private final ReadOnlyObjectWrapper<Map<Path, String>> titles =
+      new ReadOnlyObjectWrapper<>(Map.of());
 
   CourseContents(UserActivity activity, LessonLoader loader) {
     this.activity = activity;
@@ -51,6 +55,17 @@ public final class CourseContents {
     } else {
       found.accept(scenes.get());
     }
+  }
+
+  /// Reads what the panel lists, in the background.
+  void load() {
+    loadScenes(_ -> {});
+    loader.loadTitles(List.copyOf(recentFiles()), titles::set);
+  }
+
+  /// The titles of those [#recentFiles] that have one.
+  public ReadOnlyObjectProperty<Map<Path, String>> titlesProperty() {
+    return titles.getReadOnlyProperty();
   }
 
   public ObservableList<Path> recentFiles() {

@@ -3,11 +3,14 @@ package hearsay.ui.model.lesson;
 import hearsay.base.text.Texts;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
+import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.task.BackgroundWork;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -84,6 +87,31 @@ final class LessonLoader {
         _ -> {
           var scenes = LectureScene.readAll();
           return () -> found.accept(scenes);
+        },
+        this::failed);
+  }
+
+  /// Reads the `title:` of those files that are lectures and have one, and passes them to `found`
+  /// on a later frame.
+  void loadTitles(List<Path> files, Consumer<Map<Path, String>> found) {
+    var stories =
+        files.stream().filter(it -> StoryFile.isStory(String.valueOf(it.getFileName()))).toList();
+    if (stories.isEmpty()) {
+      return;
+    }
+    reading.add(
+        TEXTS.get("lessons.reading"),
+        _ -> {
+          var titles = new HashMap<Path, String>();
+          for (var file : stories) {
+            try {
+              titles.put(file, StoryFile.read(file).title());
+            } catch (IOException | StoryException _) {
+              // Opening the file will report this.
+            }
+          }
+          titles.values().removeIf(String::isEmpty);
+          return () -> found.accept(Map.copyOf(titles));
         },
         this::failed);
   }

@@ -396,7 +396,7 @@ public final class Lessons {
       return;
     }
     close(() -> showList(List.of()));
-    contents.loadScenes(_ -> {});
+    contents.load();
     loader.loadBuiltIn(
         Course.LESSONS,
         lessons ->

@@ -35,10 +35,11 @@ public final class TeacherNotes {
   /// whole lecture.
   public record Time(long seconds, OptionalInt plannedMinutes, long totalSeconds) {}
 
-  /// The notes for one press of a story. The note may be empty.
+  /// The notes for one press of a story. The note and the choices may be empty.
   ///
   /// @param next what the next press will do
-  public record StoryPage(String scene, String note, String next) {}
+  /// @param choices those of the question shown, with their explanations, one on each line
+  public record StoryPage(String scene, String note, String next, String choices) {}
 
   public TeacherNotes(@Nullable NotesBounds remembered) {
     place.set(remembered);

@@ -15,6 +15,7 @@ import static hearsay.ui.model.presentation.Concealed.VERDICTS;
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.journal.spacetime.EventLabels;
+import hearsay.story.Cue;
 import hearsay.story.Press;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Lesson.Figure;
@@ -34,19 +35,24 @@ import java.util.Set;
 ///
 /// @param press the story's press; empty outside a story, and after an improvised step
 /// @param words what takes the place of the message bar
+/// @param question the one whose choices stand below the words
+/// @param board what stands beside the stage, or in its place
 /// @param lesson the lesson whose pane is shown
 /// @param controls those that the user may use on the cluster
 /// @param canEditStory whether the user may edit the story, and jump between its steps and scenes
 public record Presentation(
     Optional<Press> press,
     Optional<Words> words,
+    Optional<Press.Question> question,
+    Cue.Board board,
+    SceneRoom scene,
     Next next,
     Optional<Lesson> lesson,
     Set<Concealed> concealed,
     StageLimits stage,
     Set<Control> controls,
     boolean canEditStory) {
-  private static final Texts QUESTION = Texts.of(Presentation.class, "question");
+  static final Texts QUESTION = Texts.of(Presentation.class, "question");
   private static final Set<Control> ALL_CONTROLS = Set.of(Control.values());
 
   /// The presentation of the first screen.
@@ -110,6 +116,9 @@ public record Presentation(
     return new Presentation(
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        Cue.Board.NONE,
+        SceneRoom.NONE,
         Next.UNPLANNED,
         Optional.empty(),
         concealed,
@@ -136,6 +145,9 @@ public record Presentation(
             .refusal()
             .map(why -> new Words(QUESTION.get("step.refused", why), Press.Kind.STEP))
             .or(() -> press.flatMap(it -> wordsOf(it, story.isAdapted()))),
+        press.filter(_ -> !story.isAdapted()).map(Press::question),
+        last.map(it -> boardOf(it, story.isImprovised())).orElse(Cue.Board.NONE),
+        story.room(),
         story.next(),
         Optional.empty(),
         concealed,
@@ -146,11 +158,16 @@ public record Presentation(
         true);
   }
 
+  /// A step that the user takes must be seen, even in a scene that has only a board.
+  private static Cue.Board boardOf(Press press, boolean isImprovised) {
+    return isImprovised ? new Cue.Board(press.board().lines(), false) : press.board();
+  }
+
   private static Optional<Words> wordsOf(Press press, boolean isAdapted) {
-    if (isAdapted && press.hasWords()) {
+    if (isAdapted && press.kind() != Press.Kind.SCENE && !press.text().isEmpty()) {
       return Optional.of(new Words(QUESTION.get("words.withheld"), Press.Kind.STEP));
-    } else if (!press.text().isEmpty()) {
-      return Optional.of(new Words(press.text(), press.kind()));
+    } else if (!press.shownText().isEmpty()) {
+      return Optional.of(new Words(press.shownText(), press.kind()));
     }
     return press.isConcealed()
         ? Optional.of(new Words(QUESTION.get("question.follows"), Press.Kind.STEP))
@@ -179,6 +196,9 @@ public record Presentation(
     return new Presentation(
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        Cue.Board.NONE,
+        SceneRoom.NONE,
         Next.UNPLANNED,
         lesson,
         concealed,

@@ -25,6 +25,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   /// @param refusal why the next step has been refused, if it has
   public record InStory(
       List<Press> presses,
+      SceneRoom room,
       boolean isImprovised,
       boolean isAdapted,
       boolean hasCues,
@@ -42,6 +43,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
       var all = run.presses();
       return new InStory(
           run.scene().isStory() ? all.subList(outline.pressIndex(), all.size()) : List.of(),
+          run.scene().cues().isEmpty() ? SceneRoom.NONE : SceneRoom.of(all),
           outline.press().isEmpty(),
           run.isAdapted(),
           !run.scene().cues().isEmpty(),
@@ -60,6 +62,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
     var story =
         new InStory(
             scene.subList(press, scene.size()),
+            SceneRoom.of(scene),
             /* isImprovised= */ false,
             /* isAdapted= */ false,
             scene.stream().anyMatch(Press::hasWords),

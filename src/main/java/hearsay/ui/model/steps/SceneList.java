@@ -6,6 +6,7 @@ import hearsay.run.Scene;
 import hearsay.story.Cue;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What the list of scenes shows.
 ///
@@ -23,6 +24,16 @@ public record SceneList(List<Scene> scenes, int index, boolean isAside, boolean 
 
   static SceneList of(Outline outline, boolean canReturn) {
     return new SceneList(outline.scenes(), outline.index(), outline.isAside(), canReturn);
+  }
+
+  /// The title of the whole lecture; empty if it has none.
+  public String lectureTitle() {
+    return scenes.stream()
+        .flatMap(it -> it.cues().stream().limit(1))
+        .flatMap(
+            it -> it.content() instanceof Cue.Title(var text) ? Stream.of(text) : Stream.empty())
+        .findFirst()
+        .orElse("");
   }
 
   /// Whether there is a title to show or another scene to choose.

@@ -15,6 +15,7 @@ import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
+import hearsay.ui.model.presentation.ChoiceText;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
@@ -207,7 +208,10 @@ public final class Steps {
     var press = outline.press();
     return Optional.of(
         new TeacherNotes.StoryPage(
-            sceneList.heading(), press.map(Press::note).orElse(""), describeNext(outline)));
+            sceneList.heading(),
+            press.map(Press::note).orElse(""),
+            describeNext(outline),
+            press.map(Press::question).map(ChoiceText::explained).orElse("")));
   }
 
   private String describeNext(Outline outline) {
@@ -232,8 +236,10 @@ public final class Steps {
       case ASK -> TEXTS.get("notes.ask", next.text());
       case STEP -> {
         int end = next.taken() - timeline.run().forgotten();
-        yield IntStream.range(taken, Math.min(end, list.get().steps().size()))
-            .mapToObj(list.get()::label)
+        var labels =
+            IntStream.range(taken, Math.min(end, list.get().steps().size()))
+                .mapToObj(list.get()::label);
+        yield Stream.concat(Stream.of(next.text()).filter(it -> !it.isEmpty()), labels)
             .collect(Collectors.joining(" · "));
       }
     };

@@ -1,0 +1,108 @@
+package hearsay.ui.shell.pane;
+
+import hearsay.story.Cue;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.presentation.SceneRoom;
+import java.text.Bidi;
+import java.util.List;
+import javafx.geometry.NodeOrientation;
+import javafx.geometry.VPos;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Font;
+import javafx.scene.text.Text;
+
+/// The stage and, beside it or in its place, a story's board. A comparison hides the board, because
+/// both of its stages must have the same size. JavaFX thread only.
+public final class BoardPane extends Region {
+  private static final String TYPEFACE = "Monospaced";
+  private static final double MEASURED_SIZE = 100;
+
+  private final LabViewModel model;
+  private final Region stage;
+  private final Pane board = new Pane();
+  private List<Text> lines = List.of();
+  private Cue.Board shown = Cue.Board.NONE;
+  private SceneRoom room;
+
+  public BoardPane(LabViewModel model, Region stage) {
+    this.model = model;
+    this.stage = stage;
+    room = model.presentation().get().scene();
+    board.setId("board");
+    board.getStyleClass().add("board");
+    board.setVisible(false);
+    getChildren().addAll(stage, board);
+    setMinSize(0, 0);
+    setPrefSize(0, 0);
+    model.verdict().comparedProperty().subscribe(this::show);
+    model.presentation().property().subscribe(_ -> show());
+    model.appearance().barTextSize().subscribe((_, _) -> requestLayout());
+  }
+
+  private void show() {
+    var now = model.presentation().get();
+    var wanted = model.verdict().comparedProperty().get() ? Cue.Board.NONE : now.board();
+    if (wanted.equals(shown) && now.scene().equals(room)) {
+      return;
+    }
+    shown = wanted;
+    room = now.scene();
+    lines = shown.lines().stream().map(BoardPane::line).toList();
+    board.getChildren().setAll(lines);
+    board.setVisible(!lines.isEmpty());
+    stage.setVisible(!shown.isAlone());
+    requestLayout();
+  }
+
+  private static Text line(String words) {
+    var text = new Text(words);
+    text.getStyleClass().add("board-line");
+    text.setManaged(false);
+    text.setTextOrigin(VPos.CENTER);
+    if (!new Bidi(words, Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT).baseIsLeftToRight()) {
+      text.setNodeOrientation(NodeOrientation.RIGHT_TO_LEFT);
+    }
+    return text;
+  }
+
+  private static double widthInFontSizes(String words) {
+    var ruler = new Text(words);
+    ruler.setFont(Font.font(TYPEFACE, MEASURED_SIZE));
+    return ruler.getLayoutBounds().getWidth() / MEASURED_SIZE;
+  }
+
+  @Override
+  protected void layoutChildren() {
+    if (lines.isEmpty()) {
+      stage.resizeRelocate(0, 0, getWidth(), getHeight());
+      return;
+    }
+    var layout =
+        BoardLayout.of(
+            new Box(0, 0, getWidth(), getHeight()),
+            room.boardLines().stream().mapToDouble(BoardPane::widthInFontSizes).max().orElse(0),
+            room.boardRows(),
+            shown.isAlone(),
+            model.appearance().barTextSize().get());
+    place(stage, layout.stage());
+    place(board, layout.board());
+    double size = layout.fontSize();
+    double padding = BoardLayout.PADDING * size;
+    for (int row = 0; row < lines.size(); row++) {
+      var text = lines.get(row);
+      text.setStyle("-fx-font-family: \"" + TYPEFACE + "\"; -fx-font-size: " + size + "px;");
+      text.applyCss();
+      text.setLayoutX(
+          text.getNodeOrientation() == NodeOrientation.RIGHT_TO_LEFT
+              ? board.getWidth() - padding - text.getLayoutBounds().getWidth()
+              : padding);
+      text.setLayoutY(Math.round(padding + (row + 0.5) * BoardLayout.LINE * size));
+    }
+  }
+
+  private static void place(Region region, Box box) {
+    region.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+  }
+}
