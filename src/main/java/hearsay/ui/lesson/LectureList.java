@@ -30,7 +30,9 @@ record LectureList(CourseContents course, LessonPane.FileActions files) {
       if (scene.index() == 0) {
         rows.add(heading(scene.lecture()));
       }
-      rows.add(entry(scene));
+      if (scene.hasConcept()) {
+        rows.add(entry(scene));
+      }
     }
     return rows;
   }

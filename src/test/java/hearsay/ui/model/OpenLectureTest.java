@@ -42,7 +42,7 @@ class OpenLectureTest {
     assertThat(Stream.of(BundledLecture.values()).map(BundledLecture::fileName))
         .containsExactlyInAnyOrder(new File("assets/lectures").list());
     for (var lecture : BundledLecture.values()) {
-      assertThat(lecture.read().text()).startsWith("# " + lecture.title() + "\n");
+      assertThat(lecture.read().title()).isEqualTo(lecture.title());
     }
   }
 
@@ -52,12 +52,12 @@ class OpenLectureTest {
     var lecture = BundledLecture.REPLICAS.read();
     try (var lab = new PulsedLab(ClusterSettings.of(3).withHopNanos(HOP_NANOS))) {
       var model = lab.model();
-      var expected = lecture.stories().getFirst().setup(model.choice().setup());
+      var expected = lecture.stories().get(1).setup(model.choice().setup());
       use(use, lab);
 
-      model.run().present(BundledLecture.REPLICAS, 0);
+      model.run().present(BundledLecture.REPLICAS, 1);
       lab.until(
-          () -> model.timeline().run().scene().steps().equals(lecture.scenes().getFirst().steps()));
+          () -> model.timeline().run().scene().steps().equals(lecture.scenes().get(1).steps()));
 
       assertThat(
               model.choice().setup().withHost(expected.host()).withDiscovery(expected.discovery()))

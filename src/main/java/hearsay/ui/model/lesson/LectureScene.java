@@ -11,7 +11,9 @@ import java.util.Locale;
 /// A scene of a bundled lecture, as the course panel and the search list it.
 ///
 /// @param index its place in the lecture, counted from 0
-public record LectureScene(BundledLecture lecture, int index, String title, int minutes) {
+/// @param hasConcept false for a title page or a recap, which are not listed
+public record LectureScene(
+    BundledLecture lecture, int index, String title, int minutes, boolean hasConcept) {
   private static final Texts CONCEPTS = Texts.of(LectureScene.class, "concepts");
 
   /// Reads the scenes of all lectures, in teaching order. It may block.
@@ -21,7 +23,13 @@ public record LectureScene(BundledLecture lecture, int index, String title, int 
       var scenes = lecture.read().scenes();
       for (int index = 0; index < scenes.size(); index++) {
         var scene = scenes.get(index);
-        all.add(new LectureScene(lecture, index, scene.title(), scene.minutes().orElseThrow()));
+        all.add(
+            new LectureScene(
+                lecture,
+                index,
+                scene.title(),
+                scene.minutes().orElseThrow(),
+                !scene.presses().getFirst().board().isAlone()));
       }
     }
     return List.copyOf(all);

@@ -39,7 +39,10 @@ public record UnlistedActions(LabViewModel lab) {
   void load(Consumer<List<Result>> found) {
     lab.lessons()
         .contents()
-        .loadScenes(all -> found.accept(all.stream().map(this::scene).toList()));
+        .loadScenes(
+            all ->
+                found.accept(
+                    all.stream().filter(LectureScene::hasConcept).map(this::scene).toList()));
     LessonSearch.load(lab.lessons(), found);
   }
 

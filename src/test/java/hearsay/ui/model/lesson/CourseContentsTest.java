@@ -17,6 +17,7 @@ class CourseContentsTest {
     var concepts = ResourceBundle.getBundle("hearsay.ui.model.lesson.concepts");
 
     assertThat(LectureScene.readAll())
+        .filteredOn(LectureScene::hasConcept)
         .map(LectureScene::id)
         .containsExactlyInAnyOrderElementsOf(concepts.keySet());
   }

@@ -71,14 +71,14 @@ class RandomPressesTest {
         List.of("practice open", "watch", Presses.RESET),
         List.of("menu.course/lessons.practice/OR-Set", "open scene", Presses.BACK, "open scene"),
         List.of(REPLICAS, Presses.NEXT, "practice open", "watch", "practice close"),
-        List.of(REPLICAS, "scene 6", Presses.NEXT, "menu.view/view.history/command.start"),
+        List.of(REPLICAS, "scene 7", Presses.NEXT, "menu.view/view.history/command.start"),
         List.of(
             "menu.course/lectures/lectures.gossip",
-            "scene 3",
+            "scene 4",
             "menu.view/view.history/command.start"),
         List.of(
             "menu.course/lectures/lectures.gossip",
-            "scene 2",
+            "scene 3",
             "menu.cluster/name.newRace",
             Presses.BACK,
             Presses.NEXT,
@@ -86,11 +86,11 @@ class RandomPressesTest {
         List.of("practice open", "watch", "open lecture"),
         List.of(
             REPLICAS,
-            "scene 6",
+            "scene 7",
             "menu.cluster/twin/Versioned counter",
             Presses.END_COMPARISON,
             "answer yes"),
-        List.of(REPLICAS, "scene 6", "menu.cluster/twin/Versioned counter", "scene 7", "scene 6"),
+        List.of(REPLICAS, "scene 7", "menu.cluster/twin/Versioned counter", "scene 8", "scene 7"),
         List.of(
             "menu.cluster/twin/Versioned counter", Presses.EDIT, "type", REPLICAS, "answer cancel"),
         List.of(
