@@ -77,9 +77,10 @@ final class CueList {
 
   /// Adds a choice to the question above it.
   void add(Cue.Choice choice, String keyword) throws StoryException {
-    if (!(lastWords().orElse(null) instanceof Cue asked
-        && asked.content() instanceof Cue.Words(var text, boolean isQuestion, var earlier)
-        && isQuestion)) {
+    var asked = lastWords().orElse(null);
+    if (asked == null
+        || !(asked.content() instanceof Cue.Words(var text, boolean isQuestion, var earlier))
+        || !isQuestion) {
       throw StoryException.of("choice.question", keyword);
     }
     if (earlier.size() == MAX_CHOICES) {
@@ -126,17 +127,21 @@ final class CueList {
         while (next < all.size() && all.get(next).after() == after && !takesPress(all.get(next))) {
           next++;
         }
-        boolean isUnanswered =
-            next < all.size() && all.get(next).after() == after
-                ? all.get(next).content() instanceof Cue.Words words && words.isQuestion()
-                : after == sources.size()
-                    || sources.get(after).written() instanceof Command.StartOver;
-        if (isUnanswered) {
+        boolean hasMoreWords = next < all.size() && all.get(next).after() == after;
+        if (hasMoreWords ? isQuestion(all.get(next)) : endsScene(after)) {
           all.add(next, new Cue(after, new Cue.Words(asked.text(), false, List.of()), line));
         }
       }
     }
     return all;
+  }
+
+  private static boolean isQuestion(Cue cue) {
+    return cue.content() instanceof Cue.Words words && words.isQuestion();
+  }
+
+  private boolean endsScene(int entries) {
+    return entries == sources.size() || sources.get(entries).written() instanceof Command.StartOver;
   }
 
   private static List<String> withoutMargins(List<String> lines) {

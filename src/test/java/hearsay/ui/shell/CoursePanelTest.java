@@ -49,7 +49,8 @@ class CoursePanelTest {
 
   @Test
   void keysOpenARecentFileWithoutPresentingAndThenATopic(@TempDir Path folder) throws IOException {
-    var file = Files.writeString(folder.resolve("week_1.story"), "scene: Mine\nn1+1");
+    var file =
+        Files.writeString(folder.resolve("week_1.story"), "title: First week\nscene: Mine\nn1+1");
     lab.robot().type(KeyCode.F2);
     lab.until(() -> lab.isShown(PARTITIONS));
     lab.run(() -> lab.viewModel().activity().addRecentFile(file));
@@ -61,7 +62,10 @@ class CoursePanelTest {
     assertThat(lab.onFx(lab.viewModel().appearance().projectorProperty()::get)).isFalse();
 
     lab.robot().type(KeyCode.F2);
-    lab.until(() -> lab.isShown(PARTITIONS));
+    lab.until(
+        () ->
+            lab.isShown(PARTITIONS)
+                && lab.node("#recent-0").getAccessibleText().startsWith("First week"));
     lab.robot().type(KeyCode.RIGHT, KeyCode.RIGHT);
     lab.until(() -> lab.isShown("#practice-vector"));
     lab.robot().type(KeyCode.DOWN, KeyCode.DOWN, KeyCode.ENTER);

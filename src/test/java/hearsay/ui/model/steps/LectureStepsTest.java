@@ -129,6 +129,17 @@ class LectureStepsTest {
   }
 
   @Test
+  void nextSkipsARefusedStepOfACaptionAndPlaysTheRest() {
+    open("nodes 3\ncaption: All\ncrash n2; n2+1; n1+1; n3+1\nsay: After", 1);
+    assertThat(page().next()).isEqualTo(TEXTS.get("notes.skip"));
+
+    user.next();
+
+    assertThat(row()).endsWith("n1+1 n3+1 | SAY");
+    assertThat(user.model.presentation().get().words().orElseThrow().text()).isEqualTo("All");
+  }
+
+  @Test
   void returnsFromADetourScene() {
     open(LECTURE, 2);
     user.act(
