@@ -8,8 +8,9 @@ import java.util.List;
 /// A spiral layout that fills an area with evenly spaced cards (Vogel: A Better Way to Construct
 /// the Sunflower Head, 1979).
 final class SunflowerLayout {
-  /// The minimum node count for the spiral layout; with fewer nodes, a ring shows links better.
-  static final int MIN_COUNT = 30;
+  /// The minimum node count for the spiral layout. With fewer nodes, a circle shows links better. A
+  /// mesh this large draws few of its links, so on a circle it would look like a ring.
+  static final int MIN_COUNT = 21;
 
   private static final double GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 

@@ -158,12 +158,20 @@ public final class LinkFrames {
         segment,
         forward,
         backward,
-        snapshot.rounds().isOn() ? LinkWeight.BACKDROP : weight,
+        snapshot.rounds().isOn() ? inRounds(snapshot) : weight,
         emphasis.hidesFaults()
             ? LinkDegradation.NONE
             : LinkDegradation.of(
                 snapshot, faults(snapshot, pair), faults(snapshot, pair.reversed())),
         isEncrypted(snapshot, pair));
+  }
+
+  /// The few links of a ring, a line or a star are its shape, and cross no call.
+  private static LinkWeight inRounds(ClusterSnapshot snapshot) {
+    boolean isSparse = snapshot.links().size() <= 2 * snapshot.nodes().size();
+    return isSparse && !snapshot.topology().equalsIgnoreCase("mesh")
+        ? LinkWeight.BAND
+        : LinkWeight.BACKDROP;
   }
 
   private static boolean isEncrypted(ClusterSnapshot snapshot, Link pair) {

@@ -49,6 +49,8 @@ public final class LinkPainter {
   private static final double PROJECTOR_THICKNESS = 3.6;
 
   private static final double BACKDROP_OPACITY = 0.3;
+  private static final double BAND_OPACITY = 0.55;
+  private static final double BAND_FACTOR = 2.6;
 
   private static final double DASH = 6;
   private static final double DASH_GAP = 6;
@@ -223,6 +225,8 @@ public final class LinkPainter {
       case LAZY, EAGER, SELECTED -> strokes.draw(line.segment(), thin, palette.link());
       case BACKDROP ->
           strokes.draw(line.segment(), thin, Argb.faded(palette.link(), BACKDROP_OPACITY));
+      case BAND ->
+          strokes.draw(line.segment(), BAND_FACTOR, Argb.faded(palette.link(), BAND_OPACITY));
       case TREE -> strokes.draw(line.segment(), treeFactor, tree);
       case NEXT -> strokes.draw(line.segment(), treeFactor, palette.ink());
     }

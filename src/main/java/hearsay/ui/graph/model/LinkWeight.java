@@ -6,6 +6,8 @@ public enum LinkWeight {
   FAINT,
   /// A link in gossip rounds, which is pale so that the calls stand out.
   BACKDROP,
+  /// One of the few links in gossip rounds that a ring, a line or a star has. It is a broad band.
+  BAND,
   /// A link on which updates are not pushed.
   LAZY,
   /// A link on which updates are pushed.
