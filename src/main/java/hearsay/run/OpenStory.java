@@ -1,7 +1,11 @@
 package hearsay.run;
 
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.story.Lecture;
+import hearsay.story.StoryException;
+import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 
 /// The identity of the scenes that are listed, edited and saved together: those of a story's text,
 /// and those that the user has added. It stays the same when the text is edited.
@@ -25,6 +29,32 @@ public final class OpenStory {
   /// The text that was opened or last edited; empty if there is none.
   public String text() {
     return lecture.text();
+  }
+
+  /// The scenes of the text, in their order.
+  public List<Scene> scenes() {
+    return scenes;
+  }
+
+  /// Plays one scene to its end, on any thread.
+  public interface Recording {
+    RecordedScene make() throws IOException, StoryException;
+  }
+
+  /// Prepares to play one of the [#scenes] that has a built-in rule, on nodes of its own that no
+  /// other machine can reach.
+  public Recording recording(Scene scene) {
+    var text = lecture;
+    var part = Objects.requireNonNull(scene.source());
+    var first =
+        scenes.stream()
+            .filter(it -> it.source() != null && it.source().story() == part.story())
+            .findFirst()
+            .orElseThrow()
+            .setup();
+    var base =
+        ClusterSettings.of(1).withRule(first.rule()).withSeed(first.seed()).withHost(first.host());
+    return () -> RecordedScene.of(text, List.of(part), _ -> base).getFirst();
   }
 
   void set(Lecture text, List<Scene> planned) {

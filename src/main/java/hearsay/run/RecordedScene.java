@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 /// A recording of a scene in which the gossip of each step settles before the next step.
 ///
 /// @param positions for each of the `presses`, the journal position that it leads to
-public record RecordedScene(Journal journal, List<Press> presses, List<Long> positions) {
+public record RecordedScene(
+    Scene scene, Journal journal, List<Press> presses, List<Long> positions) {
 
   /// The presenter's pause before each step, after which the previous one no longer counts as
   /// recent.
@@ -39,23 +40,32 @@ public record RecordedScene(Journal journal, List<Press> presses, List<Long> pos
       Lecture lecture, List<Lecture.Part> scenes, Function<Story, ClusterSettings> base)
       throws IOException, StoryException {
     var recorded = new ArrayList<RecordedScene>();
+
     var byStory =
         scenes.stream()
             .collect(Collectors.groupingBy(Lecture.Part::story, TreeMap::new, Collectors.toList()));
     for (var parts : byStory.values()) {
       var story = lecture.stories().get(parts.getFirst().story());
+      var planned = Scene.of(Lecture.of(story), base);
       try (var recorder =
           new StoryRecorder(
               story, base.apply(story).withHopNanos(Pace.LECTURE_HOP_NANOS), FastForward::settle)) {
         for (var part : parts) {
-          recorded.add(play(part, recorder));
+          var setup =
+              planned.stream()
+                  .filter(it -> it.source() != null && it.source().first() == part.first())
+                  .findFirst()
+                  .orElseThrow()
+                  .setup();
+          recorded.add(play(part, setup, recorder));
         }
       }
     }
     return recorded;
   }
 
-  private static RecordedScene play(Lecture.Part scene, StoryRecorder recorder)
+  private static RecordedScene play(
+      Lecture.Part scene, ClusterSettings setup, StoryRecorder recorder)
       throws IOException, StoryException {
     var presses = scene.presses();
     var positions = new ArrayList<Long>();
@@ -66,7 +76,10 @@ public record RecordedScene(Journal journal, List<Press> presses, List<Long> pos
       positions.add(press.hasWords() ? positions.getLast() : recorder.position());
     }
     return new RecordedScene(
-        atPresentersPace(recorder.session().journal(), Set.copyOf(positions)), presses, positions);
+        new Scene(Scene.Kind.STORY, setup, scene.steps(), scene.cues(), scene),
+        atPresentersPace(recorder.session().journal(), Set.copyOf(positions)),
+        presses,
+        positions);
   }
 
   /// Gives the entries the wall-clock times that they would have had without skipping.

@@ -552,7 +552,7 @@ public final class LabViewModel implements AutoCloseable {
     return isBusy()
         || lessons.isPlaying()
         || rules.hasNews()
-        || gossip.awaitsMeans()
+        || gossip.isWaiting()
         || twin.shownProperty().get() != null
         || !sessions.progressProperty().get().isEmpty()
         || rate.isDue(realNanos, reader.unread(timeline.liveRun().journal(), PulseRate.MAX_UNREAD));

@@ -91,7 +91,7 @@ class PresentationTest {
   void playedRoundsStayButMeansWaitForTheAnswer() {
     open(GOSSIP);
     assertThat(model.gossip().means()).isEmpty();
-    assertThat(model.gossip().awaitsMeans()).isFalse();
+    assertThat(model.gossip().isWaiting()).isFalse();
     next(4);
     lab.until(() -> model.gossip().means().isPresent());
     back();
@@ -106,7 +106,7 @@ class PresentationTest {
     next(4);
 
     assertThat(model.gossip().means()).isEmpty();
-    assertThat(model.gossip().awaitsMeans()).isFalse();
+    assertThat(model.gossip().isWaiting()).isFalse();
   }
 
   @Test

@@ -1,15 +1,11 @@
 package hearsay.ui.model.gossip;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.run.OpenStory;
 import hearsay.run.Run;
 import hearsay.run.Scene;
 import hearsay.run.Script;
-import hearsay.story.Lecture;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 
 /// Remembers the curves of the scenes that were shown, so that they outlast *Start over*.
 ///
@@ -18,18 +14,9 @@ import java.util.Objects;
 final class CurveHistory {
 
   private static final int MAX_SCENES = 16;
-  private static final Comparator<Visit> STORY_ORDER =
-      Comparator.comparing(
-          it -> Objects.requireNonNull(it.scene.source()),
-          Comparator.comparingInt(Lecture.Part::story).thenComparingInt(Lecture.Part::first));
 
   /// A scene as it was last shown.
-  private record Visit(
-      Scene scene, OpenStory story, Scene.Kind kind, int series, int nodes, SceneCurves curves) {
-    boolean isPartOf(OpenStory other) {
-      return story.equals(other) && scene.source() != null;
-    }
-  }
+  private record Visit(Scene scene, Scene.Kind kind, int series, int nodes, SceneCurves curves) {}
 
   private final List<Visit> visits = new ArrayList<>();
   private int current = -1;
@@ -48,7 +35,7 @@ final class CurveHistory {
     var run = script.place().run();
     int index = indexOf(run.scene());
     if (index < 0) {
-      add(run, script.story(), isLesson ? Scene.Kind.LESSON : run.scene().kind());
+      add(run, isLesson ? Scene.Kind.LESSON : run.scene().kind());
     } else {
       current = index;
     }
@@ -56,12 +43,7 @@ final class CurveHistory {
     visits.set(
         current,
         new Visit(
-            visit.scene,
-            visit.story,
-            visit.kind,
-            visit.series,
-            shown.nodes().size(),
-            visit.curves.at(shown)));
+            visit.scene, visit.kind, visit.series, shown.nodes().size(), visit.curves.at(shown)));
     return visit.series;
   }
 
@@ -75,17 +57,7 @@ final class CurveHistory {
   }
 
   /// As in the script, a new scene replaces those after the one shown.
-  private void add(Run run, OpenStory story, Scene.Kind kind) {
-    var sibling =
-        visits.stream()
-            .filter(it -> it.isPartOf(story) && run.scene().source() != null)
-            .findFirst();
-    if (sibling.isPresent()) {
-      insert(
-          new Visit(run.scene(), story, kind, sibling.get().series, 0, SceneCurves.NONE),
-          visits.indexOf(sibling.get()));
-      return;
-    }
+  private void add(Run run, Scene.Kind kind) {
     visits.subList(current + 1, visits.size()).clear();
     if (visits.size() == MAX_SCENES) {
       visits.removeFirst();
@@ -96,26 +68,16 @@ final class CurveHistory {
             && run.title().isEmpty()
             && visits.getLast().kind == kind;
     int series = continues ? visits.getLast().series : ++lastSeries;
-    visits.add(new Visit(run.scene(), story, kind, series, 0, SceneCurves.NONE));
+    visits.add(new Visit(run.scene(), kind, series, 0, SceneCurves.titled(run.scene().title())));
     current = visits.size() - 1;
     isSeriesOver = false;
   }
 
-  /// Keeps a story's scenes, which begin at `first`, in their order wherever the presenter jumps.
-  private void insert(Visit visit, int first) {
-    var scenes = visits.subList(first, visits.size());
-    scenes.removeIf(it -> !it.isPartOf(visit.story) || STORY_ORDER.compare(it, visit) == 0);
-    scenes.add(visit);
-    scenes.sort(STORY_ORDER);
-    if (visits.size() > MAX_SCENES) {
-      visits.remove(indexOf(visit.scene) == 0 ? MAX_SCENES : 0);
-    }
-    current = indexOf(visit.scene);
-  }
-
   /// Returns the latest curves up to the moment shown, oldest first. Those of a scene of another
-  /// size are left out, because they would need another axis.
-  List<ShownCurve> curves() {
+  /// size are left out.
+  ///
+  /// @param compared what takes the place of the earlier curves in a story's scene
+  List<ShownCurve> curves(List<SceneCurves> compared) {
     if (visits.isEmpty()) {
       return List.of();
     }
@@ -124,6 +86,6 @@ final class CurveHistory {
         visits.subList(0, current).stream()
             .filter(it -> it.series == now.series && it.nodes == now.nodes)
             .map(Visit::curves);
-    return now.curves.latestAfter(earlier);
+    return now.curves.latestAfter(now.scene.source() == null ? earlier : compared.stream());
   }
 }

@@ -26,15 +26,20 @@ public final class GossipViewModel {
   private final ShownPresentation presentation;
   private final LinkCommands links;
   private final SimulatedMeans means;
+  private final EarlierCurves earlier;
   private final CurveHistory history = new CurveHistory();
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
   private @Nullable Scene scene;
+
+  /// The scenes of the story's text, which an edit may change while `scene` stays.
+  private List<Scene> written = List.of();
+
   private int series;
   private boolean hadRounds;
   private boolean wasCrowded;
-  private boolean awaitsMeans;
+  private boolean isWaiting;
 
-  /// @param executor runs the simulations
+  /// @param executor runs the simulations and the earlier scenes
   public GossipViewModel(
       PaneChoice panes,
       Comparison twin,
@@ -46,6 +51,7 @@ public final class GossipViewModel {
     this.presentation = presentation;
     this.links = links;
     means = new SimulatedMeans(executor);
+    earlier = new EarlierCurves(executor);
   }
 
   /// Leaves the curves so far behind when the next scene begins.
@@ -57,10 +63,15 @@ public final class GossipViewModel {
   /// without any.
   public void onFrame(Script script, ClusterSnapshot snapshot) {
     var run = script.place().run();
-    boolean entersStoryScene = run.scene().isStory() && !run.scene().equals(scene);
+    boolean entersScene = !run.scene().equals(scene);
+    boolean entersStoryScene = entersScene && run.scene().isStory();
+    if (entersScene || !script.story().scenes().equals(written)) {
+      written = script.story().scenes();
+      earlier.enter(script.story(), run.scene());
+    }
     scene = run.scene();
     shown = snapshot;
-    awaitsMeans = false;
+    isWaiting = earlier.isPlaying();
     int before = series;
     series = history.follow(script, snapshot, presentation.get().lesson().isPresent());
     boolean hasRounds = snapshot.rounds().isOn() || hasRoundsLater(run);
@@ -87,7 +98,7 @@ public final class GossipViewModel {
     if (!shown.rounds().isOn() || presentation.hides(Concealed.TRAFFIC)) {
       return List.of();
     }
-    return twin.snapshot().map(this::curvesBeside).orElseGet(history::curves);
+    return twin.snapshot().map(this::curvesBeside).orElseGet(() -> history.curves(earlier.ready()));
   }
 
   private List<ShownCurve> curvesBeside(ClusterSnapshot other) {
@@ -114,13 +125,13 @@ public final class GossipViewModel {
       return Optional.empty();
     }
     var result = means.poll(shown.nodes().size(), shown.rounds().mode());
-    awaitsMeans = result.isEmpty();
+    isWaiting |= result.isEmpty();
     return result;
   }
 
-  /// Whether this frame has asked for [#means] that a later frame will have.
-  public boolean awaitsMeans() {
-    return awaitsMeans;
+  /// Whether this frame lacks [#means] or [#curves] that a later frame will have.
+  public boolean isWaiting() {
+    return isWaiting;
   }
 
   private boolean isHealthyMesh() {

@@ -6,22 +6,41 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.snapshot.SpreadCurve;
+import hearsay.run.RecordedScene;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The curves of one scene, and what may tell them from those of other scenes.
 ///
+/// @param title that of a story's scene, which names its curves; may be empty
 /// @param network that of the latest curve; null if a later step may have changed it
-public record SceneCurves(GossipRounds rounds, Rule rule, @Nullable Network network) {
+/// @param present the end of the latest curve, if nodes have crashed or restarted since its last
+///   round
+public record SceneCurves(
+    String title,
+    GossipRounds rounds,
+    Rule rule,
+    @Nullable Network network,
+    SpreadCurve.@Nullable Point present) {
   private static final Texts TEXTS = Texts.of(SceneCurves.class);
-  private static final int MAX_CURVES = 4;
+  static final int MAX_CURVES = 4;
 
-  public static final SceneCurves NONE = new SceneCurves(GossipRounds.NONE, Rule.PN, null);
+  public static final SceneCurves NONE = titled("");
+
+  /// Returns the curves of a scene that has yet to begin.
+  public static SceneCurves titled(String title) {
+    return new SceneCurves(title, GossipRounds.NONE, Rule.PN, null, null);
+  }
+
+  public static SceneCurves atEndOf(RecordedScene scene) {
+    return titled(scene.scene().title()).at(scene.journal().latest());
+  }
 
   /// The network on which an update has spread.
   public record Network(String topology, boolean hasFaults) {
@@ -42,10 +61,35 @@ public record SceneCurves(GossipRounds rounds, Rule rule, @Nullable Network netw
   public SceneCurves at(ClusterSnapshot now) {
     var next = now.rounds();
     if (next.curves().equals(rounds.curves())) {
-      return new SceneCurves(next, now.rule(), network);
+      return new SceneCurves(title, next, now.rule(), network, present(now));
     }
     boolean isKnown = next.sinceStep() > 0 || next.shownRound() == 0;
-    return new SceneCurves(next, now.rule(), isKnown ? Network.of(now) : null);
+    return new SceneCurves(title, next, now.rule(), isKnown ? Network.of(now) : null, present(now));
+  }
+
+  /// A curve that has reached all nodes keeps its result.
+  private static SpreadCurve.@Nullable Point present(ClusterSnapshot now) {
+    var last = now.rounds().curve().map(SpreadCurve::last).orElse(null);
+    if (last == null
+        || last.informed() == last.running()
+        || now.running().size() == last.running()) {
+      return null;
+    }
+    int informed = GossipRounds.upToDate(now.running()).size();
+    return new SpreadCurve.Point(
+        last.mode(),
+        informed,
+        now.running().size(),
+        last.calls(),
+        last.usefulCalls(),
+        last.messages());
+  }
+
+  private SpreadCurve curve(int index) {
+    var curve = rounds.curves().get(index);
+    return present == null || index < rounds.curves().size() - 1
+        ? curve
+        : new SpreadCurve(curve.position(), curve.points().with(curve.rounds(), present));
   }
 
   /// Returns the latest curves of earlier scenes and of this one, oldest first. The labels of
@@ -72,7 +116,7 @@ public record SceneCurves(GossipRounds rounds, Rule rule, @Nullable Network netw
             index -> {
               var known = index == curves.size() - 1 ? network : null;
               return new Described(
-                  ShownCurve.of(curves.get(index), rounds.mode()),
+                  ShownCurve.of(curve(index), rounds.mode()).onSide(title),
                   List.of(
                       ClusterChoice.name(rule),
                       known == null
@@ -84,7 +128,8 @@ public record SceneCurves(GossipRounds rounds, Rule rule, @Nullable Network netw
             });
   }
 
-  /// Names facts until no other curve has the same label, and numbers those that stay alike.
+  /// Adds facts to the title until no other curve has the same label, and numbers those that stay
+  /// alike.
   private static String difference(Described own, List<Described> all) {
     var alike = all.stream().filter(it -> it.curve.label().equals(own.curve.label())).toList();
     var named = new ArrayList<String>();
@@ -99,6 +144,8 @@ public record SceneCurves(GossipRounds rounds, Rule rule, @Nullable Network netw
     if (alike.size() > 1) {
       named.add(TEXTS.get("run", alike.indexOf(own) + 1));
     }
-    return String.join(" · ", named);
+    return Stream.concat(Stream.of(own.curve.side()), named.stream())
+        .filter(it -> !it.isEmpty())
+        .collect(Collectors.joining(" · "));
   }
 }
