@@ -7,8 +7,10 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.event.Step;
 import hearsay.journal.spread.LatestUpdates;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +27,7 @@ public final class RecentEvents {
 
   private final Map<String, JournalEntry> requestEntries = new HashMap<>();
   private final Set<String> down = new HashSet<>();
+  private final List<String> crashes = new ArrayList<>();
   private final Deque<FrameDelivered> merges = new ArrayDeque<>();
   private final Deque<JournalEvent> reads = new ArrayDeque<>();
   private final Map<String, Long> timerStarts = new HashMap<>();
@@ -33,8 +36,12 @@ public final class RecentEvents {
   private long networkChangedAt = -1;
   private @Nullable ClientRequest request;
   private @Nullable JournalEvent nodeChange;
+  private JournalEvent.@Nullable Stepped step;
   private boolean isUpdateNewer = true;
   private boolean isRequestNewer;
+
+  /// Whether another crash would join the [#crashes].
+  private boolean isInCrashes;
 
   /// Reconstructs the tracker's state just before a journal position, from as many entries as
   /// [LatestUpdates] searches.
@@ -69,7 +76,9 @@ public final class RecentEvents {
       case JournalEvent.OperationsApplied _ -> updated();
       case FrameDelivered delivered when delivered.reception() == Reception.CHANGED ->
           merged(delivered);
-      case JournalEvent.NodeCrashed(var node) -> changed(event, down.add(node));
+      case JournalEvent.NodeCrashed it -> crashed(it);
+      case JournalEvent.Stepped it -> stepped(it);
+      case JournalEvent.GossipRoundBegan _ -> isInCrashes = false;
       case JournalEvent.NodeFailed(var node, _) -> changed(event, down.add(node));
       case JournalEvent.NodeStarted started -> changed(event, down.remove(started.node()));
       case JournalEvent.NodeRemoved(var node) -> {
@@ -140,6 +149,20 @@ public final class RecentEvents {
     }
   }
 
+  private void stepped(JournalEvent.Stepped taken) {
+    step = taken;
+    isInCrashes &= taken.step() instanceof Step.Crash;
+  }
+
+  private void crashed(JournalEvent.NodeCrashed crash) {
+    if (!isInCrashes || !(nodeChange instanceof JournalEvent.NodeCrashed)) {
+      crashes.clear();
+    }
+    isInCrashes = true;
+    crashes.add(crash.node());
+    changed(crash, down.add(crash.node()));
+  }
+
   private void changed(JournalEvent event, boolean isCrashOrRestart) {
     nodeChange = isCrashOrRestart ? event : null;
     request = isCrashOrRestart ? null : request;
@@ -178,6 +201,16 @@ public final class RecentEvents {
   /// The latest crash, failure or restart, unless an update, a request or a fault has followed.
   public Optional<JournalEvent> nodeChange() {
     return Optional.ofNullable(nodeChange);
+  }
+
+  /// The nodes of the latest series of crashes with no other step or round between, oldest first.
+  public List<String> crashes() {
+    return List.copyOf(crashes);
+  }
+
+  /// The step that was completed last.
+  public Optional<JournalEvent.Stepped> step() {
+    return Optional.ofNullable(step);
   }
 
   /// The last deliveries that changed a replica since a link was cut, newest first.

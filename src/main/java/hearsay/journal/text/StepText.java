@@ -95,7 +95,8 @@ public final class StepText {
         step.nodes().stream().map(node -> node + step.operations().get(node)).toList());
   }
 
-  private static String links(Set<Link> links) {
+  /// Lists links as in "n1–n3", with an arrow for a single direction. No link stands for all.
+  public static String links(Set<Link> links) {
     var names =
         links.stream()
             .sorted(NodeNames.LINK_ORDER)

@@ -127,10 +127,10 @@ final class CardLayer {
     }
   }
 
-  /// Which nodes are behind is hidden with the status, because it would give the answer away.
+  /// Returns which nodes are behind, or [Lag#NONE] while `part` is concealed.
   @SuppressWarnings("ReferenceEquality") // equals is too slow
-  Lag lag(ClusterSnapshot snapshot) {
-    if (model.presentation().hides(Concealed.STATUS)) {
+  Lag lag(ClusterSnapshot snapshot, Concealed part) {
+    if (model.presentation().hides(part)) {
       return Lag.NONE;
     }
     lag = lag.snapshot() == snapshot ? lag : Lag.of(snapshot).withSides();
@@ -174,15 +174,14 @@ final class CardLayer {
                         new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
                     .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
                     .withShades(shades.at(journal, now.snapshot()))
-                    .withLag(lag(now.snapshot())),
+                    .withLag(lag(now.snapshot(), Concealed.PROGRESS)),
             badges());
     var models =
         CardModels.of(
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());
-    var isPredicting = model.presentation().hides(Concealed.CONCLUSIONS);
-    if (isPredicting) {
-      models.replaceAll((_, card) -> card.withoutConclusions());
-    }
+    var concealed = model.presentation().get().concealed();
+    models.replaceAll((_, card) -> card.without(concealed));
+    var isPredicting = concealed.contains(Concealed.CONCLUSIONS);
     var isAgreed = !isPredicting && CardModels.isConverged(now.snapshot());
     cards.show(models, plan, isAgreed);
     answers.show(plan);

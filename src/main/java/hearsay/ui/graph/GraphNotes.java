@@ -74,7 +74,7 @@ final class GraphNotes extends HBox {
       boolean hasServer) {
     var isSetupHidden = presentation.hides(Concealed.STATE);
     Settling.finishedCurve(now)
-        .filter(_ -> !presentation.hides(Concealed.STATUS))
+        .filter(_ -> !presentation.hides(Concealed.PROGRESS))
         .ifPresentOrElse(
             curve -> legend.showResult(curve, now),
             () -> legend.show(seen.drawn(now, journal, shown), now, isSetupHidden, hasServer));

@@ -158,6 +158,7 @@ public final class GraphView extends Region {
             model.selection().treeShownProperty(),
             model.presentation().hiding(Concealed.CONCLUSIONS),
             model.presentation().hiding(Concealed.STATUS),
+            model.presentation().hiding(Concealed.FUTURE),
             model.presentation().hiding(Concealed.STATE),
             model.discovery().shownProperty(),
             model.timeline().speedProperty(),
@@ -362,7 +363,7 @@ public final class GraphView extends Region {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
     links.update(now);
-    links.updateSides(now.snapshot(), nodes.lag(now.snapshot()));
+    links.updateSides(now.snapshot(), nodes.lag(now.snapshot(), Concealed.STATUS));
     paintLinks();
     showCounts();
     linkGestures.linksChanged();
@@ -401,7 +402,7 @@ public final class GraphView extends Region {
             selectionState.highlightProperty().get(),
             model.timeline().times()::preciseText);
     pseudoClassStateChanged(AGREED, nodes.show(now, plan, highlights));
-    if (links.updateSides(now.snapshot(), nodes.lag(now.snapshot()))) {
+    if (links.updateSides(now.snapshot(), nodes.lag(now.snapshot(), Concealed.STATUS))) {
       paintLinks();
     }
     notes.showHighlights(highlights);

@@ -722,9 +722,7 @@ public final class LabViewModel implements AutoCloseable {
             && shown.lesson().isEmpty()
             && run.script().upcoming().isEmpty()
             && !shown.hasNext(),
-        shown.hides(Concealed.RESULTS),
-        shown.hides(Concealed.STATUS),
-        shown.hides(Concealed.SETUP),
+        shown.concealed(),
         shown
             .lesson()
             .filter(_ -> updater != null)

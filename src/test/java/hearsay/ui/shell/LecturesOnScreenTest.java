@@ -4,7 +4,6 @@ import static javafx.scene.input.KeyCode.PAGE_DOWN;
 import static javafx.scene.input.KeyCode.PAGE_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Wording;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
 import hearsay.story.StoryException;
@@ -107,9 +106,7 @@ class LecturesOnScreenTest {
 
   private void check(Press press) {
     assertThat(hall.model().timeline().script().outline().press()).contains(press);
-    var placeholder = press.isConcealed() ? Wording.QUESTION.text("question.follows") : "";
-    assertThat(hall.words())
-        .isEqualTo(press.shownText().isEmpty() ? placeholder : press.shownText());
+    assertThat(hall.words()).isEqualTo(press.shownText());
     assertThat(hall.speech()).contains(press.shownText());
     clipped.addAll(Clipped.in(hall.root()));
     if (!hall.words().isEmpty()) {

@@ -7,7 +7,9 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.style.AddressText;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,16 +91,27 @@ public record CardModel(
   /// Returns a copy without the anti-entropy countdown, so that a change of the countdown alone
   /// does not trigger a layout pass.
   public CardModel withoutRounds() {
-    return lineKind == LineKind.ROUND ? copy(new CardLine("", LineKind.EVENT), true) : this;
+    return lineKind == LineKind.ROUND ? copy(new CardLine("", LineKind.EVENT), Set.of()) : this;
   }
 
   /// A copy that hides slices, lost updates, marked items and recovery text, so as not to reveal a
   /// lesson's answer.
   public CardModel withoutConclusions() {
-    return copy(new CardLine(line, lineKind), false);
+    return copy(new CardLine(line, lineKind), Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS));
   }
 
-  private CardModel copy(CardLine newLine, boolean hasConclusions) {
+  /// Returns this card without what is concealed. A node that is behind stays so, but how many
+  /// updates it lacks is a conclusion.
+  public CardModel without(Set<Concealed> concealed) {
+    return concealed.isEmpty() ? this : copy(new CardLine(line, lineKind), concealed);
+  }
+
+  private CardModel copy(CardLine newLine, Set<Concealed> concealed) {
+    boolean hasConclusions = !concealed.contains(Concealed.CONCLUSIONS);
+    boolean hidesRecovery =
+        hasConclusions
+            ? lifecycle == NodeSnapshot.Lifecycle.CRASHED && concealed.contains(Concealed.FUTURE)
+            : isDown();
     return new CardModel(
         name,
         title,
@@ -108,15 +121,15 @@ public record CardModel(
         isStateKnown,
         port,
         hasConclusions ? content : content.withoutConclusions(),
-        hasConclusions ? slices : List.of(),
-        behindText,
+        hasConclusions || !concealed.contains(Concealed.PROGRESS) ? slices : List.of(),
+        hasConclusions || !isBehind() ? behindText : STATE.get("behind"),
         role,
         shade,
         unconfirmed,
         newLine.text(),
         newLine.kind(),
         timeLeft,
-        hasConclusions || !isDown() ? recoveryText : "",
+        hidesRecovery ? "" : recoveryText,
         group,
         spokenSide,
         lifecycle,

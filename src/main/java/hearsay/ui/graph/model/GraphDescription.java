@@ -5,6 +5,7 @@ import hearsay.journal.description.Description;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.control.LocalizedBindings;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -12,8 +13,8 @@ import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// The description of the graph for screen readers: each node's value and links, and the calls of
-/// the latest gossip round.
+/// The description of the graph for screen readers: the crashes, each node's value and links, and
+/// the calls of the latest gossip round.
 public final class GraphDescription {
   private static final Texts TEXTS = Texts.of(GraphDescription.class);
   private static final Texts CART = Texts.of(GraphDescription.class, "cart");
@@ -32,7 +33,7 @@ public final class GraphDescription {
   static String of(ClusterSnapshot now) {
     var nodes = now.nodes();
     return nodes.size() > MAX_DESCRIBED
-        ? TEXTS.get("heard.many", nodes.size())
+        ? crashes(now) + TEXTS.get("heard.many", nodes.size())
         : nodes.values().stream()
             .sorted((one, other) -> NodeNames.ORDER.compare(one.name(), other.name()))
             .map(
@@ -46,7 +47,17 @@ public final class GraphDescription {
                             links(now, node.name()))
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(", ", "", ".")))
-            .collect(Collectors.joining(" ", "", calls(now)));
+            .collect(Collectors.joining(" ", crashes(now), calls(now)));
+  }
+
+  /// Names the nodes that are down, as a sentence and a space; empty if there are none.
+  public static String crashes(ClusterSnapshot now) {
+    var down = NodeNames.sorted(now.down().stream().map(NodeSnapshot::name).toList());
+    return down.isEmpty()
+        ? ""
+        : now.names()
+                .in(() -> TEXTS.get("heard.down", NodeNames.joinTruncated(down, MAX_DESCRIBED)))
+            + " ";
   }
 
   private static String calls(ClusterSnapshot now) {

@@ -41,16 +41,27 @@ public record Status(
   public static final String TOTALS_SEPARATOR = " · ";
 
   static final Status NONE =
-      new Status(
-          new ClusterClaim.NoUpdates(),
-          Optional.empty(),
-          Topic.DETAILS,
-          List.of(),
-          Map.of(),
-          List.of(),
-          Optional.empty(),
-          ProcessNames.NONE,
-          Optional.empty());
+      of(new ClusterClaim.NoUpdates(), Optional.empty(), Map.of(), ProcessNames.NONE);
+
+  /// Returns a status without totals, and without an offer to heal or restart.
+  static Status of(
+      Claim headline, Optional<Claim> line, Map<String, Badge> badges, ProcessNames names) {
+    return new Status(
+        headline,
+        line,
+        Topic.DETAILS,
+        List.of(),
+        badges,
+        List.of(),
+        Optional.empty(),
+        names,
+        Optional.empty());
+  }
+
+  /// Whether a question withholds the verdict, and so also its explanation.
+  boolean isWithheld() {
+    return headline instanceof ClusterClaim.Withheld || headline instanceof StepAccount;
+  }
 
   /// Returns the headline and the line in the current language, with the headline's kind.
   public VerdictText text() {
@@ -59,16 +70,7 @@ public record Status(
 
   /// Returns this status with another headline and its line. Only the badges stay.
   public Status replacedBy(ExplainedClaim claim) {
-    return new Status(
-        claim,
-        Optional.of(claim.line()),
-        Topic.DETAILS,
-        List.of(),
-        badges,
-        List.of(),
-        Optional.empty(),
-        names,
-        Optional.empty());
+    return of(claim, Optional.of(claim.line()), badges, names);
   }
 
   private String say(Claim claim) {

@@ -12,6 +12,7 @@ import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.spread.CostText;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
@@ -132,7 +133,10 @@ public final class StatusFollower {
               .orElse(UpdateSummary.NONE));
       setIfChanged(
           cost,
-          audience.isStatusHidden() || now.isManual() || now.rounds().isOn() || event.isPresent()
+          audience.hides(Concealed.STATUS)
+                  || now.isManual()
+                  || now.rounds().isOn()
+                  || event.isPresent()
               ? CostText.NONE
               : CostText.of(spreads, now));
     }

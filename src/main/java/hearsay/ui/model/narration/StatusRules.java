@@ -30,6 +30,7 @@ import hearsay.ui.model.narration.manual.ManualNarrator;
 import hearsay.ui.model.narration.operations.OperationFacts;
 import hearsay.ui.model.narration.operations.OperationNarrator;
 import hearsay.ui.model.narration.rounds.RoundNarrator;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,22 +78,17 @@ final class StatusRules {
 
   static Status apply(StatusInput situation) {
     var badges = badges(situation);
-    if (!situation.audience().isStatusHidden()) {
-      return situation.now().names().draft(() -> new StatusRules(situation, badges).status());
+    var audience = situation.audience();
+    var names = situation.now().names();
+    if (!audience.hides(Concealed.STATUS)) {
+      return names.draft(() -> new StatusRules(situation, badges).status());
+    } else if (!audience.hides(Concealed.PROGRESS)) {
+      return names.draft(() -> StepAccount.of(situation, badges));
     }
     // A question may depend on the rule, and a preset may have hidden the toolbar.
     var setup =
-        narrator(situation).claim(Topic.SETUP).filter(_ -> !situation.audience().isSetupHidden());
-    return new Status(
-        new ClusterClaim.Withheld(),
-        setup,
-        Topic.DETAILS,
-        List.of(),
-        badges,
-        List.of(),
-        Optional.empty(),
-        situation.now().names(),
-        Optional.empty());
+        narrator(situation).claim(Topic.SETUP).filter(_ -> !audience.hides(Concealed.SETUP));
+    return Status.of(new ClusterClaim.Withheld(), setup, badges, names);
   }
 
   private static DataNarrator narrator(StatusInput situation) {
@@ -159,7 +155,7 @@ final class StatusRules {
         totals,
         badges,
         data.verdict() instanceof Verdict.Partitioned cut ? cut.heal() : List.of(),
-        down.map(ClusterClaim.Down::node),
+        down.map(ClusterClaim.Down::last),
         now.names(),
         event);
   }

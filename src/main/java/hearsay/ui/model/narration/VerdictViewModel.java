@@ -6,7 +6,6 @@ import hearsay.base.text.ProcessNames;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.ui.model.format.JournalTimes;
-import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.pulse.ShownMoment;
@@ -126,7 +125,7 @@ public final class VerdictViewModel {
       setIfChanged(remedy, status.remedy().filter(_ -> showing.isLive()));
       spoken = status.announcement();
       setIfChanged(badges, status.badges());
-      setIfChanged(hidden, status.headline() instanceof ClusterClaim.Withheld);
+      setIfChanged(hidden, status.isWithheld());
     }
     setIfChanged(announcement, covered.get() ? "" : spoken);
     whyShown.set(whyShown.get() && !hidden.get() && !covered.get());

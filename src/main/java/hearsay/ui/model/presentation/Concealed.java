@@ -2,7 +2,7 @@ package hearsay.ui.model.presentation;
 
 /// What views must hide because it could answer a question. Values, links and messages stay.
 public enum Concealed {
-  /// The events after the moment shown, in a lecture or a practice problem.
+  /// The events after the moment shown and the result of a restart, in a lecture or a problem.
   FUTURE,
   /// Expected curves and means, while a story has a question still to come.
   PREDICTIONS,
@@ -10,6 +10,9 @@ public enum Concealed {
   CONCLUSIONS,
   /// The message bar's status, the verdicts on a partition's sides, and the table of their merge.
   STATUS,
+  /// Who is behind, the colours of gossip, and the account of the latest step. Only lessons hide
+  /// it.
+  PROGRESS,
   /// Whether a result is right or wrong, while a story's question is open.
   VERDICTS,
   /// The curves and routine messages that would tell a status which a lesson hides.

@@ -4,6 +4,7 @@ import static hearsay.ui.model.presentation.Concealed.CONCLUSIONS;
 import static hearsay.ui.model.presentation.Concealed.DIAGRAM;
 import static hearsay.ui.model.presentation.Concealed.FUTURE;
 import static hearsay.ui.model.presentation.Concealed.PREDICTIONS;
+import static hearsay.ui.model.presentation.Concealed.PROGRESS;
 import static hearsay.ui.model.presentation.Concealed.RESULTS;
 import static hearsay.ui.model.presentation.Concealed.SETUP;
 import static hearsay.ui.model.presentation.Concealed.STATE;
@@ -166,12 +167,9 @@ public record Presentation(
   private static Optional<Words> wordsOf(Press press, boolean isAdapted) {
     if (isAdapted && press.kind() != Press.Kind.SCENE && !press.text().isEmpty()) {
       return Optional.of(new Words(QUESTION.get("words.withheld"), Press.Kind.STEP));
-    } else if (!press.shownText().isEmpty()) {
-      return Optional.of(new Words(press.shownText(), press.kind()));
     }
-    return press.isConcealed()
-        ? Optional.of(new Words(QUESTION.get("question.follows"), Press.Kind.STEP))
-        : Optional.empty();
+    return Optional.of(new Words(press.shownText(), press.kind()))
+        .filter(it -> !it.text().isEmpty());
   }
 
   private static Presentation ofLesson(ShownPlace place) {
@@ -235,7 +233,7 @@ public record Presentation(
       concealed.addAll(Set.of(CONCLUSIONS, RESULTS));
     }
     if (!concealed.isEmpty() || page.hidesStatus()) {
-      concealed.addAll(Set.of(STATUS, TRAFFIC));
+      concealed.addAll(Set.of(STATUS, PROGRESS, TRAFFIC));
     }
     return concealed;
   }
@@ -253,6 +251,11 @@ public record Presentation(
   /// Whether the table of a merge may be shown. Even without its result, it names the rule.
   public boolean showsMerge() {
     return !hides(STATUS);
+  }
+
+  /// Whether a story shows only a diagram without labels, so that no value is on the stage.
+  public boolean showsOnlyEvents() {
+    return press.isPresent() && stage.equals(StageLimits.of(StageView.DIAGRAM, EventLabels.NONE));
   }
 
   /// Whether a story is shown, or something that the user has improvised before its end.

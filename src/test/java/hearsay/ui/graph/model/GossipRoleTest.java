@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
+import hearsay.base.text.Wording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.run.PlayedStory;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +47,34 @@ class GossipRoleTest {
 
     assertThat(card.slices()).isNotEmpty();
     assertThat(card.discSlices()).isEmpty();
+  }
+
+  @Test
+  void storyQuestionKeepsTheColoursButNotTheCountOfMissingUpdates() throws Exception {
+    var now = PlayedStory.of("nodes 2; gossip push; n1+1; n2+1").latest();
+    var card = firstCard(now, Lag.of(now));
+    var asked = card.without(Set.of(Concealed.CONCLUSIONS, Concealed.STATUS));
+
+    assertThat(asked.role()).isEqualTo(GossipRole.SPREADING);
+    assertThat(asked.slices()).isEqualTo(card.slices()).isNotEmpty();
+    assertThat(asked.behindText()).isEqualTo(Wording.CARD_STATE.text("behind"));
+    assertThat(card.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).slices()).isEmpty();
+  }
+
+  @Test
+  void lectureDoesNotSayWhatARestartWouldDo() throws Exception {
+    var now = PlayedStory.of("nodes 2; crash n1").latest();
+    var card = firstCard(now, Lag.of(now));
+
+    assertThat(card.recoveryText()).isNotEmpty();
+    assertThat(card.without(Set.of(Concealed.FUTURE)).recoveryText()).isEmpty();
+  }
+
+  @Test
+  void screenReaderHearsOfCrashesAmongManyDiscs() throws Exception {
+    var now = PlayedStory.of("nodes 13; gossip push; crash n2; crash n10").latest();
+
+    assertThat(GraphDescription.of(now)).startsWith(Wording.GRAPH.text("heard.down", "n2, n10"));
   }
 
   @Test

@@ -21,6 +21,7 @@ import hearsay.ui.model.narration.cart.CartWhy;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.VerdictText.Tone;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
@@ -202,8 +203,12 @@ class CartStatusTest {
   @ParameterizedTest
   @FieldSource("RULES")
   void invitesTheFirstAddAndNamesOnlyTheRuleDuringAQuestion(Rule rule) {
-    var free = new Audience(true, false, false, false, Optional.empty());
-    var asked = new Audience(false, true, true, false, Optional.empty());
+    var free = new Audience(true, Set.of(), Optional.empty());
+    var asked =
+        new Audience(
+            false,
+            Set.of(Concealed.RESULTS, Concealed.STATUS, Concealed.PROGRESS),
+            Optional.empty());
 
     assertThat(ClaimChecker.claims(status(new CartJournal(rule, "n1", "n2"), free)))
         .containsExactly(new CartClaim.Invitation(), new CartClaim.Replicated());

@@ -184,8 +184,8 @@ final class ClaimChecker {
             .doesNotContainKey(now.node(request.node()).orElseThrow().actor());
       }
       case ClusterClaim.NoPromiseBroken() -> assertThat(kept(now).covers(confirmed(now))).isTrue();
-      case ClusterClaim.Down(var node, _) ->
-          assertThat(now.down()).map(NodeSnapshot::name).contains(node);
+      case ClusterClaim.Down(var nodes, _) ->
+          assertThat(now.down()).map(NodeSnapshot::name).containsAll(nodes);
       case ClusterClaim.Narrated(var updates, _) -> {
         // A message that has been delivered may have crossed a link that has since been cut.
         if (updates.stream().anyMatch(update -> update.receipts().size() > 1)) {

@@ -16,10 +16,12 @@ import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.counter.CounterClaim;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// What the message bar says about cut, healed and added links.
@@ -102,7 +104,12 @@ class LinkStatusTest {
   void revealsNoCutWhileALessonHidesTheStatus() {
     cut();
 
-    assertSilent(status(new Audience(false, true, true, true, Optional.empty())));
+    assertSilent(
+        status(
+            new Audience(
+                false,
+                Set.of(Concealed.RESULTS, Concealed.STATUS, Concealed.PROGRESS, Concealed.SETUP),
+                Optional.empty())));
   }
 
   @Test

@@ -66,7 +66,7 @@ class ManualStatusTest {
   @Test
   void onlySomeoneWhoCanClickIsToldToAndOnlyOfTheFirstWaitingMessages() throws Exception {
     var session = Stories.record(Rule.PN, "n1+1>m1 n2+1>m2 m1>n2");
-    var free = new Audience(true, false, false, false, Optional.empty());
+    var free = new Audience(true, Set.of(), Optional.empty());
     var invitation = new ManualClaim.Invitation().text();
     var lines = new ArrayList<String>();
     for (var bookmark : session.bookmarks()) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class RoundStatusPropertyTest {
   private static final int RUNS = Integer.getInteger("schedules", 60);
   private static final int STEPS = 25;
-  private static final Audience USER = new Audience(true, false, false, false, Optional.empty());
+  private static final Audience USER = new Audience(true, Set.of(), Optional.empty());
 
   private final Set<Object> seen = new HashSet<>();
 

@@ -16,6 +16,7 @@ import hearsay.ui.model.narration.rounds.RoundClaim;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +62,7 @@ class RoundStatusTest {
     var journal = PlayedStory.of("nodes 3; gossip push; n1+1");
     var now = journal.latest();
     var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-    var user = new Audience(true, false, false, false, Optional.empty());
+    var user = new Audience(true, Set.of(), Optional.empty());
 
     assertThat(new StatusFollower(() -> journal).onFrame(moment, user).line())
         .contains(new RoundClaim.PressNext());

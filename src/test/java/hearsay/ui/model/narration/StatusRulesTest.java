@@ -16,6 +16,7 @@ import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.VerdictText.Tone;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.counter.CounterClaim;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StatusRulesTest {
-  private static final Audience FREE = new Audience(true, false, false, false, Optional.empty());
-  private static final Audience ASKED = new Audience(false, true, true, false, Optional.empty());
+  private static final Audience FREE = new Audience(true, Set.of(), Optional.empty());
+  private static final Audience ASKED =
+      new Audience(
+          false, Set.of(Concealed.RESULTS, Concealed.STATUS, Concealed.PROGRESS), Optional.empty());
 
   private Story story = Story.of(Rule.PN, "n1", "n2", "n3");
   private final StatusFollower line = new StatusFollower(() -> story.spread(1));
@@ -125,7 +128,7 @@ class StatusRulesTest {
   void aLessonsHarmReplacesTheGreenHeadline() {
     story.click("n1", -1).tell("n1", "n2").tell("n1", "n3");
 
-    var status = frame(new Audience(false, false, false, false, Optional.of("Oversold")), 0).text();
+    var status = frame(new Audience(false, Set.of(), Optional.of("Oversold")), 0).text();
 
     assertThat(status.text()).isEqualTo("Oversold");
     assertThat(status.tone()).isEqualTo(Tone.WRONG);

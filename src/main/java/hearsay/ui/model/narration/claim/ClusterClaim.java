@@ -65,7 +65,12 @@ public sealed interface ClusterClaim extends Claim {
     }
   }
 
-  record Down(String node, boolean isFailure) implements ClusterClaim {}
+  /// Nodes have crashed one after the other, or a single node has failed.
+  record Down(List<String> affected, boolean isFailure) implements ClusterClaim {
+    public String last() {
+      return affected.getLast();
+    }
+  }
 
   /// A partition has been healed, and its sides still differ.
   record Reconnected() implements ClusterClaim {}
@@ -108,7 +113,10 @@ public sealed interface ClusterClaim extends Claim {
       case RequestStatus(var request) -> RequestSentences.sentence(request);
       case CountedAnyway(var request) -> RequestSentences.countedAnyway(request);
       case NoPromiseBroken() -> requests.get("confirmed.kept");
-      case Down(var node, var isFailure) -> texts.get(isFailure ? "failed" : "crashed", node);
+      case Down(var nodes, var isFailure) ->
+          isFailure
+              ? texts.get("failed", nodes.getLast())
+              : texts.get("crashed", Mentions.text(nodes));
       case Reconnected() -> texts.get("status.reconnected");
       case Narrated(_, var wording) -> wording.text();
       case Restarted(_, var wording) -> wording.toString();
@@ -124,7 +132,7 @@ public sealed interface ClusterClaim extends Claim {
       case Unsatisfied(var request) -> List.of(request.node());
       case RequestStatus(var request) -> List.of(request.node());
       case CountedAnyway(var request) -> List.of(request.node());
-      case Down it -> List.of(it.node());
+      case Down it -> Mentions.named(it.affected());
       case Narrated it -> it.wording().nodes();
       case Restarted it -> List.of(it.node());
       case Withheld _,

@@ -39,11 +39,11 @@ public record StatusInput(
   /// The crash or failure that is the latest news.
   public Optional<ClusterClaim.Down> down() {
     var change = recent.nodeChange().orElse(null);
-    if (change instanceof JournalEvent.NodeCrashed(var node)) {
-      return Optional.of(new ClusterClaim.Down(node, false));
+    if (change instanceof JournalEvent.NodeCrashed) {
+      return Optional.of(new ClusterClaim.Down(recent.crashes(), false));
     }
     return change instanceof JournalEvent.NodeFailed(var node, _)
-        ? Optional.of(new ClusterClaim.Down(node, true))
+        ? Optional.of(new ClusterClaim.Down(List.of(node), true))
         : Optional.empty();
   }
 

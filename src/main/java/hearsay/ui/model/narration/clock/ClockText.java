@@ -54,6 +54,35 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
                     isRoutine));
   }
 
+  /// Describes the last event before `now` for a diagram that has no labels, and so no values.
+  public static Optional<LabelledEvent> latestUnlabelled(
+      DiagramIndex index, FrameFilter filter, ClusterSnapshot now) {
+    return index
+        .clocks(filter)
+        .map(clocks -> new ClockText(index, clocks, false).unlabelled(now, filter));
+  }
+
+  private LabelledEvent unlabelled(ClusterSnapshot now, FrameFilter filter) {
+    var last = clocks.lastBefore(now.position());
+    var name = last.map(it -> it.event().name()).filter(it -> !it.isEmpty());
+    return new LabelledEvent(
+        last.map(it -> it.event().last()).orElse(-1L),
+        new Words(last.map(this::unlabelledAction).orElseGet(() -> TEXTS.get("clock.none"))),
+        new Words(name.map(it -> TEXTS.get("clock.named", it)).orElse("")),
+        new Words(TEXTS.get("clock.no_event")),
+        "",
+        Role.REPLACES_DATA,
+        filter == FrameFilter.ALL && !now.isManual());
+  }
+
+  /// The marker of a local event is its name, which the line gives.
+  private String unlabelledAction(Stamped stamped) {
+    var mark = stamped.event().mark();
+    return mark != null && mark.kind() == NodeMark.Kind.LOCAL
+        ? plainAction(index, stamped.event())
+        : action(stamped);
+  }
+
   private static Optional<LabelledEvent> version(
       DiagramIndex index, FrameFilter filter, ClusterSnapshot now) {
     return index

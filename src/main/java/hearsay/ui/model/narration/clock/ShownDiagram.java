@@ -99,9 +99,17 @@ public final class ShownDiagram {
     return index;
   }
 
-  /// Whether clocks or empty boxes are on screen, so that narration is about them.
+  /// Whether the diagram shows clocks, empty boxes or only events, so that narration is about them.
   public boolean isNarrated(int nodes) {
-    return (labels.getValue().isClock() || blank.get()) && isShown(nodes);
+    return (labels.getValue().isClock() || blank.get() || hasOnlyEvents()) && isShown(nodes);
+  }
+
+  /// The presenter may have chosen labels in place of the story's.
+  private boolean hasOnlyEvents() {
+    return presentation.get().showsOnlyEvents()
+        && labels.getValue() == EventLabels.NONE
+        && !blank.get()
+        && !appearance.stageProperty().get().hasGraph();
   }
 
   private boolean isShown(int nodes) {
@@ -119,6 +127,9 @@ public final class ShownDiagram {
       return Optional.empty();
     }
     var filter = appearance.allMessagesProperty().get() ? FrameFilter.ALL : FrameFilter.UPDATES;
+    if (hasOnlyEvents()) {
+      return ClockText.latestUnlabelled(read(showing), filter, now);
+    }
     var isUnanswered = blank.get() && !hasMarkedBoxes();
     return ClockText.latest(read(showing), filter, labels.getValue(), isUnanswered, now);
   }

@@ -62,7 +62,7 @@ public final class CounterNarrator implements DataNarrator {
               isUntouched(), new CounterClaim.Invitation(now.nodes().size() > MAX_WITH_BUTTONS));
       case HEALED -> merged;
       case VERDICT -> Optional.of(convergence);
-      case UNCONFIRMED_LOSS -> situation.down().flatMap(it -> unconfirmedLostWith(it.node()));
+      case UNCONFIRMED_LOSS -> situation.down().flatMap(it -> unconfirmedLostWith(it.last()));
       case MERGE -> merging();
       case SPREAD -> SpreadNarrator.claim(situation, this::spread);
       case NODE_CHANGE ->

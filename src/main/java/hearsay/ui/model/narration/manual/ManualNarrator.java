@@ -45,7 +45,7 @@ public final class ManualNarrator {
             .event()
             .filter(it -> it.addsToData() && it.position() >= step.position())
             .map(LabelledEvent::working);
-    made = describe(step.move());
+    made = step.move() instanceof Step.Deliver it ? delivered(it.message()) : move(step);
     anomaly = data.claim(Topic.STEP_ANOMALY);
   }
 
@@ -57,11 +57,13 @@ public final class ManualNarrator {
     return anomaly;
   }
 
-  private ManualClaim.Step describe(Step move) {
-    return switch (move) {
+  /// Says what the user did, without judging a delivery.
+  public static ManualClaim.Step move(ManualStep step) {
+    return switch (step.move()) {
       case Step.Update it -> new ManualClaim.Updated(it.node(), it.operation());
       case Step.Send it -> new ManualClaim.Sent(it.node(), it.message());
-      case Step.Deliver it -> delivered(it.message(), step.delivery().orElseThrow());
+      case Step.Deliver it ->
+          new ManualClaim.Received(it.message(), step.delivery().orElseThrow().link());
       case Step.Drop(var message, var to) -> new ManualClaim.Dropped(message, to);
       case Step.Duplicate(var message, var to) -> new ManualClaim.Copied(message, to);
       case Step.Read(var node) -> new ManualClaim.Asked(node);
@@ -69,7 +71,8 @@ public final class ManualNarrator {
     };
   }
 
-  private ManualClaim.Step delivered(String name, FrameDelivered delivery) {
+  private ManualClaim.Step delivered(String name) {
+    var delivery = step.delivery().orElseThrow();
     if (!delivery.handlings().isEmpty()) { // the node itself has said what the message was to it
       return new ManualClaim.Received(name, delivery.link());
     }
