@@ -132,7 +132,9 @@ public record Presentation(
     var last = story.presses().stream().findFirst();
     var press = last.filter(_ -> !story.isImprovised());
     var concealed = EnumSet.noneOf(Concealed.class);
-    if (press.filter(Press::isConcealed).isPresent()) {
+    // A question stays open while the user improvises, unless the scene ends with it.
+    boolean endsHere = story.isImprovised() && story.presses().size() == 1;
+    if (!endsHere && last.filter(Press::isConcealed).isPresent()) {
       concealed.addAll(Set.of(FUTURE, PREDICTIONS, CONCLUSIONS, STATUS, VERDICTS));
     } else if (story.presses().stream().skip(1).anyMatch(Press::isConcealed)
         || (last.isPresent() && story.hasLaterQuestion())) {

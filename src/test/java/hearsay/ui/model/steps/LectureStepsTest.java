@@ -16,6 +16,7 @@ import hearsay.run.Scene;
 import hearsay.story.Story;
 import hearsay.teach.practice.Handout;
 import hearsay.ui.model.lesson.TeacherNotes;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.io.IOException;
@@ -27,6 +28,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The lists of steps and scenes, the clicker and the notes in a story with words.
 class LectureStepsTest {
@@ -137,6 +140,16 @@ class LectureStepsTest {
 
     assertThat(row()).endsWith("n1+1 n3+1 | SAY");
     assertThat(user.model.presentation().get().words().orElseThrow().text()).isEqualTo("All");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"heal everything, true", "'', false"})
+  void aQuestionStaysOpenWhileTheUserImprovisesUnlessItEndsTheScene(String rest, boolean isOpen) {
+    open("nodes 2; manual off; split n1 | n2; n1+1\nask: What is the total?\n" + rest, 3);
+
+    user.increment("n2");
+
+    assertThat(user.model.presentation().hides(Concealed.STATUS)).isEqualTo(isOpen);
   }
 
   @Test
