@@ -92,10 +92,10 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
 
   private void checkCrashes() {
     var direct = scenes.get("Tell everybody yourself");
-    direct.says("A large # means", direct.value(2, "n3"));
-    direct.says("and # that", direct.value(2, "n2"));
-    direct.answersIf(direct.informed(4) == direct.informed(3), "Never");
-    direct.says("# servers still", direct.end().running().size() - direct.informed(4));
+    direct.says("# accepts", direct.value(2, "n3"));
+    direct.says("and # blocks", direct.value(2, "n2"));
+    direct.answersIf(direct.value(4, "n3") == 0, "Never");
+    
 
     var rack = scenes.get("A rack loses power");
     int survivors = rack.end().running().size();
@@ -116,7 +116,7 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     var unstopped = push().curve().last();
     rumour.says("all # know", nodes);
     rumour.answersIf(missed > 0 && missed < nodes / 2, "Most");
-    rumour.says("# pushes, against #", died.calls(), unstopped.calls());
+    rumour.says("# messages, against #", died.messages(), unstopped.messages());
     rumour.says("But # servers", missed);
     rumour.says("On average, #%", 100 * residue);
     rumour.says(
