@@ -69,7 +69,10 @@ final class PageCaptions {
     var bar = status.text();
     verdicts.set(
         millis,
-        List.of(bar.tone().name().toLowerCase(Locale.ROOT), bar.text(), status.totalsText()));
+        PageJson.object()
+            .put("tone", bar.tone().name().toLowerCase(Locale.ROOT))
+            .put("headline", bar.text())
+            .put("totals", status.totalsText()));
     captions.set(
         millis - changedMillis < BROADCAST_MILLIS ? Math.max(changedMillis, pressMillis) : millis,
         bar.detail());

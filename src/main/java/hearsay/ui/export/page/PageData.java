@@ -22,7 +22,6 @@ import java.util.function.DoubleConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Reads a scene or a recording into the [Track]s that a page draws. Times are milliseconds on the
@@ -46,7 +45,7 @@ final class PageData {
   private final List<PagePress> presses;
   private final boolean isStory;
   private final PagePictures pictures;
-  private final ObjectNode scene = JsonNodeFactory.instance.objectNode();
+  private final ObjectNode scene = PageJson.object();
   private final Pool<String> nodes = new Pool<>();
   private final PageEntries entries = new PageEntries();
   private final PageStates states = new PageStates(entries, nodes);
@@ -223,7 +222,7 @@ final class PageData {
 
   private void addBookmarks() {
     while (!unreadMarks.isEmpty() && unreadMarks.element().position() <= shown.position()) {
-      bookmarks.addArray().add(time.millis()).add(unreadMarks.remove().text());
+      bookmarks.addObject().put("at", time.millis()).put("text", unreadMarks.remove().text());
     }
   }
 

@@ -65,7 +65,7 @@ final class PageDiagram {
   private final boolean isStory;
   private final PagePictures pictures;
   private final DiagramIndex whole;
-  private final Pool<List<?>> figures = new Pool<>();
+  private final Pool<ObjectNode> figures = new Pool<>();
   private final Track shown = new Track();
   private DiagramIndex index;
   private @Nullable Figure figure;
@@ -103,7 +103,12 @@ final class PageDiagram {
     }
     var plot = figure.plot;
     double x = Math.clamp(plot.x(figure.viewport, reached + 0.5), plot.left(), plot.right());
-    shown.set(millis, List.of(figure.index, Math.round(x), reached < order(index, index.end())));
+    shown.set(
+        millis,
+        PageJson.object()
+            .put("figure", figure.index)
+            .put("x", Math.round(x))
+            .put("hasMore", reached < order(index, index.end())));
     boolean isNarrated =
         press.stage() != Cue.Stage.GRAPH
             && (labels.kind().isClock() || labels.isBlank() || now.isManual());
@@ -184,17 +189,25 @@ final class PageDiagram {
                 Measure.NONE,
                 session.bookmarks(),
                 labels));
-    int picture =
-        pictures.add(surface -> DiagramPainter.paint(surface, frame, PagePictures.PALETTE));
+    var picture =
+        pictures.add(
+            width, height, surface -> DiagramPainter.paint(surface, frame, PagePictures.PALETTE));
     var events =
         frame.events().stream()
-            .map(it -> List.of(Math.round(it.x()), describe(it.event(), labels)))
+            .map(
+                it ->
+                    PageJson.object()
+                        .put("x", Math.round(it.x()))
+                        .put("text", describe(it.event(), labels)))
             .toList();
     var legend = frame.waits().isEmpty() ? List.of() : List.of("buffered", "released");
     return new Figure(
         figures.indexOf(
-            List.of(
-                List.of(picture, width, height), Math.round(frame.plot().left()), legend, events)),
+            PageJson.object()
+                .set("picture", picture)
+                .put("namesWidth", Math.round(frame.plot().left()))
+                .putPOJO("signs", legend)
+                .putPOJO("events", events)),
         frame.plot(),
         viewport);
   }

@@ -39,7 +39,7 @@ final class PageEntries {
       return NO_ROW;
     }
 
-    var card = JsonNodeFactory.instance.objectNode();
+    var card = PageJson.object();
     card.put("buffered", content.buffered());
     var rows = card.putArray("rows");
     content.rows().forEach(row -> add(rows, drawn(row, content)));
@@ -48,7 +48,11 @@ final class PageEntries {
       card.put("clock", cart.clock());
       var slots = card.putArray("slots");
       for (var slot : cart.slots()) {
-        slots.addArray().add(CartNames.item(slot.item())).add(slot.isInCart()).add(of(slot.dots()));
+        slots
+            .addObject()
+            .put("name", CartNames.item(slot.item()))
+            .put("isIn", slot.isInCart())
+            .set("dots", of(slot.dots()));
       }
       var notes = card.putArray("notes");
       content.notes(CardContent.MAX_NOTES).forEach(row -> add(notes, row));
@@ -81,13 +85,20 @@ final class PageEntries {
     if (badge.cells().isEmpty()) {
       return NO_ROW;
     }
-    var json = JsonNodeFactory.instance.objectNode();
-    json.putArray("rows").addArray().add(badge.form().name()).add("").add(of(badge.cells()));
+    var json = PageJson.object();
+    json.putArray("rows")
+        .addObject()
+        .put("kind", badge.form().name())
+        .put("label", "")
+        .set("cells", of(badge.cells()));
     return contents.indexOf(json);
   }
 
   private void add(ArrayNode rows, Row row) {
-    rows.addArray().add(row.kind().name()).add(row.label()).add(of(row.cells()));
+    rows.addObject()
+        .put("kind", row.kind().name())
+        .put("label", row.label())
+        .set("cells", of(row.cells()));
   }
 
   private ArrayNode of(List<Cell> row) {
@@ -108,9 +119,15 @@ final class PageEntries {
   void writeTo(ObjectNode scene) {
     var cellList = scene.putArray("cells");
     for (var cell : cells.values()) {
-      var json = cellList.addArray().add(cell.label()).add(cell.figure());
-      json.add(colour(cell.colour())).add(cell.updates());
-      json.add(cell.is(Mark.UNCONFIRMED) ? "unconfirmed" : cell.is(Mark.MISSING) ? "missing" : "");
+      cellList
+          .addObject()
+          .put("label", cell.label())
+          .put("figure", cell.figure())
+          .put("colour", colour(cell.colour()))
+          .put("weight", cell.updates())
+          .put(
+              "mark",
+              cell.is(Mark.UNCONFIRMED) ? "unconfirmed" : cell.is(Mark.MISSING) ? "missing" : "");
     }
     scene.putArray("contents").addAll(contents.values());
   }

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Writes a story or a recording as one web page, which works offline and uses the current
@@ -83,7 +82,7 @@ public final class PageExport {
           "slide",
           "page");
 
-  private final ObjectNode page = JsonNodeFactory.instance.objectNode();
+  private final ObjectNode page = PageJson.object();
   private final PagePictures pictures = new PagePictures();
 
   /// A part of a recording: the journal positions `from` to `to`, which are clamped to it.

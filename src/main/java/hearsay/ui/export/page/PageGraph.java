@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The places of a page's cards, and the links between them. A page cannot lay out a graph, so it
@@ -181,7 +180,7 @@ final class PageGraph {
                     area,
                     Objects.requireNonNull(plans.floorEntry(millis)).getValue(),
                     pictures)));
-    var layout = JsonNodeFactory.instance.objectNode();
+    var layout = PageJson.object();
     layout.put("width", area.width()).put("height", area.height());
     var list = layout.putArray("plans");
     distinct.values().forEach(plan -> write(list.addObject(), plan, form, nodes));
@@ -201,14 +200,19 @@ final class PageGraph {
       if (box == null) {
         boxes.addNull();
       } else {
-        boxes.addArray().add(box.x()).add(box.y()).add(box.width()).add(box.height());
+        boxes
+            .addObject()
+            .put("x", box.x())
+            .put("y", box.y())
+            .put("width", box.width())
+            .put("height", box.height());
       }
     }
   }
 
   /// Returns the picture of the sides, the merge and the links, and the legend's keys for their
   /// faults.
-  private static List<?> links(Moment moment, Box area, CardPlan plan, PagePictures pictures) {
+  private static ObjectNode links(Moment moment, Box area, CardPlan plan, PagePictures pictures) {
     var now = moment.snapshot();
     var frame = LinkFrames.of(now, LinkFrames.pairs(now, plan), plan, LinkFrames.Emphasis.NONE);
     var sides =
@@ -228,13 +232,15 @@ final class PageGraph {
               painter.paintLines(surface, frame, now.names());
               painter.paintMarks(surface, frame, plan.boxes().values());
             });
-    return List.of(
-        picture,
-        frame.lines().stream()
-            .map(PageGraph::fault)
-            .filter(it -> !it.isEmpty())
-            .distinct()
-            .toList());
+    return PageJson.object()
+        .put("picture", picture)
+        .putPOJO(
+            "faults",
+            frame.lines().stream()
+                .map(PageGraph::fault)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .toList());
   }
 
   private static String fault(LinkLine line) {

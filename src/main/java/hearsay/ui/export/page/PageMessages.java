@@ -48,17 +48,17 @@ final class PageMessages {
     }
 
     @SuppressWarnings("EnumOrdinal") // the script indexes shapes in declaration order
-    List<?> json() {
-      return List.of(
-          sentMillis,
-          sentTicks,
-          endTicks - sentTicks,
-          lostMillis,
-          nodes.indexOf(link.from()),
-          nodes.indexOf(link.to()),
-          shape.ordinal(),
-          row,
-          isSampled || isRedundant ? turns : List.of(0));
+    ObjectNode json() {
+      return PageJson.object()
+          .put("left", sentMillis)
+          .put("sent", sentTicks)
+          .put("took", endTicks - sentTicks)
+          .put("lostAt", lostMillis)
+          .put("from", nodes.indexOf(link.from()))
+          .put("to", nodes.indexOf(link.to()))
+          .put("shape", shape.ordinal())
+          .put("row", row)
+          .putPOJO("turns", isSampled || isRedundant ? turns : List.of(0));
     }
   }
 
@@ -123,11 +123,11 @@ final class PageMessages {
   }
 
   void writeTo(ObjectNode scene) {
-    scene.putPOJO(
+    scene.set(
         "messages",
-        flights.values().stream()
-            .filter(it -> flights.size() <= MAX_MESSAGES || !it.isRedundant)
-            .map(Flight::json)
-            .toList());
+        PageJson.table(
+            flights.values().stream()
+                .filter(it -> flights.size() <= MAX_MESSAGES || !it.isRedundant)
+                .map(Flight::json)));
   }
 }

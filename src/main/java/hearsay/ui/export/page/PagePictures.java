@@ -24,6 +24,11 @@ final class PagePictures {
     return pictures.indexOf(SvgSurface.elements(drawing).stream().map(elements::indexOf).toList());
   }
 
+  /// Returns a drawing's picture with its size, for an `svg` element of its own.
+  ObjectNode add(double width, double height, Consumer<Surface> drawing) {
+    return PageJson.object().put("index", add(drawing)).put("width", width).put("height", height);
+  }
+
   void writeTo(ObjectNode page) {
     page.putPOJO("elements", elements.values()).putPOJO("pictures", pictures.values());
   }

@@ -30,7 +30,7 @@ final class PageRounds {
   private final PagePictures pictures;
   private final Track calls = new Track();
   private final Track charts = new Track();
-  private final Pool<List<?>> arrows = new Pool<>();
+  private final Pool<ObjectNode> arrows = new Pool<>();
   private SceneCurves curves = SceneCurves.NONE;
   private @Nullable SpreadDrawing drawn;
 
@@ -54,41 +54,50 @@ final class PageRounds {
     var drawing = now.rounds().isOn() ? new SpreadDrawing(curves.latestAfter(alike), size) : null;
     if (!Objects.equals(drawing, drawn)) {
       drawn = drawing;
-      charts.set(millis, drawing == null ? List.of() : chart(drawing));
+      charts.set(millis, drawing == null ? PageJson.object() : chart(drawing));
     }
   }
 
   private int indexOf(CallArrow arrow) {
     return arrows.indexOf(
-        List.of(
-            nodes.indexOf(arrow.link().from()),
-            nodes.indexOf(arrow.link().to()),
-            arrow.kind().name().toLowerCase(Locale.ROOT),
-            arrow.isReply(),
-            arrow.lane()));
+        PageJson.object()
+            .put("from", nodes.indexOf(arrow.link().from()))
+            .put("to", nodes.indexOf(arrow.link().to()))
+            .put("kind", arrow.kind().name().toLowerCase(Locale.ROOT))
+            .put("isReply", arrow.isReply())
+            .put("lane", arrow.lane()));
   }
 
-  private List<?> chart(SpreadDrawing drawing) {
-    int picture =
+  private ObjectNode chart(SpreadDrawing drawing) {
+    var picture =
         pictures.add(
+            WIDTH,
+            HEIGHT,
             surface ->
                 drawing.draw(new ChartSurface(surface, WIDTH, HEIGHT, EM), PagePictures.PALETTE));
-    return List.of(
-        List.of(picture, WIDTH, HEIGHT),
-        IntStream.range(0, drawing.curves().size())
-            .mapToObj(index -> legend(drawing, index))
-            .toList());
+    return PageJson.object()
+        .set("picture", picture)
+        .putPOJO(
+            "legend",
+            IntStream.range(0, drawing.curves().size())
+                .mapToObj(index -> legend(drawing, index))
+                .toList());
   }
 
-  private List<?> legend(SpreadDrawing drawing, int index) {
+  private ObjectNode legend(SpreadDrawing drawing, int index) {
     var curve = drawing.curves().get(index);
-    int sample =
+    var sample =
         pictures.add(
+            SAMPLE_WIDTH,
+            EM,
             surface ->
                 drawing.drawSample(
                     index, new ChartSurface(surface, SAMPLE_WIDTH, EM, EM), PagePictures.PALETTE));
-    return List.of(
-        List.of(sample, SAMPLE_WIDTH, EM), curve.label(), curve.result(), curve.description());
+    return PageJson.object()
+        .set("sample", sample)
+        .put("label", curve.label())
+        .put("result", curve.result())
+        .put("description", curve.description());
   }
 
   long changedMillis() {
@@ -97,7 +106,7 @@ final class PageRounds {
 
   void writeTo(ObjectNode scene) {
     scene
-        .putPOJO("arrows", arrows.values())
+        .set("arrows", PageJson.table(arrows.values().stream()))
         .putPOJO("calls", calls.json())
         .putPOJO("charts", charts.json());
   }

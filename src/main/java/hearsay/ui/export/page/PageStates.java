@@ -15,7 +15,6 @@ import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.Shades;
 import hearsay.ui.model.narration.Badge;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +32,7 @@ final class PageStates {
 
   private final PageEntries entries;
   private final Pool<String> nodes;
-  private final Pool<List<?>> cards = new Pool<>();
+  private final Pool<ObjectNode> cards = new Pool<>();
   private final Map<String, Track> states = new HashMap<>();
   private final Map<String, Track> titles = new HashMap<>();
   private final Shades shades = new Shades();
@@ -89,8 +88,7 @@ final class PageStates {
     return tracks.computeIfAbsent(node, _ -> new Track());
   }
 
-  /// Returns the fields that `stateOf` in `cards.js` names.
-  private List<?> json(CardModel card, ClusterSnapshot now) {
+  private ObjectNode json(CardModel card, ClusterSnapshot now) {
     var node = now.node(card.name()).orElseThrow();
     boolean isDown = card.isDown() || card.isGone();
     boolean isPlotted = now.rule().type().isCounter() && node.hasKnownValue() && !isDown;
@@ -106,21 +104,31 @@ final class PageStates {
             shade == null ? "" : "heard by-" + shade.style().keyword(),
             shade != null && shade.isStrong() ? "strong" : "",
             hasRequest ? "request-" + card.lineKind() : "");
-    return List.of(
-        card.shortValue(),
-        card.version(),
-        entries.row(card.content()),
-        classes
-            .filter(it -> !it.isEmpty())
-            .collect(Collectors.joining(" "))
-            .toLowerCase(Locale.ROOT),
-        card.isDown() && card.harmText().isEmpty()
-            ? card.recoveryText()
-            : card.badgeText(CardSize.FULL),
-        hasRequest ? card.line() : card.statusText(),
-        isPlotted ? node.shownValue() : "",
-        now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "",
-        shade == null ? List.of() : List.of(Math.round(100 * shade.strength()), shade.shortText()));
+    var json =
+        PageJson.object()
+            .put("value", card.shortValue())
+            .put("version", card.version())
+            .put("row", entries.row(card.content()))
+            .put(
+                "style",
+                classes
+                    .filter(it -> !it.isEmpty())
+                    .collect(Collectors.joining(" "))
+                    .toLowerCase(Locale.ROOT))
+            .put(
+                "above",
+                card.isDown() && card.harmText().isEmpty()
+                    ? card.recoveryText()
+                    : card.badgeText(CardSize.FULL))
+            .put("below", hasRequest ? card.line() : card.statusText())
+            .put("spoken", now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "");
+    if (isPlotted) {
+      json.putPOJO("number", node.shownValue());
+    }
+    if (shade != null) {
+      json.put("strength", Math.round(100 * shade.strength())).put("heard", shade.shortText());
+    }
+    return json;
   }
 
   void writeTo(ObjectNode scene, ClusterSnapshot end) {

@@ -118,25 +118,25 @@ final class PageWaits {
                 Objects.requireNonNull(moment.open.get(chip.frame())), _ -> new Track())
             .set(
                 moment.millis,
-                List.of(
-                    Math.round(chip.center().x()),
-                    Math.round(chip.center().y()),
-                    pictures.add(chip.body()),
-                    pictures.add(chip.surroundings()),
-                    chip.description(),
-                    chip.omitted()));
+                PageJson.object()
+                    .put("x", Math.round(chip.center().x()))
+                    .put("y", Math.round(chip.center().y()))
+                    .put("body", pictures.add(chip.body()))
+                    .put("surroundings", pictures.add(chip.surroundings()))
+                    .put("description", chip.description())
+                    .put("omitted", chip.omitted()));
       }
     }
     return waits.stream()
         .map(
             it ->
-                List.of(
-                    it.sinceMillis,
-                    it.untilMillis,
-                    it.fate,
-                    nodes.indexOf(it.link.from()),
-                    nodes.indexOf(it.link.to()),
-                    places.getOrDefault(it, new Track()).json()))
+                PageJson.object()
+                    .put("since", it.sinceMillis)
+                    .put("until", it.untilMillis)
+                    .put("fate", it.fate)
+                    .put("from", nodes.indexOf(it.link.from()))
+                    .put("to", nodes.indexOf(it.link.to()))
+                    .putPOJO("places", places.getOrDefault(it, new Track()).json()))
         .toList();
   }
 }

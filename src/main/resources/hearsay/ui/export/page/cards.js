@@ -3,61 +3,129 @@
 // What a node shows at a time; undefined if it does not exist then.
 function stateOf(node, time) {
   const card = scene.cards[valueAt(node.states, time)];
-  if (!card) return undefined;
-  const [value, version, row, style, above, below, number, spoken, [strength, heard]] = card;
-  return { title: valueAt(node.titles, time), value, version, row, style, above, below, number, spoken, strength, heard };
+  return card && { ...card, title: valueAt(node.titles, time) };
 }
 
 // Entries that have changed since the time `since` are outlined.
 function showNode(node, time, since) {
-  const state = stateOf(node, time), before = stateOf(node, since)?.row ?? state?.row;
+  const state = stateOf(node, time),
+    before = stateOf(node, since)?.row ?? state?.row;
   if (!isNew(node.card, state, before)) return;
   node.card.replaceChildren();
   node.card.setAttribute('class', state ? 'node ' + state.style : '');
   if (!state || !node.box) return;
-  const [x, y, width, height] = node.box, isDot = layout.card === 'dot', { em } = layout;
+  const { x, y, width, height } = node.box,
+    isDot = layout.card === 'dot',
+    { em } = layout;
   node.card.setAttribute('transform', `translate(${x} ${y})`);
   node.card.style.setProperty('--strength', `${state.strength ?? 0}%`);
   svg('title', node.card).append(state.spoken || state.title);
-  svg('rect', node.card, { class: 'card', width, height, rx: !isDot ? 0.7 * em : state.style.includes('stopped') ? 2 : width / 2 });
-  if (isDot) drawDisc(node, state); else drawCard(node, { ...state, before });
-  if (rowsOf(state.row, 'DELIVERED').length) drawBuffer(svg('g', node.card, { class: 'buffer' }), state.row, node.box, em);
+  svg('rect', node.card, {
+    class: 'card',
+    width,
+    height,
+    rx: !isDot ? 0.7 * em : state.style.includes('stopped') ? 2 : width / 2,
+  });
+  if (isDot) drawDisc(node, state);
+  else drawCard(node, { ...state, before });
+  if (rowsOf(state.row, 'DELIVERED').length)
+    drawBuffer(svg('g', node.card, { class: 'buffer' }), state.row, node.box, em);
 }
 
 // The least diameter of a disc that has room for a name.
 const NAMED_DISC = 36;
 
-function drawDisc({ card, box: [, , width] }, state) {
-  const isNamed = width >= NAMED_DISC, size = (isNamed ? 0.45 : 0.62) * width;
-  if (isNamed) writeWithin(card, [fitted(state.title, 3)], 'name', [width / 2, 0.42 * width], 0.32 * width, 0.85 * width);
-  writeWithin(card, [state.value], 'value', [width / 2, (isNamed ? 0.68 : 0.5) * width + 0.35 * size], size, 0.85 * width);
-  if (state.style.includes('down')) svg('path', card, { class: 'cross', d: `M0 0L${width} ${width}M${width} 0L0 ${width}` });
-  else if (state.below) writeWithin(card, [state.below], 'tag below', [width / 2, 1.4 * width], 0.35 * width, 4 * width);
+function drawDisc({ card, box: { width } }, state) {
+  const isNamed = width >= NAMED_DISC,
+    size = (isNamed ? 0.45 : 0.62) * width;
+  if (isNamed)
+    writeWithin(
+      card,
+      [fitted(state.title, 3)],
+      'name',
+      [width / 2, 0.42 * width],
+      0.32 * width,
+      0.85 * width,
+    );
+  writeWithin(
+    card,
+    [state.value],
+    'value',
+    [width / 2, (isNamed ? 0.68 : 0.5) * width + 0.35 * size],
+    size,
+    0.85 * width,
+  );
+  if (state.style.includes('down'))
+    svg('path', card, { class: 'cross', d: `M0 0L${width} ${width}M${width} 0L0 ${width}` });
+  else if (state.below)
+    writeWithin(
+      card,
+      [state.below],
+      'tag below',
+      [width / 2, 1.4 * width],
+      0.35 * width,
+      4 * width,
+    );
 }
 
 function drawCard(node, state) {
-  const { card, box: [, , width, bottom] } = node, { em } = layout, isFull = layout.card === 'full', content = contentOf(state.row);
-  const height = bottom - layout.bufferHeight, pad = (isFull ? 0.45 : 0.25) * em, header = pad + 1.1 * em;
-  const name = fitted(state.title, isFull ? width / em - 4 : 0.45 * width / em), chip = (textEms(name) + 0.7) * em;
-  svg('rect', card, { x: pad, y: pad, width: chip, height: 1.5 * em, rx: 0.3 * em, fill: `var(--${node.colour})` });
+  const {
+      card,
+      box: { width, height: bottom },
+    } = node,
+    { em } = layout,
+    isFull = layout.card === 'full',
+    content = contentOf(state.row);
+  const height = bottom - layout.bufferHeight,
+    pad = (isFull ? 0.45 : 0.25) * em,
+    header = pad + 1.1 * em;
+  const name = fitted(state.title, isFull ? width / em - 4 : (0.45 * width) / em),
+    chip = (textEms(name) + 0.7) * em;
+  svg('rect', card, {
+    x: pad,
+    y: pad,
+    width: chip,
+    height: 1.5 * em,
+    rx: 0.3 * em,
+    fill: `var(--${node.colour})`,
+  });
   writeWithin(card, [name], 'name chip', [pad + chip / 2, header], em, chip);
   node.entries = svg('g', card);
   if (content.slots) drawCart(node.entries, state, node.box, em, isFull);
   else {
     // The value stands beside a short name, and under a long one.
-    const rows = content.rows.length ? (isFull ? 0.38 : 0.48) * height : 0, floor = height - pad - rows;
-    const after = 2 * pad + chip, before = width - pad - (isFull ? Math.min(2.4, textEms(state.version)) * em : 0);
+    const rows = content.rows.length ? (isFull ? 0.38 : 0.48) * height : 0,
+      floor = height - pad - rows;
+    const after = 2 * pad + chip,
+      before = width - pad - (isFull ? Math.min(2.4, textEms(state.version)) * em : 0);
     const isBeside = !isFull || before - after > 2 * em * textEms(state.value);
     const [left, right, top] = isBeside ? [after, before, pad] : [pad, width - pad, pad + 1.3 * em];
-    const size = Math.min(3 * em, 1.05 * (floor - top)), half = Math.min(right - left, size * textEms(state.value)) / 2;
-    writeWithin(card, [state.value], 'value', [Math.max(width / 2, left + half), (top + floor) / 2 + 0.33 * size], size, right - left);
+    const size = Math.min(3 * em, 1.05 * (floor - top)),
+      half = Math.min(right - left, size * textEms(state.value)) / 2;
+    writeWithin(
+      card,
+      [state.value],
+      'value',
+      [Math.max(width / 2, left + half), (top + floor) / 2 + 0.33 * size],
+      size,
+      right - left,
+    );
     if (isFull) writeWithin(card, [state.version], 'version', [width - pad, header], em, 2.4 * em);
-    if (rows) drawRows(node.entries, state, [], [pad, floor, width - 2 * pad, rows], em);
+    if (rows) drawRows(node.entries, state, [], boxOf(pad, floor, width - 2 * pad, rows), em);
   }
   const role = ['spreading', 'stopped'].find(name => state.style.includes(name));
-  if (isFull || state.style.includes('harmed')) writeWithin(card, [state.above], 'tag above', [width / 2, -0.25 * em], tagSize(), 1.05 * width);
-  writeWithin(card, [state.below || state.heard || say[role] || ''], 'tag below', [width / 2, bottom + tagSize()], tagSize(), 1.1 * width);
+  if (isFull || state.style.includes('harmed'))
+    writeWithin(card, [state.above], 'tag above', [width / 2, -0.25 * em], tagSize(), 1.05 * width);
+  writeWithin(
+    card,
+    [state.below || state.heard || say[role] || ''],
+    'tag below',
+    [width / 2, bottom + tagSize()],
+    tagSize(),
+    1.1 * width,
+  );
 }
 
 // The font size of the remarks above and below a card.
-const MAX_TAG = 22, tagSize = () => Math.min(layout.em, MAX_TAG);
+const MAX_TAG = 22,
+  tagSize = () => Math.min(layout.em, MAX_TAG);

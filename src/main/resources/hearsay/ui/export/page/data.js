@@ -1,10 +1,19 @@
 'use strict';
-// The exported data, and what all drawing shares. Times are milliseconds; the cluster clock uses ticks and stops during a pause.
+// The exported data, and what all drawing shares. Times are milliseconds; the cluster clock uses
+// ticks and stops during a pause.
 const data = JSON.parse(document.getElementById('data').textContent);
 const say = data.texts;
-data.scenes.forEach((it, index) => it.index = index);
-const presses = data.scenes.flatMap(it => it.presses.map(press => Object.assign(press, { scene: it })));
-presses.forEach((press, index) => press.index = index);
+
+// A table has the names of its objects' fields only once.
+const objectsOf = ({ fields, rows }) =>
+  rows.map(row => Object.fromEntries(fields.map((field, at) => [field, row[at]])));
+data.scenes.forEach((it, index) =>
+  Object.assign(it, { index, messages: objectsOf(it.messages), arrows: objectsOf(it.arrows) }),
+);
+const presses = data.scenes.flatMap(it =>
+  it.presses.map(press => Object.assign(press, { scene: it })),
+);
+presses.forEach((press, index) => (press.index = index));
 let scene = data.scenes[0];
 
 const byId = id => document.getElementById(id);
@@ -19,8 +28,13 @@ const html = (name, ...children) => {
   element.append(...children);
   return element;
 };
+const boxOf = (x, y, width, height) => ({ x, y, width, height });
 const filled = (text, ...parts) => text.replace(/\{(\d)\}/g, (_, place) => parts[place]);
-const sentences = parts => parts.filter(Boolean).map(part => /[.?!]$/.test(part) ? part : part + '.').join(' ');
+const sentences = parts =>
+  parts
+    .filter(Boolean)
+    .map(part => (/[.?!]$/.test(part) ? part : part + '.'))
+    .join(' ');
 
 // Whether an element has to be drawn again, because these inputs differ from its last ones.
 function isNew(element, ...inputs) {
@@ -31,15 +45,20 @@ function isNew(element, ...inputs) {
 
 // A picture is a list of SVG elements, whose texts are already escaped.
 const markup = picture => data.pictures[picture].map(index => data.elements[index]).join('');
-const drawPicture = (parent, [picture, width, height], attributes) =>
-  Object.assign(svg('svg', parent, { viewBox: `0 0 ${width} ${height}`, ...attributes }), { innerHTML: markup(picture) });
+const drawPicture = (parent, { index, width, height }, attributes) =>
+  Object.assign(svg('svg', parent, { viewBox: `0 0 ${width} ${height}`, ...attributes }), {
+    innerHTML: markup(index),
+  });
 
-// A track is a list of ascending times, each followed by a value. Returns the offset of the last time up to `time`.
+// A track is a list of ascending times, each followed by a value. Returns the offset of the last
+// time up to `time`.
 function find(track, time) {
-  let low = 0, high = track.length / 2;
+  let low = 0,
+    high = track.length / 2;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (track[2 * middle] <= time) low = middle + 1; else high = middle;
+    if (track[2 * middle] <= time) low = middle + 1;
+    else high = middle;
   }
   return 2 * (low - 1);
 }
@@ -47,31 +66,48 @@ const valueAt = (track, time) => track[find(track, time) + 1];
 
 // Converts `time` from one clock to another, using a list of sample pairs.
 function along(pairs, time) {
-  const at = Math.max(0, find(pairs, time)), [from, begin = time, to, end] = pairs.slice(at, at + 4);
-  return to === undefined || to === from ? begin : begin + (end - begin) * Math.max(0, Math.min(1, (time - from) / (to - from)));
+  const at = Math.max(0, find(pairs, time)),
+    [from, begin = time, to, end] = pairs.slice(at, at + 4);
+  return to === undefined || to === from
+    ? begin
+    : begin + (end - begin) * Math.max(0, Math.min(1, (time - from) / (to - from)));
 }
 
 // The real time of a recording, even in slow motion, such as 0:12.500.
 function clockText(time) {
   const millis = Math.floor(along(scene.real, time) + 1e-3);
-  return `${Math.floor(millis / 60000)}:${(millis % 60000 / 1000).toFixed(3).padStart(6, '0')}`;
+  return `${Math.floor(millis / 60000)}:${((millis % 60000) / 1000).toFixed(3).padStart(6, '0')}`;
 }
 
 // The width of a bold text. A canvas can measure it even while the page is in a hidden frame.
-const ruler = Object.assign(html('canvas').getContext('2d'), { font: 'bold 100px Inter, Helvetica, Arial, sans-serif' });
+const ruler = Object.assign(html('canvas').getContext('2d'), {
+  font: 'bold 100px Inter, Helvetica, Arial, sans-serif',
+});
 const textEms = text => ruler.measureText(text).width / 100;
 
-// Shortens a name by leaving out its middle. If another name would look the same, shows where the two differ instead.
+// Shortens a name by leaving out its middle. If another name would look the same, shows where the
+// two differ instead.
 function fitted(name, ems) {
   let text = name;
   for (let keep = name.length >> 1; textEms(text) > ems && keep > 0; keep--) {
-    const head = name.slice(0, keep), tail = name.slice(-keep);
-    const alike = scene.nodes.map(node => node.name).filter(other => other !== name && other.startsWith(head) && other.endsWith(tail));
+    const head = name.slice(0, keep),
+      tail = name.slice(-keep);
+    const alike = scene.nodes
+      .map(node => node.name)
+      .filter(other => other !== name && other.startsWith(head) && other.endsWith(tail));
     let start = 0;
-    while (alike.length && start < name.length && alike.every(other => other[start] === name[start])) start++;
+    while (
+      alike.length &&
+      start < name.length &&
+      alike.every(other => other[start] === name[start])
+    )
+      start++;
     const part = name.slice(start, start + 2 * keep);
-    text = !alike.length ? `${head}…${tail}`
-      : alike.some(other => other.startsWith(part, start)) ? `${head}#${scene.nodes.findIndex(node => node.name === name) + 1}` : `…${part}`;
+    text = !alike.length
+      ? `${head}…${tail}`
+      : alike.some(other => other.startsWith(part, start))
+        ? `${head}#${scene.nodes.findIndex(node => node.name === name) + 1}`
+        : `…${part}`;
   }
   return text;
 }

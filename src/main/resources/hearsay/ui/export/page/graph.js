@@ -1,6 +1,8 @@
 // Draws the graph of the current scene, in the layout that suits the shape of its room.
-const graph = byId('graph'), [lines, calls, flying, cards] = [1, 2, 3, 4].map(() => svg('g', graph));
-let layout, nodes = [];
+const graph = byId('graph'),
+  [lines, calls, flying, cards] = [1, 2, 3, 4].map(() => svg('g', graph));
+let layout,
+  nodes = [];
 
 // How long a changed entry of a recording stays outlined, in milliseconds.
 const HIGHLIGHT = 1200;
@@ -10,42 +12,61 @@ const SLIDE = 500;
 
 function chooseLayout(time, isMoving) {
   const { width, height } = graph.getBoundingClientRect();
-  const misfit = it => Math.abs(Math.log(it.width / it.height * height / width));
-  const area = scene.layouts.reduce((one, other) => misfit(other) < misfit(one) ? other : one);
-  const plan = area.plans[valueAt(area.plan, time) ?? 0], before = layout;
+  const misfit = it => Math.abs(Math.log(((it.width / it.height) * height) / width));
+  const area = scene.layouts.reduce((one, other) => (misfit(other) < misfit(one) ? other : one));
+  const plan = area.plans[valueAt(area.plan, time) ?? 0],
+    before = layout;
   if (plan === before?.plan) return;
   layout = { ...area, ...plan, area, plan };
-  const margin = area.plans.every(it => it.card === 'dot') ? 0 : 0.6 * Math.min(area.plans[0].em, MAX_TAG);
+  const margin = area.plans.every(it => it.card === 'dot')
+    ? 0
+    : 0.6 * Math.min(area.plans[0].em, MAX_TAG);
   graph.setAttribute('viewBox', `0 ${-margin} ${layout.width} ${layout.height + 2 * margin}`);
   graph.setAttribute('class', layout.card);
   cards.replaceChildren();
-  nodes = scene.nodes.map((node, index) => ({ ...node, box: layout.boxes[index], card: svg('g', cards) }));
-  if (isMoving && before?.area === area && !matchMedia('(prefers-reduced-motion)').matches) slideFrom(before.boxes);
+  nodes = scene.nodes.map((node, index) => ({
+    ...node,
+    box: layout.boxes[index],
+    card: svg('g', cards),
+  }));
+  if (isMoving && before?.area === area && !matchMedia('(prefers-reduced-motion)').matches)
+    slideFrom(before.boxes);
 }
 
 function slideFrom(boxes) {
   const timing = { duration: SLIDE, easing: 'ease-out' };
-  nodes.filter(node => node.box).forEach(({ box, card }) => {
-    const [x, y] = boxes[layout.boxes.indexOf(box)];
-    card.animate({ translate: [`${x - box[0]}px ${y - box[1]}px`, '0 0'] }, timing);
-  });
+  nodes
+    .filter(node => node.box)
+    .forEach(({ box, card }) => {
+      const { x, y } = boxes[layout.boxes.indexOf(box)];
+      card.animate({ translate: [`${x - box.x}px ${y - box.y}px`, '0 0'] }, timing);
+    });
   for (const layer of [lines, calls, flying]) layer.animate({ opacity: [0, 0, 1] }, timing);
 }
 
-// A story shows only the messages of the current press, and none that move once it has come to rest.
+// A story shows only the messages of the current press, and none that move once it has come to
+// rest.
 function showGraph(time, press, isMoving) {
   chooseLayout(time, isMoving);
   nodes.forEach(node => showNode(node, time, data.isStory ? press.from - 1 : time - HIGHLIGHT));
-  const [links] = valueAt(layout.links, time), arrows = valueAt(scene.calls, time);
+  const links = valueAt(layout.links, time).picture,
+    arrows = valueAt(scene.calls, time);
   if (isNew(lines, links)) lines.innerHTML = markup(links);
-  if (isNew(calls, arrows, layout.boxes, scene.index)) { calls.replaceChildren(); drawCalls(calls, arrows); }
+  if (isNew(calls, arrows, layout.boxes, scene.index)) {
+    calls.replaceChildren();
+    drawCalls(calls, arrows);
+  }
   flying.replaceChildren();
-  if (!data.isStory || time < press.time) drawMoving(flying, time, data.isStory ? press.from : -Infinity);
+  if (!data.isStory || time < press.time)
+    drawMoving(flying, time, data.isStory ? press.from : -Infinity);
   drawWaiting(flying, time);
 }
 
 function describeGraph(time) {
-  const states = nodes.map(node => stateOf(node, time)).filter(Boolean).map(state => state.spoken || `${state.title}: ${state.value}`);
+  const states = nodes
+    .map(node => stateOf(node, time))
+    .filter(Boolean)
+    .map(state => state.spoken || `${state.title}: ${state.value}`);
   const waiting = [...flying.querySelectorAll('.waiting title')].map(title => title.textContent);
   return sentences([say.graph, ...states, ...waiting, valueAt(scene.links, time)]);
 }

@@ -1,11 +1,13 @@
 // The player: the current press and time, and the controls and the address that change them.
-let press = presses[0], time = press.time;
+let press = presses[0],
+  time = press.time;
 // What is playing, if anything: the time at which it ends, its speed, and what to show then.
 let motion = null;
 let frameRequest = 0;
-// The view that the reader has chosen. It holds for as long as the story would have shown the same one.
+// The view that the reader has chosen. It holds for as long as the story would have shown the same
+// one.
 let chosen = {};
-const stageOf = it => it.scene.canSwitch && it.stage === chosen.instead ? chosen.stage : it.stage;
+const stageOf = it => (it.scene.canSwitch && it.stage === chosen.instead ? chosen.stage : it.stage);
 
 // The longest that a press takes to play, in milliseconds.
 const LONGEST_PRESS = 15000;
@@ -20,12 +22,17 @@ function show() {
   if (!data.isStory) {
     if (isNew(byId('play'), !motion)) byId('play').textContent = motion ? say.pause : say.play;
     byId('moment').value = time;
-    byId('clock').textContent = clockText(time).slice(0, -1).replace('.', (0.5).toLocaleString(data.language)[1]);
+    byId('clock').textContent = clockText(time)
+      .slice(0, -1)
+      .replace('.', (0.5).toLocaleString(data.language)[1]);
   }
   if (motion) return;
   byId('moment').setAttribute('aria-valuetext', byId('clock').textContent);
-  const spoken = sentences([filled(say.count, press.index, presses.length - 1), press.step,
-    ...[...message.querySelectorAll('p')].map(line => line.textContent.trim())]);
+  const spoken = sentences([
+    filled(say.count, press.index, presses.length - 1),
+    press.step,
+    ...[...message.querySelectorAll('p')].map(line => line.textContent.trim()),
+  ]);
   if (isNew(byId('spoken'), spoken)) byId('spoken').textContent = spoken;
 }
 
@@ -40,7 +47,8 @@ function jump(moment, next = null) {
   if (!motion) return;
   frameRequest = requestAnimationFrame(() => {
     const later = time + (performance.now() - before) * motion.speed * byId('speed').value;
-    if (later >= motion.until) motion.then(); else jump(Math.max(later, valueAt(scene.silences, later) ?? later), motion);
+    if (later >= motion.until) motion.then();
+    else jump(Math.max(later, valueAt(scene.silences, later) ?? later), motion);
   });
 }
 
@@ -53,11 +61,23 @@ function setAddress(fragment) {
 }
 
 function goTo(index, isPlayed = false) {
-  const target = presses[Math.min(presses.length - 1, Math.max(0, index))], rest = () => jump(target.time);
+  const target = presses[Math.min(presses.length - 1, Math.max(0, index))],
+    rest = () => jump(target.time);
   scene = target.scene;
   setAddress('step=' + target.index);
-  if (!isPlayed || target.index !== index || data.isStory && !target.step || matchMedia('(prefers-reduced-motion: reduce)').matches) rest();
-  else jump(target.from, { until: target.quiet, speed: Math.max(1, (target.quiet - target.from) / LONGEST_PRESS), then: rest });
+  if (
+    !isPlayed ||
+    target.index !== index ||
+    (data.isStory && !target.step) ||
+    matchMedia('(prefers-reduced-motion: reduce)').matches
+  )
+    rest();
+  else
+    jump(target.from, {
+      until: target.quiet,
+      speed: Math.max(1, (target.quiet - target.from) / LONGEST_PRESS),
+      then: rest,
+    });
 }
 
 function stopAt(moment) {
@@ -65,25 +85,55 @@ function stopAt(moment) {
   setAddress(clockText(time));
 }
 
-const next = () => goTo(press.index + 1, true), back = () => goTo(press.index - 1);
-const play = () => motion ? stopAt(time) : jump(time >= scene.end ? scene.begin : time, { until: scene.end, speed: 1, then: () => stopAt(scene.end) });
+const next = () => goTo(press.index + 1, true),
+  back = () => goTo(press.index - 1);
+const play = () =>
+  motion
+    ? stopAt(time)
+    : jump(time >= scene.end ? scene.begin : time, {
+        until: scene.end,
+        speed: 1,
+        then: () => stopAt(scene.end),
+      });
 const blank = () => document.body.classList.add('blank');
 const toggleTheme = () => document.documentElement.classList.toggle('dark');
-const toggleFullScreen = () => document.fullscreenElement ? document.exitFullscreen() : document.fullscreenEnabled && document.documentElement.requestFullscreen();
-const KEYS = { PageDown: next, ArrowRight: next, ArrowDown: next, PageUp: back, ArrowLeft: back, ArrowUp: back, ' ': data.isStory ? next : play,
-  Home: () => goTo(0), End: () => goTo(Infinity), b: blank, '.': blank, d: toggleTheme, f: toggleFullScreen };
+const toggleFullScreen = () =>
+  document.fullscreenElement
+    ? document.exitFullscreen()
+    : document.fullscreenEnabled && document.documentElement.requestFullscreen();
+const KEYS = {
+  PageDown: next,
+  ArrowRight: next,
+  ArrowDown: next,
+  PageUp: back,
+  ArrowLeft: back,
+  ArrowUp: back,
+  ' ': data.isStory ? next : play,
+  Home: () => goTo(0),
+  End: () => goTo(Infinity),
+  b: blank,
+  '.': blank,
+  d: toggleTheme,
+  f: toggleFullScreen,
+};
 
 // Whether the control that has the focus needs a key. None needs Page Down or Page Up.
-const isOwnKey = ({ key, target }) => target.matches('button') ? key === ' '
-  : target.matches('select') ? !/^ |^Page|^Arrow(Left|Right)/.test(key)
-    : target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
+const isOwnKey = ({ key, target }) =>
+  target.matches('button')
+    ? key === ' '
+    : target.matches('select')
+      ? !/^ |^Page|^Arrow(Left|Right)/.test(key)
+      : target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
 
 function onKey(event) {
-  const action = KEYS[event.key.length === 1 ? event.key.toLowerCase() : event.key], isBlank = document.body.classList.contains('blank');
-  if (event.ctrlKey || event.altKey || event.metaKey || !isBlank && (!action || isOwnKey(event))) return;
+  const action = KEYS[event.key.length === 1 ? event.key.toLowerCase() : event.key],
+    isBlank = document.body.classList.contains('blank');
+  if (event.ctrlKey || event.altKey || event.metaKey || (!isBlank && (!action || isOwnKey(event))))
+    return;
   event.preventDefault();
   if (event.repeat) return; // a key that is held too long must not give an answer away
-  if (isBlank) document.body.classList.remove('blank'); else action();
+  if (isBlank) document.body.classList.remove('blank');
+  else action();
 }
 
 // The address names a press, as in #step=7, or a time of a recording, as in #12.5 or #0:12.5.
@@ -91,34 +141,86 @@ function followAddress() {
   const step = /^#step=(\d+)$/.exec(location.hash);
   if (step) return goTo(Number(step[1]));
   scene = data.scenes[0];
-  const millis = Math.round(1000 * location.hash.slice(1).split(':').reduce((sum, part) => 60 * sum + Number(part), 0));
-  jump(millis && !data.isStory ? along(scene.real.map((_, at) => scene.real[at ^ 1]), millis) : scene.start ?? presses[0].time);
+  const millis = Math.round(
+    1000 *
+      location.hash
+        .slice(1)
+        .split(':')
+        .reduce((sum, part) => 60 * sum + Number(part), 0),
+  );
+  jump(
+    millis && !data.isStory
+      ? along(
+          scene.real.map((_, at) => scene.real[at ^ 1]),
+          millis,
+        )
+      : (scene.start ?? presses[0].time),
+  );
 }
 
 document.documentElement.lang = data.language;
 document.title = data.title;
 for (const id of ['back', 'next', 'print']) byId(id).textContent = say[id];
-for (const [id, key] of [['moment', 'time'], ['speed', 'speed'], ['theme', 'theme'], ['scenes', 'scenes'], ['view', 'view']]) byId(id).setAttribute('aria-label', byId(id).title = say[key]);
+for (const [id, key] of [
+  ['moment', 'time'],
+  ['speed', 'speed'],
+  ['theme', 'theme'],
+  ['scenes', 'scenes'],
+  ['view', 'view'],
+])
+  byId(id).setAttribute('aria-label', (byId(id).title = say[key]));
 Object.assign(byId('keys'), { textContent: `${say.keys}\n${say.made}`, hidden: !data.isStory });
-Object.assign(byId('moment'), { min: scene.begin, max: scene.end, oninput: event => jump(Number(event.target.value)), onchange: () => stopAt(time) });
-Object.assign(byId('scenes'), { hidden: data.scenes.length < 2, onchange: event => goTo(data.scenes[event.target.selectedIndex].presses[0].index) })
-  .append(...data.scenes.map(it => html('option', `${it.index + 1}. ${it.title || it.rule || data.title}`)));
-byId('view').append(...['graph', 'both', 'diagram'].map(stage => new Option(say['view.' + stage], stage)));
-byId('view').onchange = event => { chosen = { instead: press.stage, stage: event.target.value }; show(); };
-document.querySelectorAll('.timed').forEach(control => control.hidden = data.isStory);
+Object.assign(byId('moment'), {
+  min: scene.begin,
+  max: scene.end,
+  oninput: event => jump(Number(event.target.value)),
+  onchange: () => stopAt(time),
+});
+Object.assign(byId('scenes'), {
+  hidden: data.scenes.length < 2,
+  onchange: event => goTo(data.scenes[event.target.selectedIndex].presses[0].index),
+}).append(
+  ...data.scenes.map(it => html('option', `${it.index + 1}. ${it.title || it.rule || data.title}`)),
+);
+byId('view').append(
+  ...['graph', 'both', 'diagram'].map(stage => new Option(say['view.' + stage], stage)),
+);
+byId('view').onchange = event => {
+  chosen = { instead: press.stage, stage: event.target.value };
+  show();
+};
+document.querySelectorAll('.timed').forEach(control => (control.hidden = data.isStory));
 if (scene.isSlowed) byId('speed').selectedOptions[0].textContent = say.slowed;
-if (!byId('values').toggleAttribute('hidden', data.isStory || !scene.hasValues)) drawValues(byId('values'));
-for (const [id, action] of Object.entries({ back, next, play, theme: toggleTheme, print: () => print() })) byId(id).onclick = action;
+if (!byId('values').toggleAttribute('hidden', data.isStory || !scene.hasValues))
+  drawValues(byId('values'));
+for (const [id, action] of Object.entries({
+  back,
+  next,
+  play,
+  theme: toggleTheme,
+  print: () => print(),
+}))
+  byId(id).onclick = action;
 // After a click, Space must not repeat that button.
-document.querySelector('nav').onclick = event => event.detail && event.target.matches('button') && event.target.blur();
+document.querySelector('nav').onclick = event =>
+  event.detail && event.target.matches('button') && event.target.blur();
 
 const darkMode = matchMedia('(prefers-color-scheme: dark)');
-darkMode.onchange = () => matchMedia('screen').matches && isNew(darkMode, darkMode.matches) && document.documentElement.classList.toggle('dark', darkMode.matches);
+darkMode.onchange = () =>
+  matchMedia('screen').matches &&
+  isNew(darkMode, darkMode.matches) &&
+  document.documentElement.classList.toggle('dark', darkMode.matches);
 darkMode.onchange();
 addEventListener('keydown', onKey);
 addEventListener('click', () => document.body.classList.remove('blank'));
 addEventListener('hashchange', followAddress);
-addEventListener('beforeprint', () => { byId('slides').replaceChildren(...paperSlides(stageOf)); show(); });
-addEventListener('afterprint', () => { byId('slides').replaceChildren(); show(); });
+addEventListener('beforeprint', () => {
+  byId('slides').replaceChildren(...paperSlides(stageOf));
+  show();
+});
+addEventListener('afterprint', () => {
+  byId('slides').replaceChildren();
+  show();
+});
 addEventListener('resize', show);
 followAddress();

@@ -1,56 +1,108 @@
 // Draws the whole slide for a moment of a press, on screen or on paper.
-const slide = byId('slide'), message = byId('message');
+const slide = byId('slide'),
+  message = byId('message');
 
 // How long a bookmark's text stays visible, in milliseconds.
 const READ = 5000;
 const MAX_SLIDES = 1000;
 
-const TAG = 'M-9-6H3L9 0L3 6H-9Z', RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0', ARROW = 'M-10 0H3V-4L10 0L3 4V0';
+const TAG = 'M-9-6H3L9 0L3 6H-9Z',
+  RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0',
+  ARROW = 'M-10 0H3V-4L10 0L3 4V0';
 // The legend: each sign's key, its sample, and what calls for it in the graph.
-const SIGNS = [['early', 'card early', RING, '.heard'], ['late', 'card late', RING, '.heard'],
-  ['behind', 'card behind', RING, '.behind'], ['spreading', 'card spreading', RING, '.dot .spreading'],
-  ['stopped', 'card stopped', 'M-8-8H8V8H-8Z', '.dot .stopped'], ['useful', 'call useful', ARROW, '.useful'],
-  ['asked', 'call asked', ARROW, '.asked'], ['call', 'call', ARROW, '.call.plain'], ['cut', 'cross', 'M-10 0h7m6 0h7'],
-  ['half', 'cross', 'M-10 0H7m0-8v16'], ['worn', 'wait', 'M-10 0h13m4 0h3'], ['waiting', 'frame', TAG, '.waiting'],
-  ['buffered', 'wait', RING], ['released', 'frame', 'M0-8L8 0L0 8L-8 0Z'], ['taught', 'frame', TAG, '.news'],
-  ['nothing', 'frame old', TAG, '.old:not(.digest)'], ['digest', 'frame old', 'M0-6L6 0L0 6L-6 0Z', '.digest'],
-  ['reply', 'frame reply', TAG, '.reply'], ['lost', 'cross', CROSS, '.lost']];
+const SIGNS = [
+  { key: 'early', style: 'card early', d: RING, selector: '.heard' },
+  { key: 'late', style: 'card late', d: RING, selector: '.heard' },
+  { key: 'behind', style: 'card behind', d: RING, selector: '.behind' },
+  { key: 'spreading', style: 'card spreading', d: RING, selector: '.dot .spreading' },
+  { key: 'stopped', style: 'card stopped', d: 'M-8-8H8V8H-8Z', selector: '.dot .stopped' },
+  { key: 'useful', style: 'call useful', d: ARROW, selector: '.useful' },
+  { key: 'asked', style: 'call asked', d: ARROW, selector: '.asked' },
+  { key: 'call', style: 'call', d: ARROW, selector: '.call.plain' },
+  { key: 'cut', style: 'cross', d: 'M-10 0h7m6 0h7' },
+  { key: 'half', style: 'cross', d: 'M-10 0H7m0-8v16' },
+  { key: 'worn', style: 'wait', d: 'M-10 0h13m4 0h3' },
+  { key: 'waiting', style: 'frame', d: TAG, selector: '.waiting' },
+  { key: 'buffered', style: 'wait', d: RING },
+  { key: 'released', style: 'frame', d: 'M0-8L8 0L0 8L-8 0Z' },
+  { key: 'taught', style: 'frame', d: TAG, selector: '.news' },
+  { key: 'nothing', style: 'frame old', d: TAG, selector: '.old:not(.digest)' },
+  { key: 'digest', style: 'frame old', d: 'M0-6L6 0L0 6L-6 0Z', selector: '.digest' },
+  { key: 'reply', style: 'frame reply', d: TAG, selector: '.reply' },
+  { key: 'lost', style: 'cross', d: CROSS, selector: '.lost' },
+];
 const seen = new Set();
 
 // While messages move, signs are only added, so that the legend does not flicker.
 function showLegend(time, stage, isMoving) {
   if (!isMoving) seen.clear();
   if (stage !== 'diagram') {
-    valueAt(layout.links, time)[1].forEach(key => seen.add(key));
-    SIGNS.forEach(([key, , , selector]) => selector && graph.querySelector(selector) && seen.add(key));
+    valueAt(layout.links, time).faults.forEach(key => seen.add(key));
+    SIGNS.forEach(
+      ({ key, selector }) => selector && graph.querySelector(selector) && seen.add(key),
+    );
   }
-  if (stage !== 'graph') scene.figures[valueAt(scene.diagram, time)[0]][2].forEach(key => seen.add(key));
+  if (stage !== 'graph')
+    scene.figures[valueAt(scene.diagram, time).figure].signs.forEach(key => seen.add(key));
   // A waiting message that has no room for its content has it here.
-  const contents = stage === 'diagram' ? [] : layout.waits.map(([, until, , , , places]) => time < until && valueAt(places, time)?.[5]).filter(Boolean);
+  const contents =
+    stage === 'diagram'
+      ? []
+      : layout.waits
+          .map(({ until, places }) => time < until && valueAt(places, time)?.omitted)
+          .filter(Boolean);
   const remarks = [...new Set(contents)];
   if (contents.length) seen.delete('waiting');
   if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
-  byId('legend').replaceChildren(...remarks.map(text => html('b', text)), ...SIGNS.filter(([key]) => seen.has(key)).map(([key, style, d]) => {
-    const sample = svg('svg', null, { viewBox: '-10 -10 20 20', 'aria-hidden': true });
-    svg('path', sample, { class: style, d, 'stroke-width': 2 });
-    return html('span', sample, scene.texts[key] ?? say[key]);
-  }));
+  byId('legend').replaceChildren(
+    ...remarks.map(text => html('b', text)),
+    ...SIGNS.filter(({ key }) => seen.has(key)).map(({ key, style, d }) => {
+      const sample = svg('svg', null, { viewBox: '-10 -10 20 20', 'aria-hidden': true });
+      svg('path', sample, { class: style, d, 'stroke-width': 2 });
+      return html('span', sample, scene.texts[key] ?? say[key]);
+    }),
+  );
 }
 
 // The text is as large as fits, so it never moves the stage. Too long a text scrolls on screen.
 function showMessage(time, press, isOnPaper) {
-  const [tone = '', headline = '', totals = ''] = press.words ? [] : valueAt(scene.verdicts, time);
+  const {
+    tone = '',
+    headline = '',
+    totals = '',
+  } = press.words ? {} : valueAt(scene.verdicts, time);
   const caption = press.words ? '' : valueAt(scene.captions, time);
-  const [notedAt, bookmark] = scene.bookmarks.findLast(([at]) => at <= time) ?? [];
-  const note = time - notedAt < READ || time === press.time && notedAt >= press.from ? bookmark : '';
-  if (!isNew(message, press.words, press.kind, tone, headline, totals, caption, note, message.offsetWidth, message.offsetHeight)) return;
+  const { at: notedAt, text: bookmark } = scene.bookmarks.findLast(it => it.at <= time) ?? {};
+  const note =
+    time - notedAt < READ || (time === press.time && notedAt >= press.from) ? bookmark : '';
+  if (
+    !isNew(
+      message,
+      press.words,
+      press.kind,
+      tone,
+      headline,
+      totals,
+      caption,
+      note,
+      message.offsetWidth,
+      message.offsetHeight,
+    )
+  )
+    return;
   message.className = press.kind ?? '';
   byId('words').textContent = press.words ?? '';
-  Object.assign(byId('verdict'), { className: tone, hidden: !headline }).replaceChildren(html('b', headline), ' ', html('span', ...totals.split(/(?= · )/).map(part => html('i', part))));
+  Object.assign(byId('verdict'), { className: tone, hidden: !headline }).replaceChildren(
+    html('b', headline),
+    ' ',
+    html('span', ...totals.split(/(?= · )/).map(part => html('i', part))),
+  );
   byId('caption').textContent = caption;
   byId('note').textContent = note;
   const text = message.firstElementChild;
-  const least = isOnPaper ? 0.2 : SMALLEST_FONT / parseFloat(getComputedStyle(message).fontSize) / (press.words ? 1.55 : 1.1);
+  const least = isOnPaper
+    ? 0.2
+    : SMALLEST_FONT / parseFloat(getComputedStyle(message).fontSize) / (press.words ? 1.55 : 1.1);
   for (let size = 1; size >= least; size -= 0.04) {
     text.style.fontSize = size + 'em';
     if (text.offsetHeight <= message.clientHeight) break;
@@ -60,15 +112,16 @@ function showMessage(time, press, isOnPaper) {
 function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = press.stage }) {
   scene = press.scene;
   slide.className = isOnPaper ? 'paper' : innerWidth < 0.9 * innerHeight ? 'tall' : '';
-  byId('title').textContent = scene.title || (data.scenes.length > 1 ? `${say.scenes} ${scene.index + 1}` : data.title);
+  byId('title').textContent =
+    scene.title || (data.scenes.length > 1 ? `${say.scenes} ${scene.index + 1}` : data.title);
   byId('rule').textContent = scene.rule ?? '';
   byId('step').textContent = press.step;
   byId('count').textContent = `${press.index} / ${presses.length - 1}`;
-  const chart = valueAt(scene.charts, time) ?? [];
+  const chart = valueAt(scene.charts, time) ?? {};
   graph.toggleAttribute('hidden', stage === 'diagram');
   diagram.hidden = stage === 'graph';
-  curves.hidden = !chart.length;
-  if (chart.length) showCurves(chart);
+  curves.hidden = !chart.picture;
+  if (chart.picture) showCurves(chart);
   showGraph(time, press, isMoving);
   if (!diagram.hidden) showDiagram(time, isOnPaper);
   showLegend(time, stage, isMoving);
@@ -79,7 +132,8 @@ function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = p
 }
 
 // Returns a copy of the slide for each press.
-const paperSlides = stageOf => presses.slice(0, MAX_SLIDES).map(press => {
-  drawSlide(press, press.time, { isOnPaper: true, stage: stageOf(press) });
-  return slide.cloneNode(true);
-});
+const paperSlides = stageOf =>
+  presses.slice(0, MAX_SLIDES).map(press => {
+    drawSlide(press, press.time, { isOnPaper: true, stage: stageOf(press) });
+    return slide.cloneNode(true);
+  });

@@ -46,7 +46,7 @@ class CustomRulePageTest {
           .isEqualTo("αβ");
       assertThat(reader.says("nodes[0].card.querySelector('title').textContent"))
           .contains("</script>");
-      assertThat(reader.says("nodes[0].entries.getBBox().width <= nodes[0].box[2]"))
+      assertThat(reader.says("nodes[0].entries.getBBox().width <= nodes[0].box.width"))
           .isEqualTo("true");
       assertThat(reader.says("nodes[0].card.querySelector('.value')?.textContent ?? ''"))
           .isEqualTo(rule.type().isCounter() ? "11" : "");

@@ -55,7 +55,7 @@ class PageExportTest {
       assertThat(reader.says("byId('verdict').textContent")).doesNotContain(VERDICT.text("nobody"));
       for (int i = 0; i < session.bookmarks().size(); i++) {
         var then = journal.snapshotAt(session.bookmarks().get(i).position());
-        reader.says("jump(scene.bookmarks[%d][0] + 1)".formatted(i));
+        reader.says("jump(scene.bookmarks[%d].at + 1)".formatted(i));
 
         assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
             .as("bookmark %d", i)
@@ -121,7 +121,7 @@ class PageExportTest {
       assertThat(reader.says("byId('values').textContent")).endsWith("-3 … 1250000000");
       assertThat(
               reader.says(
-                  "%1$s.card.querySelector('.value').getBBox().width < %1$s.box[2]"
+                  "%1$s.card.querySelector('.value').getBBox().width < %1$s.box.width"
                       .formatted(bank)))
           .isEqualTo("true");
     }
