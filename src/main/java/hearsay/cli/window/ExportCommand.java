@@ -145,7 +145,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     var lecture = StoryArgument.read(spec, file);
     try {
       var scenes = RecordedScene.of(lecture, scene.scenes(lecture), this::settings);
-      PageExport.write(scenes, baseName(), new PageOptions(view, labels, isBlank), target, _ -> {});
+      PageExport.write(
+          lecture, scenes, baseName(), new PageOptions(view, labels, isBlank), target, _ -> {});
     } catch (StoryException wrong) {
       throw StoryArgument.error(spec, file, wrong);
     }

@@ -51,6 +51,7 @@ final class PageData {
   private final PageStates states = new PageStates(entries, nodes);
   private final PageGraph graph = new PageGraph();
   private final PageWaits waits = new PageWaits();
+  private final PageWords words = new PageWords();
   private final ArrayNode bookmarks = scene.putArray("bookmarks");
   private final Track silences = new Track();
   private final Queue<Bookmark> unreadMarks;
@@ -173,13 +174,10 @@ final class PageData {
     json.put("from", pressMillis)
         .put("quiet", Math.min(time.millis(), changedMillis + PageWaits.TRAVEL_MILLIS))
         .put("time", time.millis());
-    json.put("step", press.step()).put("stage", press.stage().name().toLowerCase(Locale.ROOT));
-    press
-        .words()
-        .ifPresent(
-            it ->
-                json.put("words", it.text())
-                    .put("kind", it.kind().name().toLowerCase(Locale.ROOT)));
+    json.put("step", press.step())
+        .put("hasSteps", press.hasSteps())
+        .put("stage", press.stage().name().toLowerCase(Locale.ROOT));
+    words.add(press, json);
   }
 
   private void advanceTo(JournalEntry entry) {
@@ -254,6 +252,7 @@ final class PageData {
         .putPOJO("silences", silences.json());
     scene.set("real", time.real()).set("clock", time.samples());
     messages.writeTo(scene);
+    words.writeTo(scene);
     captions.writeTo(scene);
     rounds.writeTo(scene);
     diagram.writeTo(scene);

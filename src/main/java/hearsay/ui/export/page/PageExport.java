@@ -7,6 +7,7 @@ import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.RecordedScene;
+import hearsay.story.Lecture;
 import hearsay.ui.chart.SpreadDrawing;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.model.GossipRole;
@@ -68,7 +69,18 @@ public final class PageExport {
           "view",
           "view.graph",
           "view.both",
-          "view.diagram");
+          "view.diagram",
+          "pick",
+          "pick.keys",
+          "pick.fixed",
+          "pick.yours",
+          "pick.right",
+          "pick.wrong",
+          "pick.answer",
+          "score",
+          "score.total",
+          "score.missed",
+          "score.skipped");
   private static final List<String> SCRIPTS =
       List.of(
           "data",
@@ -79,6 +91,9 @@ public final class PageExport {
           "messages",
           "graph",
           "charts",
+          "board",
+          "quiz",
+          "words",
           "slide",
           "page");
 
@@ -127,15 +142,19 @@ public final class PageExport {
     export.save(file);
   }
 
-  /// Exports the scenes of a story, with their words and without their notes.
+  /// Exports some scenes of a lecture, with their words and without their notes.
+  ///
+  /// @param name names the page if the lecture has no title
   public static void write(
+      Lecture lecture,
       List<RecordedScene> scenes,
-      String title,
+      String name,
       PageOptions options,
       Path file,
       DoubleConsumer progress)
       throws IOException {
-    var export = new PageExport(title, /* isStory= */ true);
+    var export =
+        new PageExport(lecture.title().isEmpty() ? name : lecture.title(), /* isStory= */ true);
 
     var ends = new ArrayList<ClusterSnapshot>();
     for (var scene : scenes) {
@@ -144,17 +163,20 @@ public final class PageExport {
       if (journal.begin() > first) {
         throw new IOException(TEXTS.get("too_long", ends.size() + 1));
       }
+      var presses = PagePress.of(scene, options);
       var data =
           new PageData(
               new Session(journal, List.of(), Map.of(), 0),
               first,
-              PagePress.of(scene, options),
+              presses,
               /* isStory= */ true,
               ends,
               export.pictures);
       var json = data.read(null, part -> progress.accept((ends.size() + part) / scenes.size()));
-      json.put("title", scene.presses().getFirst().text())
-          .put("rule", ClusterChoice.name(journal.latest()));
+      json.put("title", scene.presses().getFirst().text());
+      if (presses.stream().anyMatch(PagePress::hasCards)) {
+        json.put("rule", ClusterChoice.name(journal.latest()));
+      }
       export.add(json, journal.latest());
       ends.add(journal.latest());
     }

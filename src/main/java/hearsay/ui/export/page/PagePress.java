@@ -25,13 +25,16 @@ import java.util.stream.Collectors;
 /// A place at which *Back* and *Next* stop on a page. It omits the presenter's notes.
 ///
 /// @param position the journal position that it leads to
-/// @param step the steps that it plays, as the window lists them
+/// @param step the steps that it plays, as the window lists them; empty if it has a caption
 /// @param words what takes the place of the status, if anything
 /// @param canSwitch whether the reader may choose another stage
 record PagePress(
     long position,
     String step,
+    boolean hasSteps,
     Optional<Presentation.Words> words,
+    Optional<Press.Question> question,
+    Cue.Board board,
     boolean isConcealed,
     Cue.Stage stage,
     Labelling labels,
@@ -69,15 +72,19 @@ record PagePress(
                   .map(StageView::toCue)
                   .orElse(usual.stage()),
               shown.stage().labels().orElse(usual.labels()));
+      boolean hasCaption = !scene.presses().get(presses.size()).text().isEmpty();
       presses.add(
           new PagePress(
               to,
-              label,
+              hasCaption ? "" : label,
+              !label.isEmpty(),
               shown.words(),
+              shown.question(),
+              shown.board(),
               shown.hides(Concealed.STATUS),
               options.stageOr(show),
               options.labelsOr(show),
-              canSwitch(end, options)));
+              canSwitch(end, options) && !shown.board().isAlone()));
     }
     return presses;
   }
@@ -100,7 +107,10 @@ record PagePress(
                 new PagePress(
                     position,
                     label,
+                    !label.isEmpty(),
                     Optional.empty(),
+                    Optional.empty(),
+                    Cue.Board.NONE,
                     false,
                     options.stageOr(show),
                     options.labelsOr(show),
@@ -124,6 +134,11 @@ record PagePress(
   private static boolean canSwitch(ClusterSnapshot end, PageOptions options) {
     boolean isBlank = options.isBlank() || options.labels() == EventLabels.BOXES;
     return !isBlank && (end.nodes().size() <= MAX_DIAGRAM_NODES || end.isTraced());
+  }
+
+  /// Whether the nodes' cards are shown, unless the reader switches the stage.
+  boolean hasCards() {
+    return stage != Cue.Stage.DIAGRAM && !board.isAlone();
   }
 
   boolean hasDiagram() {

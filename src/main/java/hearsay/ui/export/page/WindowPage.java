@@ -61,6 +61,7 @@ public record WindowPage(StoryFiles stories, Sessions sessions) {
     return progress -> {
       try {
         PageExport.write(
+            draft.lecture(),
             RecordedScene.of(draft.lecture(), scenes, base),
             title,
             choosesStage ? PageOptions.DEFAULT : options,

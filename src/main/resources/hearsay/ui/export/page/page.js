@@ -4,6 +4,8 @@ let press = presses[0],
 // What is playing, if anything: the time at which it ends, its speed, and what to show then.
 let motion = null;
 let frameRequest = 0;
+// Whether the score follows the last press.
+let isScoreShown = false;
 // The view that the reader has chosen. It holds for as long as the story would have shown the same
 // one.
 let chosen = {};
@@ -13,11 +15,23 @@ const stageOf = it => (it.scene.canSwitch && it.stage === chosen.instead ? chose
 const LONGEST_PRESS = 15000;
 
 function show() {
+  const isLast = press === presses.at(-1);
   byId('view').hidden = !press.scene.canSwitch;
   if (isNew(byId('view'), stageOf(press))) byId('view').value = stageOf(press);
   drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
+  byId('score').hidden = !isScoreShown;
+  byId('main').inert = message.inert = isScoreShown;
   byId('back').setAttribute('aria-disabled', press.index === 0);
-  byId('next').setAttribute('aria-disabled', press === presses.at(-1) && time >= press.time);
+  byId('next').setAttribute(
+    'aria-disabled',
+    scored.length ? isScoreShown : isLast && time >= press.time,
+  );
+  if (isNew(byId('next'), isLast))
+    byId('next').textContent = isLast && scored.length ? say.score : say.next;
+  const pickKeys = canPick()
+    ? ' · ' + filled(say['pick.keys'], questionOf(press).choices.length)
+    : '';
+  byId('keys').textContent = `${say.keys}${pickKeys}\n${say.made}`;
   if (isNew(byId('scenes'), scene.index)) byId('scenes').selectedIndex = scene.index;
   if (!data.isStory) {
     if (isNew(byId('play'), !motion)) byId('play').textContent = motion ? say.pause : say.play;
@@ -28,12 +42,19 @@ function show() {
   }
   if (motion) return;
   byId('moment').setAttribute('aria-valuetext', byId('clock').textContent);
-  const spoken = sentences([
+  const spoken = isScoreShown ? byId('score').firstChild.textContent : describePress();
+  if (isNew(byId('spoken'), spoken)) byId('spoken').textContent = spoken;
+}
+
+function describePress() {
+  const isNewBoard = boardText(press) !== boardText(presses[press.index - 1] ?? { scene });
+  return sentences([
     filled(say.count, press.index, presses.length - 1),
     press.step,
-    ...[...message.querySelectorAll('p')].map(line => line.textContent.trim()),
+    ...[...message.querySelectorAll('p:not(#hint)')].map(line => line.textContent.trim()),
+    ...spokenChoices(press),
+    isNewBoard && boardText(press),
   ]);
-  if (isNew(byId('spoken'), spoken)) byId('spoken').textContent = spoken;
 }
 
 // Shows a time of the current scene, and plays on from there if `next` is a motion.
@@ -54,7 +75,7 @@ function jump(moment, next = null) {
 
 function setAddress(fragment) {
   try {
-    history.replaceState(null, '', location.href.split('#')[0] + '#' + fragment);
+    history.replaceState({ answers }, '', location.href.split('#')[0] + '#' + fragment);
   } catch {
     // A sandboxed frame may not change its address, and Safari limits how often any page does.
   }
@@ -64,11 +85,13 @@ function goTo(index, isPlayed = false) {
   const target = presses[Math.min(presses.length - 1, Math.max(0, index))],
     rest = () => jump(target.time);
   scene = target.scene;
+  isScoreShown = false;
+  fixAnswersBefore(target);
   setAddress('step=' + target.index);
   if (
     !isPlayed ||
     target.index !== index ||
-    (data.isStory && !target.step) ||
+    (data.isStory && !target.hasSteps) ||
     matchMedia('(prefers-reduced-motion: reduce)').matches
   )
     rest();
@@ -85,8 +108,26 @@ function stopAt(moment) {
   setAddress(clockText(time));
 }
 
-const next = () => goTo(press.index + 1, true),
-  back = () => goTo(press.index - 1);
+function goToScore() {
+  goTo(Infinity);
+  fixPicks();
+  fillScore();
+  isScoreShown = true;
+  setAddress('score');
+  show();
+}
+
+const canPick = () => !isScoreShown && questionOf(press) && !answerTo(questionOf(press)).isFixed;
+
+function pick(index) {
+  if (!canPick() || index >= questionOf(press).choices.length) return;
+  answerTo(questionOf(press)).pick = index;
+  goTo(press.index);
+}
+
+const next = () =>
+  press === presses.at(-1) && scored.length ? goToScore() : goTo(press.index + 1, true);
+const back = () => goTo(isScoreShown ? press.index : press.index - 1);
 const play = () =>
   motion
     ? stopAt(time)
@@ -116,6 +157,8 @@ const KEYS = {
   d: toggleTheme,
   f: toggleFullScreen,
 };
+// Digits pick, because the letters B and D are taken.
+if (questions.length) for (const digit of [1, 2, 3, 4, 5]) KEYS[digit] = () => pick(digit - 1);
 
 // Whether the control that has the focus needs a key. None needs Page Down or Page Up.
 const isOwnKey = ({ key, target }) =>
@@ -136,10 +179,13 @@ function onKey(event) {
   else action();
 }
 
-// The address names a press, as in #step=7, or a time of a recording, as in #12.5 or #0:12.5.
+// The address names a press, as in #step=7, the score, or a time of a recording, as in #12.5 or
+// #0:12.5.
 function followAddress() {
   const step = /^#step=(\d+)$/.exec(location.hash);
   if (step) return goTo(Number(step[1]));
+  if (location.hash === '#score' && scored.length) return goToScore();
+  if (data.isStory) return goTo(0);
   scene = data.scenes[0];
   const millis = Math.round(
     1000 *
@@ -149,7 +195,7 @@ function followAddress() {
         .reduce((sum, part) => 60 * sum + Number(part), 0),
   );
   jump(
-    millis && !data.isStory
+    millis
       ? along(
           scene.real.map((_, at) => scene.real[at ^ 1]),
           millis,
@@ -160,7 +206,7 @@ function followAddress() {
 
 document.documentElement.lang = data.language;
 document.title = data.title;
-for (const id of ['back', 'next', 'print']) byId(id).textContent = say[id];
+for (const id of ['back', 'print']) byId(id).textContent = say[id];
 for (const [id, key] of [
   ['moment', 'time'],
   ['speed', 'speed'],
@@ -169,7 +215,7 @@ for (const [id, key] of [
   ['view', 'view'],
 ])
   byId(id).setAttribute('aria-label', (byId(id).title = say[key]));
-Object.assign(byId('keys'), { textContent: `${say.keys}\n${say.made}`, hidden: !data.isStory });
+byId('keys').hidden = !data.isStory;
 Object.assign(byId('moment'), {
   min: scene.begin,
   max: scene.end,
@@ -201,9 +247,16 @@ for (const [id, action] of Object.entries({
   print: () => print(),
 }))
   byId(id).onclick = action;
+byId('choices').onclick = ({ target }) =>
+  target.closest('button') && pick(Number(target.closest('button').value));
+// In a frame that has its page inline, a link would lead to the page around it.
+byId('score').onclick = event => {
+  if (!event.target.matches('a')) return;
+  event.preventDefault();
+  goTo(Number(event.target.hash.split('=')[1]));
+};
 // After a click, Space must not repeat that button.
-document.querySelector('nav').onclick = event =>
-  event.detail && event.target.matches('button') && event.target.blur();
+slide.onclick = event => event.detail && event.target.closest('button')?.blur();
 
 const darkMode = matchMedia('(prefers-color-scheme: dark)');
 darkMode.onchange = () =>

@@ -1,9 +1,6 @@
 // Draws the whole slide for a moment of a press, on screen or on paper.
-const slide = byId('slide'),
-  message = byId('message');
+const slide = byId('slide');
 
-// How long a bookmark's text stays visible, in milliseconds.
-const READ = 5000;
 const MAX_SLIDES = 1000;
 
 const TAG = 'M-9-6H3L9 0L3 6H-9Z',
@@ -64,54 +61,14 @@ function showLegend(time, stage, isMoving) {
   );
 }
 
-// The text is as large as fits, so it never moves the stage. Too long a text scrolls on screen.
-function showMessage(time, press, isOnPaper) {
-  const {
-    tone = '',
-    headline = '',
-    totals = '',
-  } = press.words ? {} : valueAt(scene.verdicts, time);
-  const caption = press.words ? '' : valueAt(scene.captions, time);
-  const { at: notedAt, text: bookmark } = scene.bookmarks.findLast(it => it.at <= time) ?? {};
-  const note =
-    time - notedAt < READ || (time === press.time && notedAt >= press.from) ? bookmark : '';
-  if (
-    !isNew(
-      message,
-      press.words,
-      press.kind,
-      tone,
-      headline,
-      totals,
-      caption,
-      note,
-      message.offsetWidth,
-      message.offsetHeight,
-    )
-  )
-    return;
-  message.className = press.kind ?? '';
-  byId('words').textContent = press.words ?? '';
-  Object.assign(byId('verdict'), { className: tone, hidden: !headline }).replaceChildren(
-    html('b', headline),
-    ' ',
-    html('span', ...totals.split(/(?= · )/).map(part => html('i', part))),
-  );
-  byId('caption').textContent = caption;
-  byId('note').textContent = note;
-  const text = message.firstElementChild;
-  const least = isOnPaper
-    ? 0.2
-    : SMALLEST_FONT / parseFloat(getComputedStyle(message).fontSize) / (press.words ? 1.55 : 1.1);
-  for (let size = 1; size >= least; size -= 0.04) {
-    text.style.fontSize = size + 'em';
-    if (text.offsetHeight <= message.clientHeight) break;
-  }
-}
-
 function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = press.stage }) {
   scene = press.scene;
   slide.className = isOnPaper ? 'paper' : innerWidth < 0.9 * innerHeight ? 'tall' : '';
+  slide.classList.toggle('story', data.isStory);
+  slide.classList.toggle('board-only', scene.isBoardOnly);
+  slide.classList.toggle('captioned', !scene.presses.some(it => it.step));
+  placeMessage();
+  showBoard(press);
   byId('title').textContent =
     scene.title || (data.scenes.length > 1 ? `${say.scenes} ${scene.index + 1}` : data.title);
   byId('rule').textContent = scene.rule ?? '';
