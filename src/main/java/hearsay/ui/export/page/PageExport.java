@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Writes a story or a recording as one web page, which works offline and uses the current
@@ -66,6 +69,7 @@ public final class PageExport {
           "asked",
           "waiting",
           "print",
+          "handout",
           "view",
           "view.graph",
           "view.both",
@@ -96,6 +100,9 @@ public final class PageExport {
           "words",
           "slide",
           "page");
+
+  /// A place in `page.html` that the export fills.
+  private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)}}");
 
   private final ObjectNode page = PageJson.object();
   private final PagePictures pictures = new PagePictures();
@@ -204,16 +211,27 @@ public final class PageExport {
     for (var name : SCRIPTS) {
       script.append(resource(name + ".js"));
     }
-    // Words, names and states are untrusted and must not be able to close the script element.
-    var json = page.toString().replace("<", "\\u003c");
+    var json = page.toString();
+    var parts =
+        Map.of(
+            "language", Language.current().toLanguageTag(),
+            "title", SvgSurface.escaped(page.path("title").asString()),
+            "styles",
+                PagePictures.styles()
+                    + resource("page.css")
+                    + resource("graph.css")
+                    + resource("handout.css"),
+            "handout", PageHandout.of(JsonMapper.shared().readTree(json)),
+            // Words, names and states are untrusted and must not be able to close the script
+            // element.
+            "data", json.replace("<", "\\u003c"),
+            "script", script.toString());
+    // One pass, because the user's words may look like a place.
     var html =
-        resource("page.html")
-            .replace(
-                "/* page.css */",
-                PagePictures.styles() + resource("page.css") + resource("graph.css"))
-            .replace("/* page.js */", script)
-            .replace("<!-- no script -->", SvgSurface.escaped(TEXTS.get("no_script")))
-            .replace("{/* data */}", json);
+        PLACE
+            .matcher(resource("page.html"))
+            .replaceAll(
+                it -> Matcher.quoteReplacement(Objects.requireNonNull(parts.get(it.group(1)))));
     AtomicFile.write(file, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
   }
 

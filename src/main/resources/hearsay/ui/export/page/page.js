@@ -138,6 +138,18 @@ const play = () =>
       });
 const blank = () => document.body.classList.add('blank');
 const toggleTheme = () => document.documentElement.classList.toggle('dark');
+
+// Chooses what the printer gets. Unless the reader asks for the handout, it gets slides.
+function setPaper(form) {
+  document.documentElement.classList.toggle('prints-handout', form === 'handout');
+  byId('slide-paper').media = form === 'slides' ? 'all' : 'not all';
+}
+
+function printAs(form) {
+  setPaper(form);
+  print();
+}
+
 const toggleFullScreen = () =>
   document.fullscreenElement
     ? document.exitFullscreen()
@@ -204,9 +216,8 @@ function followAddress() {
   );
 }
 
-document.documentElement.lang = data.language;
-document.title = data.title;
 for (const id of ['back', 'print']) byId(id).textContent = say[id];
+Object.assign(byId('print-handout'), { textContent: say.handout, hidden: !data.isStory });
 for (const [id, key] of [
   ['moment', 'time'],
   ['speed', 'speed'],
@@ -244,7 +255,8 @@ for (const [id, action] of Object.entries({
   next,
   play,
   theme: toggleTheme,
-  print: () => print(),
+  print: () => printAs('slides'),
+  'print-handout': () => printAs('handout'),
 }))
   byId(id).onclick = action;
 byId('choices').onclick = ({ target }) =>
@@ -268,12 +280,16 @@ addEventListener('keydown', onKey);
 addEventListener('click', () => document.body.classList.remove('blank'));
 addEventListener('hashchange', followAddress);
 addEventListener('beforeprint', () => {
-  byId('slides').replaceChildren(...paperSlides(stageOf));
+  fixPicks();
+  if (!document.documentElement.matches('.prints-handout'))
+    byId('slides').replaceChildren(...paperSlides(stageOf));
   show();
 });
 addEventListener('afterprint', () => {
   byId('slides').replaceChildren();
+  setPaper('slides');
   show();
 });
 addEventListener('resize', show);
+setPaper('slides');
 followAddress();

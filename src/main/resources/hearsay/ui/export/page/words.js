@@ -8,7 +8,7 @@ const READ = 5000;
 // The most of the slide's height that the bar takes for choices, and the scale of the text for
 // which it asks.
 const MESSAGE_SHARE = 0.36;
-const CHOICES_SCALE = 0.76;
+const choicesScale = () => (slide.matches('.tall, .short') ? 0.72 : 0.88);
 
 function statusAt(time, press) {
   const isCovered = press.words || scene.isBoardOnly;
@@ -37,7 +37,7 @@ function fillMessage(press, { tone = '', headline = '', totals = '', caption, no
 function placeMessage() {
   if (!isNew(slide, scene.index, slide.className, slide.offsetWidth, slide.offsetHeight)) return;
   const text = message.firstElementChild;
-  text.style.fontSize = CHOICES_SCALE + 'em';
+  text.style.fontSize = choicesScale() + 'em';
   let needed = 0;
   for (const press of scene.presses.filter(questionOf)) {
     for (const pick of questionOf(press).choices.keys()) {
