@@ -43,9 +43,14 @@ import tools.jackson.databind.node.ObjectNode;
 /// The places of a page's cards, and the links between them. A page cannot lay out a graph, so it
 /// gets one layout for each shape of stage and each [Arrangement].
 final class PageGraph {
-  /// A whole slide, the part beside a diagram or a chart, and a phone, in pixels.
+  /// A whole slide, the part beside a diagram or a chart, and a phone without and with choices, in
+  /// pixels.
   private static final List<Box> AREAS =
-      List.of(new Box(0, 0, 960, 330), new Box(0, 0, 540, 400), new Box(0, 0, 420, 560));
+      List.of(
+          new Box(0, 0, 960, 330),
+          new Box(0, 0, 540, 400),
+          new Box(0, 0, 420, 560),
+          new Box(0, 0, 400, 400));
 
   /// The areas are smaller than a window, and are enlarged to fit.
   private static final TextSize TEXT = TextSize.of(DetailLevel.LECTURE, false, 0.85);

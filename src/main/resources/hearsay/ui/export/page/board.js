@@ -12,6 +12,9 @@ const LONE_BOARD_FONT = 1.7;
 const BOARD_WIDTH_SHARE = 0.36;
 const BOARD_HEIGHT_SHARE = 0.3;
 
+// The ratio of width to height from which a stage is flat.
+const FLAT_STAGE = 2.6;
+
 function placeBoard(width, height, em) {
   board.textContent = scene.boards.flat().join('\n');
   board.style.cssText = 'position: fixed; font-size: 100px; padding: 0';
@@ -22,8 +25,10 @@ function placeBoard(width, height, em) {
   const beside = Math.min(BOARD_FONT * em, (BOARD_WIDTH_SHARE * width) / wide, height / high);
   const share = Math.max(BOARD_HEIGHT_SHARE * height, Math.min(SMALLEST_FONT * high, height / 2));
   const below = Math.min(BOARD_FONT * em, width / wide, share / high);
-  const size = scene.isBoardOnly ? alone : Math.max(beside, below);
-  byId('main').className = beside < below ? 'stacked' : '';
+  // A flat stage has no height to spare.
+  const isBeside = beside >= below || (width > FLAT_STAGE * height && beside >= 0.8 * em);
+  const size = scene.isBoardOnly ? alone : isBeside ? beside : below;
+  byId('main').className = isBeside ? '' : 'stacked';
   board.style.cssText = `font-size: ${size}px; width: ${wide}em; height: ${high}em;
     line-height: ${BOARD_LINE}; padding: ${BOARD_PADDING}em`;
 }

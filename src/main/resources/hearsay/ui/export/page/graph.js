@@ -10,10 +10,32 @@ const HIGHLIGHT = 1200;
 // How long cards take to slide to other places, in milliseconds.
 const SLIDE = 500;
 
-function chooseLayout(time, isMoving) {
-  const { width, height } = graph.getBoundingClientRect();
+// How much a plan's cards show. Only a large disc has a name.
+const DETAIL = { dot: 0, namedDot: 1, small: 2, full: 3 };
+const detailOf = ({ card, boxes }) =>
+  DETAIL[card === 'dot' && boxes.find(Boolean)?.width >= NAMED_DISC ? 'namedDot' : card];
+
+// The font size in pixels down to which a cart keeps what its rule decides by.
+const SMALLEST_CART_FONT = 9;
+
+// Returns the area whose shape suits the room. If it has to shrink, another wins that shows as much
+// in larger text. Carts keep their details for as long as those are readable.
+function chooseArea({ width, height }) {
   const misfit = it => Math.abs(Math.log(((it.width / it.height) * height) / width));
-  const area = scene.layouts.reduce((one, other) => (misfit(other) < misfit(one) ? other : one));
+  const scale = it => Math.min(width / it.width, height / it.height);
+  const font = it => scale(it) * Math.min(...it.plans.map(plan => plan.em));
+  const detail = it => Math.min(...it.plans.map(detailOf));
+  const areas = [...scene.layouts].sort((one, other) => misfit(one) - misfit(other));
+  const isDetailed = it => detail(it) === DETAIL.full && font(it) >= SMALLEST_CART_FONT;
+  const usual = (!scene.hasValues && areas.find(isDetailed)) || areas[0];
+  const rivals = areas.filter(
+    it => (scale(usual) < 1 || usual !== areas[0]) && detail(it) >= detail(usual),
+  );
+  return rivals.reduce((one, other) => (font(other) > font(one) ? other : one), usual);
+}
+
+function chooseLayout(time, isMoving) {
+  const area = chooseArea(graph.getBoundingClientRect());
   const plan = area.plans[valueAt(area.plan, time) ?? 0],
     before = layout;
   if (plan === before?.plan) return;
@@ -62,11 +84,17 @@ function showGraph(time, press, isMoving) {
   drawWaiting(flying, time);
 }
 
+// A node of a large cluster: its value, and whether it has crashed, is behind or has a role.
+const briefly = ({ value, below, style }) =>
+  [value, below, ...['behind', 'spreading', 'stopped'].map(key => style.includes(key) && say[key])]
+    .filter(Boolean)
+    .join(', ');
+
 function describeGraph(time) {
   const states = nodes
     .map(node => stateOf(node, time))
     .filter(Boolean)
-    .map(state => state.spoken || `${state.title}: ${state.value}`);
+    .map(state => state.spoken || `${state.title}: ${briefly(state)}`);
   const waiting = [...flying.querySelectorAll('.waiting title')].map(title => title.textContent);
   return sentences([say.graph, ...states, ...waiting, valueAt(scene.links, time)]);
 }

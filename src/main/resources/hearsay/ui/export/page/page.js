@@ -173,14 +173,18 @@ const KEYS = {
 if (questions.length) for (const digit of [1, 2, 3, 4, 5]) KEYS[digit] = () => pick(digit - 1);
 
 // Whether the control that has the focus needs a key. None needs Page Down or Page Up.
-const isOwnKey = ({ key, target }) =>
-  target.matches('button')
-    ? key === ' '
-    : target.matches('select')
-      ? !/^ |^Page|^Arrow(Left|Right)/.test(key)
-      : target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
+function isOwnKey({ key, target }) {
+  if (target.matches('button')) return key === ' ';
+  if (target.matches('select')) return /^(ArrowUp|ArrowDown|Home|End)$/.test(key);
+  return target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
+}
+
+// Whether the reader is moving through a closed list with the arrow keys. Any other choice from a
+// list returns the keys to the page.
+let isBrowsing = false;
 
 function onKey(event) {
+  isBrowsing = isOwnKey(event) && !event.altKey;
   const action = KEYS[event.key.length === 1 ? event.key.toLowerCase() : event.key],
     isBlank = document.body.classList.contains('blank');
   if (event.ctrlKey || event.altKey || event.metaKey || (!isBlank && (!action || isOwnKey(event))))
@@ -197,7 +201,7 @@ function followAddress() {
   const step = /^#step=(\d+)$/.exec(location.hash);
   if (step) return goTo(Number(step[1]));
   if (location.hash === '#score' && scored.length) return goToScore();
-  if (data.isStory) return goTo(0);
+  isScoreShown = false;
   scene = data.scenes[0];
   const millis = Math.round(
     1000 *
@@ -207,7 +211,7 @@ function followAddress() {
         .reduce((sum, part) => 60 * sum + Number(part), 0),
   );
   jump(
-    millis
+    millis && !data.isStory
       ? along(
           scene.real.map((_, at) => scene.real[at ^ 1]),
           millis,
@@ -277,6 +281,11 @@ darkMode.onchange = () =>
   document.documentElement.classList.toggle('dark', darkMode.matches);
 darkMode.onchange();
 addEventListener('keydown', onKey);
+addEventListener('keyup', () => (isBrowsing = false));
+addEventListener(
+  'change',
+  ({ target }) => target.matches('select') && !isBrowsing && target.blur(),
+);
 addEventListener('click', () => document.body.classList.remove('blank'));
 addEventListener('hashchange', followAddress);
 addEventListener('beforeprint', () => {

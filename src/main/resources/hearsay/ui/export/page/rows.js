@@ -45,8 +45,8 @@ function drawEntries(parent, row, { x, y, width, height }, before = row) {
       }).append(words);
     if (isStacked) svg('title', group).append(`${label}: ${text}`);
     else {
-      write(label.length > 8 ? `${label.slice(0, 3)}…${label.slice(-3)}` : label, 0.39, 0.38);
-      write(text, label ? 0.89 : 0.68, 0.52);
+      write(label.length > 8 ? `${label.slice(0, 3)}…${label.slice(-3)}` : label, 0.42, 0.45);
+      write(text, label ? 0.9 : 0.68, 0.52);
     }
     x += step;
   }

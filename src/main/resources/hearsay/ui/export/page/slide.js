@@ -61,9 +61,20 @@ function showLegend(time, stage, isMoving) {
   );
 }
 
+// The height in pixels below which a story's words stand beside the stage, as on a phone held
+// sideways.
+const SHORT_SCREEN = 420;
+
+function screenShape() {
+  if (innerWidth < 0.9 * innerHeight) return 'tall';
+  return data.isStory && innerHeight < SHORT_SCREEN && innerWidth > 1.5 * SHORT_SCREEN
+    ? 'short'
+    : '';
+}
+
 function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = press.stage }) {
   scene = press.scene;
-  slide.className = isOnPaper ? 'paper' : innerWidth < 0.9 * innerHeight ? 'tall' : '';
+  slide.className = isOnPaper ? 'paper' : screenShape();
   slide.classList.toggle('story', data.isStory);
   slide.classList.toggle('board-only', scene.isBoardOnly);
   slide.classList.toggle('captioned', !scene.presses.some(it => it.step));

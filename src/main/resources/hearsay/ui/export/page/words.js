@@ -8,7 +8,7 @@ const READ = 5000;
 // The most of the slide's height that the bar takes for choices, and the scale of the text for
 // which it asks.
 const MESSAGE_SHARE = 0.36;
-const choicesScale = () => (slide.matches('.tall, .short') ? 0.72 : 0.88);
+const choicesScale = () => (slide.matches('.tall') ? 0.72 : 0.88);
 
 function statusAt(time, press) {
   const isCovered = press.words || scene.isBoardOnly;
@@ -39,7 +39,7 @@ function placeMessage() {
   const text = message.firstElementChild;
   text.style.fontSize = choicesScale() + 'em';
   let needed = 0;
-  for (const press of scene.presses.filter(questionOf)) {
+  for (const press of slide.matches('.short') ? [] : scene.presses.filter(questionOf)) {
     for (const pick of questionOf(press).choices.keys()) {
       fillMessage(press, statusAt(press.time, press), { pick, isFixed: pick > 0 });
       needed = Math.max(needed, text.offsetHeight + 4);

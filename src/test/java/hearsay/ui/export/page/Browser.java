@@ -85,6 +85,49 @@ final class Browser implements AutoCloseable {
     }
   }
 
+  /// Presses Enter, which activates the control that has the focus.
+  void enter() throws InterruptedException {
+    chromium.call(
+        "Input.dispatchKeyEvent",
+        Json.object().put("type", "keyDown").put("key", "Enter").put("text", "\r"));
+  }
+
+  /// Touches the middle of an element.
+  void tap(String selector) throws InterruptedException {
+    var middle =
+        list(
+            "(it => [it.x + it.width / 2, it.y + it.height / 2].map(String))(document.querySelector('%s').getBoundingClientRect())"
+                .formatted(selector));
+    value(
+        "(window.isTapped = false, addEventListener('click', () => isTapped = true, {once:"
+            + " true}))");
+    var touch = Json.object().put("type", "touchStart");
+    touch
+        .putArray("touchPoints")
+        .addObject()
+        .put("x", Double.parseDouble(middle.getFirst()))
+        .put("y", Double.parseDouble(middle.getLast()));
+    chromium.call("Input.dispatchTouchEvent", touch);
+    touch.put("type", "touchEnd").putArray("touchPoints");
+    chromium.call("Input.dispatchTouchEvent", touch);
+    await("isTapped", "true");
+  }
+
+  void reload() throws InterruptedException {
+    value("(window.isOld = true, location.reload())");
+    await("window.isOld + document.readyState", "undefinedcomplete");
+  }
+
+  /// Makes the pages that are opened afterwards run none of their own scripts.
+  void disableScripts() throws InterruptedException {
+    chromium.call("Emulation.setScriptExecutionDisabled", Json.object().put("value", true));
+  }
+
+  /// Returns all the text that is displayed or spoken.
+  String shownText() throws InterruptedException {
+    return value("document.body.innerText");
+  }
+
   /// Returns the value of an expression, which must not throw.
   String value(String script) throws InterruptedException {
     var answer =
@@ -102,10 +145,10 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
-  /// Returns the texts of the elements that are displayed.
+  /// Returns the texts of the slide's elements that are displayed.
   List<String> texts(String selector) throws InterruptedException {
     return list(
-        "[...document.querySelectorAll('%s')].filter(it => !it.closest('[hidden]')).map(it => it.textContent)"
+        "[...slide.querySelectorAll('%s')].filter(it => !it.closest('[hidden]')).map(it => it.textContent)"
             .formatted(selector));
   }
 

@@ -47,12 +47,12 @@ class LecturePageTest {
       """
       presses.flatMap(it => {
         drawSlide(it, it.time, {});
-        const all = selector => [...document.querySelectorAll(selector)].filter(part => !part.closest('[hidden]'));
+        const all = selector => [...document.querySelectorAll(selector)].filter(part => part.checkVisibility());
         const isOutside = box => box.left < -1 || box.top < -1 || box.right > innerWidth + 1 || box.bottom > innerHeight + 1;
         const pixels = text => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1);
         return [
           ...all('button, #graph text').filter(part => isOutside(part.getBoundingClientRect())),
-          ...all('html, #message, #legend, #curves' + (innerWidth > 400 ? ', #diagram' : ''))
+          ...all('html, #message, #board, #legend, #curves' + (innerWidth > 400 ? ', #diagram' : ''))
             .filter(part => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1),
           ...all('#words, #caption, #graph:not(.dot) .value').filter(text => text.textContent && pixels(text) < 12),
           ...all('#curves > svg text').filter(text => pixels(text) < 11),
@@ -104,7 +104,7 @@ class LecturePageTest {
         browser.resize(size[0], size[1]);
         assertThat(browser.list(FLAWS)).as("at width %d", size[0]).isEmpty();
       }
-      assertThat(Files.size(page)).isLessThan(2_000_000);
+      assertThat(Files.size(page)).isLessThan(1_000_000);
     }
   }
 

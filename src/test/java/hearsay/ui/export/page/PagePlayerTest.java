@@ -50,7 +50,7 @@ class PagePlayerTest {
   void keysButtonsAndTheAddressAgree() throws Exception {
     browser.open(browser.export(LECTURE), "#step=3");
     assertThat(browser.text("#words")).isEqualTo("Is that right?");
-    assertThat(browser.text("#spoken")).contains("Is that right?");
+    assertThat(browser.value("byId('spoken').textContent")).contains("Is that right?");
 
     var steps = new ArrayList<String>();
     for (var key :
@@ -163,8 +163,35 @@ class PagePlayerTest {
   }
 
   @Test
+  void twoCartsKeepTheirSiblingsOnAProjector() throws Exception {
+    browser.resize(1024, 768);
+    browser.open(browser.export("rule siblings; nodes 2; n1+milk>m1 n2+eggs>m2 m2>n1"), "#step=3");
+
+    assertThat(browser.text(".node:first-child .note")).contains("milk", "eggs");
+  }
+
+  @Test
+  void aScreenReaderHearsOfACrashInALargeCluster() throws Exception {
+    browser.open(browser.export("nodes 13; gossip push; crash n2"), "#step=1");
+
+    assertThat(browser.value("graph.ariaLabel")).containsPattern("n2: [^.]*crashed");
+  }
+
+  @Test
+  void theKeysReturnToThePageOnceASceneIsChosen() throws Exception {
+    browser.open(browser.export(LECTURE), "");
+    browser.value(
+        "(it => (it.focus(), it.selectedIndex = 1, it.dispatchEvent(new Event('change', {bubbles:"
+            + " true}))))(byId('scenes'))");
+
+    browser.press("ArrowDown");
+
+    assertThat(browser.value("location.hash")).isEqualTo("#step=7");
+  }
+
+  @Test
   void wordsAndNamesStayText() throws Exception {
-    var words = "</script><img id=bad> <!-- &amp; {0} $& {/* data */} שלום 😀";
+    var words = "</script><img id=bad> <!-- &amp; {0} $& {{data}} שלום 😀";
     browser.open(
         browser.export("scene: %1$s\nnames Ayşe Köln\nsay: %1$s\nAyşe+1".formatted(words)),
         "#step=1");
@@ -235,7 +262,7 @@ class PagePlayerTest {
     browser.value("frames[0].document.getElementById('next').click()");
 
     browser.await(
-        "[...frames[0].document.querySelectorAll('.value')].map(it =>"
+        "[...frames[0].document.querySelectorAll('#graph .value')].map(it =>"
             + " it.getBoundingClientRect().height > 12 && it.textContent)",
         "1,0");
   }

@@ -1,0 +1,237 @@
+package hearsay.ui.export.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A lecture with a title, boards, captions and choices, as a reader without a lecturer meets it.
+@Tag("long")
+class QuizPageTest {
+  /// Presses 2 and 5 ask, and presses 4 and 7 reveal.
+  private static final String LECTURE =
+      """
+      title: Counting <b>likes</b> {{data}}
+      scene: Plan
+      board: 1.   Lose a <i>like</i>
+      scene: Two likes
+      rule versioned; nodes 2; manual off
+      ask: What will they show?
+      wrong: Two | Because both count.
+      right: <u>One</u> | Because the states look the same.
+      wrong: None | Because they cancel.
+      note: Confidential vote
+      caption: Both click at once.
+      together n1 +1, n2 +1
+      say: They agree on 1.
+      board: on a message: keep the higher version
+      ask: And after another like?
+      right: Two | Since the version is new.
+      wrong: Three | Since the lost like returns, although no server has a record of it, which it cannot.
+      n1+1
+      say: It is 2.
+      """;
+
+  @TempDir private Path directory;
+  @AutoClose private Browser browser;
+  private Path page;
+
+  @BeforeEach
+  void export() throws Exception {
+    browser = new Browser(directory);
+    page = browser.export(LECTURE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void eachPickIsExplainedAfterItsExperimentAndCounted(boolean isByTouch) throws Exception {
+    browser.resize(390, 844);
+    browser.open(page, "#step=2");
+
+    pick(2, isByTouch);
+    assertThat(browser.texts("[aria-pressed=true]")).containsExactly("B <u>One</u>");
+    for (int press = 2; press < 4; press++) {
+      assertThat(browser.shownText()).doesNotContain("Because", "✓", "✗");
+      next(isByTouch);
+    }
+    assertThat(browser.texts("#choices > *"))
+        .singleElement()
+        .asString()
+        .contains("✓", "look the same");
+    assertThat(browser.value("byId('spoken').textContent")).contains("look the same");
+
+    next(isByTouch);
+    pick(2, isByTouch);
+    for (int press = 5; press < 7; press++) {
+      assertThat(browser.shownText()).doesNotContain("Since", "✓", "✗");
+      next(isByTouch);
+    }
+    assertThat(browser.text("#choices .wrong")).contains("Three", "lost like returns");
+    assertThat(browser.text("#choices .right")).contains("Two", "version is new");
+
+    next(isByTouch);
+    assertThat(browser.text("#score h2")).containsSubsequence("1", "2");
+    assertThat(browser.texts("#score a")).containsExactly("And after another like?");
+    if (isByTouch) {
+      browser.tap("#score a");
+    } else {
+      browser.value("document.querySelector('#score a').focus()");
+      browser.enter();
+    }
+    browser.await("location.hash", "#step=5");
+    assertThat(browser.texts("#score")).isEmpty();
+    assertThat(page).content(StandardCharsets.UTF_8).doesNotContain("Confidential");
+  }
+
+  private void pick(int number, boolean isByTouch) throws InterruptedException {
+    if (isByTouch) {
+      browser.tap("#choices button:nth-child(%d)".formatted(number));
+    } else {
+      browser.press(String.valueOf(number));
+    }
+  }
+
+  private void next(boolean isByTouch) throws InterruptedException {
+    if (isByTouch) {
+      browser.tap("#next");
+    } else {
+      browser.press("ArrowRight");
+    }
+  }
+
+  @Test
+  void aPickCanBeChangedOnlyUntilTheExperimentEvenAfterAReload() throws Exception {
+    browser.open(page, "#step=2");
+    browser.press("3");
+    browser.value("document.querySelector('#choices button').focus()");
+    browser.enter();
+    browser.press("PageDown");
+    browser.press("PageUp");
+    browser.reload();
+
+    browser.press("2");
+
+    assertThat(browser.texts("[aria-pressed=true]")).containsExactly("A Two");
+  }
+
+  @Test
+  void aPickIsFixedOnceTheScoreHasJudgedIt() throws Exception {
+    var earlier = browser.export(LECTURE + "scene: End\nsay: Bye.");
+    browser.open(earlier, "#step=2");
+    browser.press("1");
+    browser.press("End");
+    browser.press("PageDown");
+    browser.tap("#score a");
+
+    browser.press("2");
+
+    assertThat(browser.texts("[aria-pressed=true]")).containsExactly("A Two");
+  }
+
+  @Test
+  void nextWithoutAPickShowsTheRightAnswerAndScoresNothing() throws Exception {
+    browser.open(page, "#step=3");
+    browser.press("2");
+    browser.press("PageDown");
+    assertThat(browser.texts("#choices > *")).singleElement().asString().contains("look the same");
+
+    browser.press("End");
+    browser.press("PageDown");
+    assertThat(browser.texts("#score a")).hasSize(2);
+
+    browser.press("PageUp");
+    assertThat(browser.value("location.hash")).isEqualTo("#step=7");
+  }
+
+  @Test
+  void titleBoardAndCaptionAreShownAsWritten() throws Exception {
+    browser.open(page, "");
+    assertThat(browser.value("document.title")).isEqualTo("Counting <b>likes</b> {{data}}");
+    assertThat(browser.shownText())
+        .contains("Counting <b>likes</b>", "1.   Lose a <i>like</i>")
+        .doesNotContain("n1");
+    assertThat(browser.texts("#rule, #verdict, #view")).containsExactly("");
+
+    browser.open(page, "#step=3");
+    assertThat(browser.texts("#step, #words")).containsExactly("", "Both click at once.");
+    assertThat(browser.text("#rule")).isNotEmpty();
+
+    browser.open(browser.export("show diagram\nn1+1"), "");
+    assertThat(browser.value("document.title")).isEqualTo("typed");
+    assertThat(browser.text("#rule")).isEmpty();
+  }
+
+  @Test
+  void theStepsOfACaptionArePlayed() throws Exception {
+    browser.prefer("no-preference", "light");
+    browser.open(page, "#step=2");
+
+    assertThat(browser.value("(next(), motion !== null)")).isEqualTo("true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"390, 844", "1366, 768", "844, 300"})
+  void theStageStaysStillWithinAScene(int width, int height) throws Exception {
+    browser.resize(width, height);
+    browser.open(page, "#step=1");
+
+    var places = new HashSet<String>();
+    for (int press = 1; press <= 7; press++) {
+      browser.press("2");
+      places.add(browser.value("JSON.stringify(graph.getBoundingClientRect())"));
+      browser.press("PageDown");
+    }
+
+    assertThat(places).hasSize(1);
+  }
+
+  @Test
+  void withoutScriptsThePageIsTheHandout() throws Exception {
+    browser.disableScripts();
+    browser.open(page, "");
+
+    assertThat(browser.shownText())
+        .containsSubsequence(
+            "Counting <b>likes</b> {{data}}",
+            "1.   Lose a <i>like</i>",
+            "Two likes",
+            "What will they show?",
+            "B: <u>One</u>",
+            "Both click at once.",
+            "They agree on 1.",
+            "Because both count.",
+            "✓ B",
+            "keep the higher version",
+            "Since the version is new.")
+        .doesNotContain("Confidential");
+    assertThat(
+            browser.list(
+                "[...document.querySelectorAll('#handout .value')].map(it => it.textContent)"))
+        .containsExactly("0", "0", "1", "1", "2", "2");
+    assertThat(browser.value("document.querySelector('main').offsetHeight")).isEqualTo("0");
+  }
+
+  @Test
+  void theHandoutIsPrintedOnUprightPaperAndOnlyOnRequest() throws Exception {
+    browser.open(page, "");
+    browser.value("(window.print = () => {}, byId('print-handout').click())");
+
+    var sizes = Pattern.compile("/MediaBox \\[([^]]*)]");
+    assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
+        .hasSizeBetween(1, 3)
+        .containsOnly("0 0 612 792");
+    assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
+        .hasSize(8)
+        .containsOnly("0 0 960 540");
+  }
+}
