@@ -19,6 +19,9 @@ final class HandoutCard {
 
   private static final double LARGEST_REMARK = 18;
 
+  /// A row with more cells than this leaves out its empty ones.
+  private static final int MAX_CELLS = 3;
+
   private final JsonNode scene;
   private final double width;
   private final double height;
@@ -112,8 +115,10 @@ final class HandoutCard {
   private List<String> lines(JsonNode content) {
     var lines = new ArrayList<String>();
     for (var row : content.path(content.has("slots") ? "notes" : "rows")) {
+      boolean isLong = row.path("cells").size() > MAX_CELLS;
       var cells =
           cells(row.path("cells"))
+              .filter(it -> !isLong || it.path("weight").asDouble() > 0)
               .map(
                   it ->
                       joined(

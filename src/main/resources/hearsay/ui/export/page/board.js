@@ -8,12 +8,12 @@ const BOARD_PADDING = 0.7;
 const BOARD_FONT = 1.15;
 const LONE_BOARD_FONT = 1.7;
 
-// The most that a board takes of the stage's width, or of its height while its text is readable.
+// The most that a board takes of the stage's width or height, unless its text would be too small.
 const BOARD_WIDTH_SHARE = 0.36;
 const BOARD_HEIGHT_SHARE = 0.3;
 
 // The ratio of width to height from which a stage is flat.
-const FLAT_STAGE = 2.6;
+const FLAT_STAGE = 2.4;
 
 function placeBoard(width, height, em) {
   board.textContent = scene.boards.flat().join('\n');
@@ -22,11 +22,17 @@ function placeBoard(width, height, em) {
   const high =
     Math.max(...scene.boards.map(it => it.length)) * BOARD_LINE + 2 * BOARD_PADDING + 0.3;
   const alone = Math.min(LONE_BOARD_FONT * em, width / wide, height / high);
-  const beside = Math.min(BOARD_FONT * em, (BOARD_WIDTH_SHARE * width) / wide, height / high);
+  // A flat stage has no height to spare, and gives up to half its width for a readable board.
+  const isFlat = width > FLAT_STAGE * height;
+  const readable = isFlat ? Math.min(Math.max(SMALLEST_FONT, 0.8 * em) * wide, width / 2) : 0;
+  const beside = Math.min(
+    BOARD_FONT * em,
+    Math.max(BOARD_WIDTH_SHARE * width, readable) / wide,
+    height / high,
+  );
   const share = Math.max(BOARD_HEIGHT_SHARE * height, Math.min(SMALLEST_FONT * high, height / 2));
   const below = Math.min(BOARD_FONT * em, width / wide, share / high);
-  // A flat stage has no height to spare.
-  const isBeside = beside >= below || (width > FLAT_STAGE * height && beside >= 0.8 * em);
+  const isBeside = beside >= below || (isFlat && beside > SMALLEST_FONT - 1);
   const size = scene.isBoardOnly ? alone : isBeside ? beside : below;
   byId('main').className = isBeside ? '' : 'stacked';
   board.style.cssText = `font-size: ${size}px; width: ${wide}em; height: ${high}em;

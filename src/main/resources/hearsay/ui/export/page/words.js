@@ -7,7 +7,7 @@ const READ = 5000;
 
 // The most of the slide's height that the bar takes for choices, and the scale of the text for
 // which it asks.
-const MESSAGE_SHARE = 0.36;
+const MESSAGE_SHARE = 0.4;
 const choicesScale = () => (slide.matches('.tall') ? 0.72 : 0.88);
 
 function statusAt(time, press) {
@@ -38,6 +38,7 @@ function placeMessage() {
   if (!isNew(slide, scene.index, slide.className, slide.offsetWidth, slide.offsetHeight)) return;
   const text = message.firstElementChild;
   text.style.fontSize = choicesScale() + 'em';
+  message.style.overflow = 'hidden';
   let needed = 0;
   for (const press of slide.matches('.short') ? [] : scene.presses.filter(questionOf)) {
     for (const pick of questionOf(press).choices.keys()) {
@@ -61,8 +62,11 @@ function showMessage(time, press, isOnPaper) {
   const least = isOnPaper
     ? 0.2
     : ((questionOf(press) && press.words ? 1.25 : 1) * SMALLEST_FONT) / em;
+  // A scroll bar would take width from the text.
+  message.style.overflow = 'hidden';
   for (let size = 1; size >= least; size -= 0.04) {
     text.style.fontSize = size + 'em';
     if (text.offsetHeight <= message.clientHeight) break;
   }
+  message.style.overflow = text.offsetHeight > message.clientHeight ? '' : 'hidden';
 }
