@@ -57,7 +57,7 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     for (int nodes : List.of(push().nodes(), large.nodes(), 1_000)) {
       double formula = log2(nodes) + Math.log(nodes);
       double mean = means(PUSH, 0, nodes).rounds();
-      large.says(" # # #", nodes, mean, formula);
+      scenes.get("The mean of many runs").says(" # # #", nodes, mean, formula);
       assertThat(mean - formula).isCloseTo(1, within(0.5));
     }
     assertTypical(large, means(PUSH, 0, large.nodes()).rounds());
@@ -95,7 +95,6 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     direct.says("# accepts", direct.value(2, "n3"));
     direct.says("and # blocks", direct.value(2, "n2"));
     direct.answersIf(direct.value(4, "n3") == 0, "Never");
-    
 
     var rack = scenes.get("A rack loses power");
     int survivors = rack.end().running().size();

@@ -36,7 +36,8 @@ class LectureContentTest {
         .as("an opening and a recap")
         .allMatch(it -> it.presses().getFirst().board().isAlone());
     assertThat(scenes.stream().mapToInt(it -> it.minutes().orElseThrow()).sum()).isEqualTo(45);
-    for (var scene : scenes.subList(1, scenes.size() - 1)) {
+    for (var scene :
+        scenes.stream().filter(it -> !it.presses().getFirst().board().isAlone()).toList()) {
       var story = lecture.stories().get(scene.story());
       var presses = scene.presses();
       assertThat(scene.title()).hasSizeBetween(1, 32);

@@ -8,12 +8,14 @@ import hearsay.ui.model.narration.Status;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.LabelledEvent;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,7 +48,12 @@ final class PageCaptions {
   /// Returns the status after the entries so far.
   ///
   /// @param isRead whether the class has had the time to read about the last deliveries
-  Status follow(ClusterSnapshot now, Optional<LabelledEvent> event, boolean isRead, long millis) {
+  Status follow(
+      ClusterSnapshot now,
+      Set<Concealed> concealed,
+      Optional<LabelledEvent> event,
+      boolean isRead,
+      long millis) {
     var moment =
         new ShownMoment(
             before == null ? now : before,
@@ -61,7 +68,8 @@ final class PageCaptions {
       changedMillis = millis;
     }
     fresh.clear();
-    return follower.onFrame(moment, Audience.VIEWER, ShownMessages.ALL, event);
+    var audience = new Audience(/* isFree= */ false, concealed, Optional.empty());
+    return follower.onFrame(moment, audience, ShownMessages.ALL, event);
   }
 
   /// @param pressMillis when the press began. A caption is never backdated beyond it.

@@ -12,6 +12,7 @@ import hearsay.journal.verdict.Lag;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.model.narration.Badge;
+import hearsay.ui.model.presentation.Concealed;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -74,13 +75,13 @@ final class PageData {
 
   /// @param session one whose journal no longer grows
   /// @param first the journal position at which the page's clock begins
-  /// @param earlier the ends of the previous scenes
+
   PageData(
       Session session,
       long first,
       List<PagePress> presses,
       boolean isStory,
-      List<ClusterSnapshot> earlier,
+      PageRounds.Curves curves,
       PagePictures pictures) {
     this.session = session;
     this.presses = presses;
@@ -97,7 +98,7 @@ final class PageData {
     messages = new PageMessages(nodes, time, entries);
     captions = new PageCaptions(journal);
     merges = new MergeHistory(journal);
-    rounds = new PageRounds(earlier, nodes, pictures);
+    rounds = new PageRounds(curves, nodes, pictures);
     diagram =
         new PageDiagram(
             session,
@@ -228,19 +229,23 @@ final class PageData {
     long millis = time.millis();
     time.sample(shown.atNanos());
     entries.advanceTo(shown);
-    var status = captions.follow(shown, diagram.sample(shown, press, millis), isAtRest, millis);
+    var status =
+        captions.follow(
+            shown, press.concealed(), diagram.sample(shown, press, millis), isAtRest, millis);
     if (press.words().isEmpty()) {
       captions.show(status, millis, pressMillis);
     }
     if (isChanged || isAtRest || !status.badges().equals(badges)) {
       badges = status.badges();
-      lag = press.isConcealed() ? Lag.NONE : Lag.of(shown).withSides();
-      states.sample(session.journal(), shown, badges, press.isConcealed(), lag, millis);
+      lag = Lag.of(shown).withSides();
+      states.sample(session.journal(), shown, badges, press.concealed(), lag, millis);
       isChanged = false;
     }
     messages.sample(shown);
     waits.sample(shown, millis);
-    graph.sample(shown, lag, merges.at(shown).filter(_ -> !press.isConcealed()), millis);
+    boolean hasStatus = !press.concealed().contains(Concealed.STATUS);
+    graph.sample(
+        shown, hasStatus ? lag : Lag.NONE, merges.at(shown).filter(_ -> hasStatus), millis);
     rounds.sample(shown, millis);
   }
 

@@ -7,6 +7,7 @@ import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
@@ -109,6 +110,12 @@ final class PageDiagram {
             .put("figure", figure.index)
             .put("x", Math.round(x))
             .put("hasMore", reached < order(index, index.end())));
+    if (press.showsOnlyEvents()
+        && !press.hasCards()
+        && labels.kind() == EventLabels.NONE
+        && !labels.isBlank()) {
+      return ClockText.latestUnlabelled(index, FILTER, now);
+    }
     boolean isNarrated =
         press.stage() != Cue.Stage.GRAPH
             && (labels.kind().isClock() || labels.isBlank() || now.isManual());

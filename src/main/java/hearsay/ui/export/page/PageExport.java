@@ -144,7 +144,9 @@ public final class PageExport {
     var export =
         new PageExport(ClusterChoice.titled(title, journal.latest()), /* isStory= */ false);
     var copy = new Session(journal, session.bookmarks(), session.layout(), session.rows(), 0);
-    var data = new PageData(copy, first, presses, /* isStory= */ false, List.of(), export.pictures);
+    var data =
+        new PageData(
+            copy, first, presses, /* isStory= */ false, PageRounds.Curves.NONE, export.pictures);
     export.add(data.read(range.at(), progress), journal.latest());
     export.save(file);
   }
@@ -163,12 +165,12 @@ public final class PageExport {
     var export =
         new PageExport(lecture.title().isEmpty() ? name : lecture.title(), /* isStory= */ true);
 
-    var ends = new ArrayList<ClusterSnapshot>();
+    var done = new ArrayList<RecordedScene>();
     for (var scene : scenes) {
       var journal = scene.journal();
       long first = scene.positions().getFirst();
       if (journal.begin() > first) {
-        throw new IOException(TEXTS.get("too_long", ends.size() + 1));
+        throw new IOException(TEXTS.get("too_long", done.size() + 1));
       }
       var presses = PagePress.of(scene, options);
       var data =
@@ -177,15 +179,17 @@ public final class PageExport {
               first,
               presses,
               /* isStory= */ true,
-              ends,
+              PageRounds.Curves.of(scene, done),
               export.pictures);
-      var json = data.read(null, part -> progress.accept((ends.size() + part) / scenes.size()));
+      var json = data.read(null, part -> progress.accept((done.size() + part) / scenes.size()));
       json.put("title", scene.presses().getFirst().text());
-      if (presses.stream().anyMatch(PagePress::hasCards)) {
+      // An author who captions the steps also chooses what to call the rule.
+      if (presses.stream().anyMatch(PagePress::hasCards)
+          && presses.stream().noneMatch(PagePress::hasCaption)) {
         json.put("rule", ClusterChoice.name(journal.latest()));
       }
       export.add(json, journal.latest());
-      ends.add(journal.latest());
+      done.add(scene);
     }
     export.save(file);
   }

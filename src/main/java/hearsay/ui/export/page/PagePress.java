@@ -19,6 +19,7 @@ import hearsay.ui.spacetime.layout.Labelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 /// @param position the journal position that it leads to
 /// @param step the steps that it plays, as the window lists them; empty if it has a caption
 /// @param words what takes the place of the status, if anything
+/// @param showsOnlyEvents see [Presentation#showsOnlyEvents]
 /// @param canSwitch whether the reader may choose another stage
 record PagePress(
     long position,
@@ -35,7 +37,8 @@ record PagePress(
     Optional<Presentation.Words> words,
     Optional<Press.Question> question,
     Cue.Board board,
-    boolean isConcealed,
+    Set<Concealed> concealed,
+    boolean showsOnlyEvents,
     Cue.Stage stage,
     Labelling labels,
     boolean canSwitch) {
@@ -81,7 +84,8 @@ record PagePress(
               shown.words(),
               shown.question(),
               shown.board(),
-              shown.hides(Concealed.STATUS),
+              shown.concealed(),
+              shown.showsOnlyEvents(),
               options.stageOr(show),
               options.labelsOr(show),
               canSwitch(end, options) && !shown.board().isAlone()));
@@ -111,7 +115,8 @@ record PagePress(
                     Optional.empty(),
                     Optional.empty(),
                     Cue.Board.NONE,
-                    false,
+                    Set.of(),
+                    /* showsOnlyEvents= */ false,
                     options.stageOr(show),
                     options.labelsOr(show),
                     canSwitch));
@@ -139,6 +144,10 @@ record PagePress(
   /// Whether the nodes' cards are shown, unless the reader switches the stage.
   boolean hasCards() {
     return stage != Cue.Stage.DIAGRAM && !board.isAlone();
+  }
+
+  boolean hasCaption() {
+    return hasSteps && step.isEmpty();
   }
 
   boolean hasDiagram() {

@@ -1,15 +1,15 @@
 package hearsay.ui.export.page;
 
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.RecordedScene;
 import hearsay.ui.chart.ChartSurface;
 import hearsay.ui.chart.SpreadDrawing;
 import hearsay.ui.graph.model.CallArrow;
+import hearsay.ui.model.gossip.ComparedScenes;
 import hearsay.ui.model.gossip.SceneCurves;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,25 +23,34 @@ final class PageRounds {
   private static final int EM = 16;
   private static final int SAMPLE_WIDTH = 2 * EM;
 
-  /// The curves of the previous scenes, by their number of nodes.
-  private final Map<Integer, List<SceneCurves>> earlier;
+  /// What a chart starts with: its scene's title, and the curves with which it is compared.
+  record Curves(String title, List<SceneCurves> earlier) {
+    static final Curves NONE = new Curves("", List.of());
 
+    static Curves of(RecordedScene shown, List<RecordedScene> before) {
+      var compared =
+          ComparedScenes.of(shown.scene(), before.stream().map(RecordedScene::scene).toList());
+      return new Curves(
+          shown.scene().title(),
+          before.stream()
+              .filter(it -> compared.contains(it.scene()))
+              .map(SceneCurves::atEndOf)
+              .toList());
+    }
+  }
+
+  private final List<SceneCurves> earlier;
   private final Pool<String> nodes;
   private final PagePictures pictures;
   private final Track calls = new Track();
   private final Track charts = new Track();
   private final Pool<ObjectNode> arrows = new Pool<>();
-  private SceneCurves curves = SceneCurves.NONE;
+  private SceneCurves curves;
   private @Nullable SpreadDrawing drawn;
 
-  /// @param earlier the ends of the previous scenes, whose curves stay in the chart
-  PageRounds(List<ClusterSnapshot> earlier, Pool<String> nodes, PagePictures pictures) {
-    this.earlier =
-        earlier.stream()
-            .collect(
-                Collectors.groupingBy(
-                    it -> it.nodes().size(),
-                    Collectors.mapping(SceneCurves.NONE::at, Collectors.toList())));
+  PageRounds(Curves start, Pool<String> nodes, PagePictures pictures) {
+    earlier = start.earlier();
+    curves = SceneCurves.titled(start.title());
     this.nodes = nodes;
     this.pictures = pictures;
   }
@@ -49,9 +58,10 @@ final class PageRounds {
   void sample(ClusterSnapshot now, long millis) {
     calls.set(millis, CallArrow.of(now).stream().map(this::indexOf).toList());
     int size = now.nodes().size();
-    var alike = earlier.getOrDefault(size, List.of()).stream();
+
     curves = curves.at(now);
-    var drawing = now.rounds().isOn() ? new SpreadDrawing(curves.latestAfter(alike), size) : null;
+    var drawing =
+        now.rounds().isOn() ? new SpreadDrawing(curves.latestAfter(earlier.stream()), size) : null;
     if (!Objects.equals(drawing, drawn)) {
       drawn = drawing;
       charts.set(millis, drawing == null ? PageJson.object() : chart(drawing));

@@ -14,6 +14,7 @@ import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.Shades;
 import hearsay.ui.model.narration.Badge;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -55,15 +56,12 @@ final class PageStates {
       Journal journal,
       ClusterSnapshot now,
       Map<String, Badge> requests,
-      boolean isConcealed,
+      Set<Concealed> concealed,
       Lag lag,
       long millis) {
     var badges = new HashMap<>(requests);
-    badges.replaceAll((_, it) -> isConcealed ? it.asSeenByClient() : it);
-    var marks =
-        isConcealed
-            ? CardMarks.NONE
-            : CardMarks.NONE.withLag(lag).withShades(shades.at(journal, now));
+    badges.replaceAll((_, it) -> concealed.contains(Concealed.VERDICTS) ? it.asSeenByClient() : it);
+    var marks = CardMarks.NONE.withLag(lag).withShades(shades.at(journal, now));
     var models =
         CardModels.of(
             now,
@@ -75,7 +73,7 @@ final class PageStates {
     for (var name : NodeNames.sorted(models.keySet())) {
       var model = Objects.requireNonNull(models.get(name));
       var _ = nodes.indexOf(name);
-      var card = json(isConcealed ? model.withoutConclusions() : model, now);
+      var card = json(model.without(concealed), now);
       track(states, name).set(millis, cards.indexOf(card));
       track(titles, name).set(millis, model.title());
     }

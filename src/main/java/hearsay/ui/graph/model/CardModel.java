@@ -94,12 +94,6 @@ public record CardModel(
     return lineKind == LineKind.ROUND ? copy(new CardLine("", LineKind.EVENT), Set.of()) : this;
   }
 
-  /// A copy that hides slices, lost updates, marked items and recovery text, so as not to reveal a
-  /// lesson's answer.
-  public CardModel withoutConclusions() {
-    return copy(new CardLine(line, lineKind), Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS));
-  }
-
   /// Returns this card without what is concealed. A node that is behind stays so, but how many
   /// updates it lacks is a conclusion.
   public CardModel without(Set<Concealed> concealed) {

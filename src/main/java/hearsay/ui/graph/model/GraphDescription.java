@@ -51,7 +51,7 @@ public final class GraphDescription {
   }
 
   /// Names the nodes that are down, as a sentence and a space; empty if there are none.
-  public static String crashes(ClusterSnapshot now) {
+  private static String crashes(ClusterSnapshot now) {
     var down = NodeNames.sorted(now.down().stream().map(NodeSnapshot::name).toList());
     return down.isEmpty()
         ? ""

@@ -24,10 +24,10 @@ function show() {
   byId('back').setAttribute('aria-disabled', press.index === 0);
   byId('next').setAttribute(
     'aria-disabled',
-    scored.length ? isScoreShown : isLast && time >= press.time,
+    questions.length ? isScoreShown : isLast && time >= press.time,
   );
   if (isNew(byId('next'), isLast))
-    byId('next').textContent = isLast && scored.length ? say.score : say.next;
+    byId('next').textContent = isLast && questions.length ? say.score : say.next;
   const pickKeys = canPick()
     ? ' · ' + filled(say['pick.keys'], questionOf(press).choices.length)
     : '';
@@ -126,7 +126,7 @@ function pick(index) {
 }
 
 const next = () =>
-  press === presses.at(-1) && scored.length ? goToScore() : goTo(press.index + 1, true);
+  press === presses.at(-1) && questions.length ? goToScore() : goTo(press.index + 1, true);
 const back = () => goTo(isScoreShown ? press.index : press.index - 1);
 const play = () =>
   motion
@@ -200,7 +200,7 @@ function onKey(event) {
 function followAddress() {
   const step = /^#step=(\d+)$/.exec(location.hash);
   if (step) return goTo(Number(step[1]));
-  if (location.hash === '#score' && scored.length) return goToScore();
+  if (location.hash === '#score' && questions.length) return goToScore();
   isScoreShown = false;
   scene = data.scenes[0];
   const millis = Math.round(

@@ -2,12 +2,7 @@
 const questionOf = press => press.scene.questions[press.question];
 const questions = presses
   .filter(it => it.kind === 'ask' && questionOf(it))
-  .map(ask => {
-    const reveal = ask.scene.presses.find(it => it.question === ask.question && it.isRevealed);
-    return Object.assign(questionOf(ask), { ask, reveal, key: `${ask.index} ${ask.words}` });
-  });
-// A question that no press answers does not count.
-const scored = questions.filter(it => it.reveal);
+  .map(ask => Object.assign(questionOf(ask), { ask, key: `${ask.index} ${ask.words}` }));
 
 // The pick for each question, and whether it is fixed. The tab's history keeps them over a reload.
 const answers = history.state?.answers ?? {};
@@ -22,7 +17,7 @@ function fixAnswersBefore(press) {
 
 // The score and the printed pages tell whether a pick is right.
 function fixPicks() {
-  for (const question of scored.filter(pickedIn)) answerTo(question).isFixed = true;
+  for (const question of questions.filter(pickedIn)) answerTo(question).isFixed = true;
 }
 
 const lettered = choice => `${choice.letter}: ${choice.text}`;
@@ -95,7 +90,7 @@ function spokenChoices(press) {
 }
 
 function fillScore() {
-  const missed = scored.filter(it => !pickedIn(it)?.isRight);
+  const missed = questions.filter(it => !pickedIn(it)?.isRight);
   const item = question => {
     const link = Object.assign(written('a', question.text), {
       href: '#step=' + question.ask.index,
@@ -108,7 +103,7 @@ function fillScore() {
     );
   };
   byId('score').replaceChildren(
-    html('h2', filled(say['score.total'], scored.length - missed.length, scored.length)),
+    html('h2', filled(say['score.total'], questions.length - missed.length, questions.length)),
     ...(missed.length ? [html('p', say['score.missed']), html('ul', ...missed.map(item))] : []),
   );
 }

@@ -20,7 +20,6 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.ui.model.narration.claim.Kind;
-import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
@@ -163,7 +162,7 @@ class LecturePageTest {
     var words = model.presentation().get().words().map(Presentation.Words::text).orElse("");
 
     var nodes = NodeNames.sorted(now.nodes().keySet());
-    var lag = model.presentation().hides(Concealed.STATUS) ? Lag.NONE : Lag.of(now).withSides();
+    var lag = Lag.of(now).withSides();
     return new Shown(
         words,
         words.isEmpty() ? status(model) : List.of(),

@@ -86,11 +86,13 @@ class PagePlayerTest {
 
     for (var step : List.of("#step=2", "#step=3")) {
       browser.open(page, step);
-      assertThat(browser.value(all)).doesNotContainIgnoringCase("stale", "lacks", "behind");
+      assertThat(browser.value(all))
+          .doesNotContainIgnoringCase("stale", "lacks 1")
+          .contains("behind");
     }
     browser.press("PageDown");
 
-    assertThat(browser.value(all)).contains("stale", "lacks", "behind");
+    assertThat(browser.value(all)).contains("stale", "lacks 1", "behind");
     assertThat(page).content(StandardCharsets.UTF_8).doesNotContain("Confidential");
   }
 

@@ -164,6 +164,9 @@ class QuizPageTest {
 
     browser.open(page, "#step=3");
     assertThat(browser.texts("#step, #words")).containsExactly("", "Both click at once.");
+    assertThat(browser.text("#rule")).isEmpty();
+
+    browser.open(browser.export("n1+1"), "");
     assertThat(browser.text("#rule")).isNotEmpty();
 
     browser.open(browser.export("show diagram\nn1+1"), "");

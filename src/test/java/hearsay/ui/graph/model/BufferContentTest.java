@@ -12,7 +12,9 @@ import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
 import hearsay.journal.event.JournalEvent;
 import hearsay.story.Stories;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +35,9 @@ class BufferContentTest {
         .extracting(Row::sentence)
         .containsExactly("m2 −1 V=(1, 1, 0)");
     assertThat(card.accessibleText()).contains("m2 −1", ROWS.get("buffer.until", "m1"));
-    assertThat(card.withoutConclusions().accessibleText()).contains("m2").doesNotContain("m1");
+    assertThat(card.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).accessibleText())
+        .contains("m2")
+        .doesNotContain("m1");
   }
 
   @ParameterizedTest

@@ -17,6 +17,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.CardLayout;
 import hearsay.ui.graph.model.CardModel.LineKind;
 import hearsay.ui.model.narration.Badge;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,10 @@ class CardStatesTest {
     assertThat(cards).map(CardModel::value).containsExactly("1", "1", "0", "0");
     assertThat(cards).map(CardModel::slices).doesNotHaveDuplicates();
     assertThat(cards).map(CardModel::content).doesNotHaveDuplicates();
-    assertThat(cards).allMatch(card -> card.withoutConclusions().slices().isEmpty());
+    assertThat(cards)
+        .allMatch(
+            card ->
+                card.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).slices().isEmpty());
   }
 
   @Test

@@ -16,6 +16,7 @@ import hearsay.journal.description.Description.Row;
 import hearsay.journal.event.JournalEvent;
 import hearsay.ui.graph.CartWorld;
 import hearsay.ui.graph.model.CartContent.Slot;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -97,7 +98,8 @@ class CartContentsTest {
         .map(Slot::anomaly)
         .containsExactly(CAME_BACK, NONE, NONE);
     assertThat(back.accessibleText()).contains(CAME_BACK.text());
-    assertThat(back.withoutConclusions().accessibleText()).doesNotContain(CAME_BACK.text());
+    assertThat(back.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).accessibleText())
+        .doesNotContain(CAME_BACK.text());
     assertThat(back.version()).isEmpty();
   }
 

@@ -11,7 +11,9 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.CustomWorld;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +39,12 @@ class CustomContentTest {
     assertThat(card(world.snapshot(), "n1").content().correction())
         .isEqualTo(RULE.get("wrong.counter", "2"));
     assertThat(card(world.snapshot(), "n2").content().correction()).isEmpty();
-    assertThat(card(world.snapshot(), "n1").withoutConclusions().content().correction()).isEmpty();
+    assertThat(
+            card(world.snapshot(), "n1")
+                .without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS))
+                .content()
+                .correction())
+        .isEmpty();
   }
 
   @Test
