@@ -124,7 +124,7 @@ public final class ChoiceBar extends Region {
       double x = Math.round((WordsBar.MARGIN_EM + (index % columns) * (ems + GAP_EM)) * unit);
       double y = Math.round((GAP_EM / 2 + row * (ROW_EM + GAP_EM)) * unit);
       var card = cards.get(index);
-      card.back.resizeRelocate(x, y, Math.round(ems * unit), Math.round(room.getHeight()));
+      card.back.resizeRelocate(x, y, snapSizeX(ems * unit), snapSizeY(room.getHeight()));
       place(card.letter, x + unit / 1.5, y, LETTER_EM * unit, (int) (LARGEST_EM * unit));
       place(card.text, x + LETTER_EM * unit, y, room.getWidth(), size);
       place(card.mark, x + (ems - MARK_EM) * unit, y, MARK_EM * unit, (int) (1.4 * unit));
