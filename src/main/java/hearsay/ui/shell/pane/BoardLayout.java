@@ -28,7 +28,7 @@ record BoardLayout(Box stage, Box board, double fontSize) {
   static BoardLayout of(Box area, double textWidth, int rows, boolean isAlone, double em) {
     double wide = textWidth + 2 * PADDING;
     double high = rows * LINE + 2 * PADDING;
-    double margin = Math.round(MARGIN_EM * em);
+    double margin = Math.rint(MARGIN_EM * em);
     double width = area.width() - 2 * margin;
     double height = area.height() - 2 * margin;
     if (isAlone) {
@@ -57,9 +57,9 @@ record BoardLayout(Box stage, Box board, double fontSize) {
 
   private static Box centred(Box area, double width, double height) {
     return new Box(
-        Math.round(area.x() + (area.width() - width) / 2),
-        Math.round(area.y() + (area.height() - height) / 2),
-        Math.round(width),
-        Math.round(height));
+        Math.rint(area.x() + (area.width() - width) / 2),
+        Math.rint(area.y() + (area.height() - height) / 2),
+        Math.rint(width),
+        Math.rint(height));
   }
 }

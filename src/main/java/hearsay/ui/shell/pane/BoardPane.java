@@ -98,7 +98,7 @@ public final class BoardPane extends Region {
           text.getNodeOrientation() == NodeOrientation.RIGHT_TO_LEFT
               ? board.getWidth() - padding - text.getLayoutBounds().getWidth()
               : padding);
-      text.setLayoutY(Math.round(padding + (row + 0.5) * BoardLayout.LINE * size));
+      text.setLayoutY(Math.rint(padding + (row + 0.5) * BoardLayout.LINE * size));
     }
   }
 

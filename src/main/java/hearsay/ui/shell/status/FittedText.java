@@ -59,6 +59,6 @@ final class FittedText extends Text {
         getNodeOrientation() == NodeOrientation.RIGHT_TO_LEFT
             ? box.getMaxX() - bounds.getWidth()
             : box.getMinX(),
-        Math.round(box.getMinY() + (box.getHeight() - bounds.getHeight()) / 2));
+        Math.rint(box.getMinY() + (box.getHeight() - bounds.getHeight()) / 2));
   }
 }
