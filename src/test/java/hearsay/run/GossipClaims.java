@@ -114,6 +114,7 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     double residue = means(PUSH, 1, nodes).residue();
     var unstopped = push().curve().last();
     rumour.says("all # know", nodes);
+    rumour.says("stops after # call", rumour.after(1).rounds().mode().stopAfter());
     rumour.answersIf(missed > 0 && missed < nodes / 2, "Most");
     rumour.says("# messages, against #", died.messages(), unstopped.messages());
     rumour.says("But # servers", missed);
@@ -134,7 +135,7 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     ring.says("these # servers", ring.nodes());
     ring.says("took # rounds", push().curve().rounds());
     ring.answersIf(ring.curve().rounds() > 2 * push().curve().rounds(), "Much longer");
-    ring.says("# rounds. The news", ring.curve().rounds());
+    ring.says("# rounds. The farthest", ring.curve().rounds());
     ring.says("# links away", ring.nodes() / 2);
     // Each end of the informed arc advances in half of the rounds, which makes one node a round.
     assertTypical(ring, ring.nodes() - 1);

@@ -93,7 +93,7 @@ record ReplicasClaims(Map<String, PlayedScene> scenes) {
     bank.answersIf(ana.value().isPresent() && ben.value().isEmpty(), "Only Ana");
     bank.says("only # servers", ben.answers());
     bank.says("Ana reads €#", ana.value().orElseThrow());
-    bank.says("Europe's #", bank.value(4, "n3"));
+    bank.says("the stale #", bank.value(4, "n3"));
     assertThat(deposit.status()).isEqualTo(Status.CONFIRMED);
 
     var timeout = scenes.get("The deposit that timed out");

@@ -88,8 +88,8 @@ record TimeClaims(Map<String, PlayedScene> scenes) {
     assertThat(List.of(causal.value(4, "n3"), causal.value(5, "n3")))
         .as("no debt")
         .containsOnly(0L);
-    causal.says("withdraws €#", causal.value(5, "n1") - causal.value(6, "n1"));
-    causal.answers(causal.agreed());
+    causal.says("asks for €#", causal.value(5, "n1") - causal.value(6, "n1"));
+    causal.answers("All " + causal.agreed());
     causal.says("All show #", causal.agreed());
   }
 }
