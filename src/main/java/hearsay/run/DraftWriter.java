@@ -60,7 +60,11 @@ final class DraftWriter {
     if (source != null) {
       copyUpTo(source.story() + 1);
       if (isShown) {
-        mark(index + addedBefore, place.taken(), script.said());
+        int reached = Math.min(place.taken(), place.run().planned());
+        mark(
+            index + addedBefore,
+            isAtQuestion(script) ? reached : place.taken(),
+            isAtQuestion(script) ? slot.said(reached) : script.said());
       }
     }
     if (!isShown && planned.steps().isEmpty() && run.filter(it -> it.taken() == 0).isPresent()) {
@@ -89,7 +93,8 @@ final class DraftWriter {
         }
         if (isShown
             && !stories.isEmpty()
-            && (source == null || place.taken() > place.run().planned())) {
+            && (source == null
+                || (place.taken() > place.run().planned() && !isAtQuestion(script)))) {
           mark(
               new Lecture(stories).scenes().size() - 1,
               place.taken() - steps + story.entries().size(),
@@ -97,6 +102,14 @@ final class DraftWriter {
         }
       }
     }
+  }
+
+  /// Whether the user has improvised during a question. Their run then becomes a scene that would
+  /// show the answer, so the place stays at the question.
+  private static boolean isAtQuestion(Script script) {
+    var outline = script.outline();
+    return outline.isAside()
+        && script.place().run().presses().get(outline.pressIndex()).isConcealed();
   }
 
   /// Whether the last scene has nothing but a setup, which the user has then changed.

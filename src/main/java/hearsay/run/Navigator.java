@@ -191,6 +191,12 @@ record Navigator(
   private void finishGossip(Run.Place place) {
     if (!script.isLive()) {
       show(place.run(), place.taken());
+      // A discarded improvisation leaves a run that ends in the middle of the gossip.
+      if (place.taken() == place.run().taken()
+          && !Settling.isSettled(script.place().snapshot())
+          && launcher.obstacle().isEmpty()) {
+        launcher.continueHere(/* isReplacing= */ false, () -> queue.submit(() -> play(List.of())));
+      }
     } else if (!clusters.engines().stream()
         .allMatch(it -> Settling.isSettled(it.journal().latest()))) {
       play(List.of());

@@ -2,6 +2,8 @@ package hearsay.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Step;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import java.time.Duration;
@@ -48,6 +50,23 @@ class CaptionPressTest {
 
     assertThat(lecturer.playAll()).hasSize(2);
     assertThat(lecturer.values()).isEqualTo(separately);
+  }
+
+  @Test
+  void wordsWaitForTheGossipThatAnImprovisationInterrupted() throws StoryException {
+    lecturer.run.open(
+        Lecture.parse("nodes 3; manual off\ncaption: Both\nn1+1; n2+1\nask: Well?\nn1+1"),
+        _ -> lecturer.base.withHopNanos(Duration.ofSeconds(1).toNanos()),
+        Callback.of(_ -> {}, _ -> {}));
+    lecturer.run.next(() -> {});
+    assertThat(lecturer.values())
+        .as("the last step is still spreading")
+        .containsExactly(1L, 2L, 1L);
+    lecturer.take(new Step.Crash("n3"));
+
+    lecturer.next();
+
+    assertThat(lecturer.shown()).isEqualTo("0 ASK Well? [2, 2, 2]");
   }
 
   @Test

@@ -89,7 +89,7 @@ class StoryDraftTest {
   @Test
   void anImprovisedStepLosesNeitherItselfNorTheScript() throws StoryException {
     lecturer.open(Lecturer.EXAMPLE);
-    lecturer.next(3);
+    lecturer.next(1);
     add(7);
 
     var draft = run.draft();
@@ -98,9 +98,9 @@ class StoryDraftTest {
     assertThat(draft.text())
         .isEqualTo(
             Lecturer.EXAMPLE.replace(
-                "on 2.\n", "on 2.\n\nscene:\nrule versioned\nnodes 3\nmanual off\nn1+1\nn1+7\n"));
+                "on 2.\n", "on 2.\n\nscene:\nrule versioned\nnodes 3\nmanual off\nn1+7\n"));
     assertThat(draft.improvised()).isOne();
-    assertThat(lecturer.shown()).isEqualTo("1 STEP [8, 8, 8]");
+    assertThat(lecturer.shown()).isEqualTo("1 STEP [7, 7, 7]");
   }
 
   @Test
@@ -207,5 +207,20 @@ class StoryDraftTest {
     lecturer.revise("n2+1 n2>n1 n2+1");
 
     assertThat(lecturer.shown()).isEqualTo("0 SCENE [0, 0]");
+  }
+
+  @Test
+  void savingAnImprovisationLeavesThePresenterAtTheOpenQuestion() throws StoryException {
+    try (var user = new Lecturer()) {
+      user.open("scene: A\nnodes 2; n1+1\nask: Well?\nn2+1\nscene: B");
+      user.next(2);
+      user.take(new Step.Crash("n2"));
+
+      var draft = user.run.draft();
+      user.revise(draft.text());
+
+      assertThat(draft.lecture().scenes()).hasSize(3);
+      assertThat(user.shown()).isEqualTo("0 ASK Well? [1, 0]");
+    }
   }
 }

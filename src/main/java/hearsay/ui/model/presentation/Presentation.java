@@ -137,6 +137,7 @@ public record Presentation(
     if (!endsHere && last.filter(Press::isConcealed).isPresent()) {
       concealed.addAll(Set.of(FUTURE, PREDICTIONS, CONCLUSIONS, STATUS, VERDICTS));
     } else if (story.presses().stream().skip(1).anyMatch(Press::isConcealed)
+        || last.map(Press::question).filter(it -> !it.isRevealed()).isPresent()
         || (last.isPresent() && story.hasLaterQuestion())) {
       concealed.addAll(Set.of(FUTURE, PREDICTIONS));
     } else if (story.hasCues()) {

@@ -36,6 +36,11 @@ public record SceneList(List<Scene> scenes, int index, boolean isAside, boolean 
         .orElse("");
   }
 
+  /// Whether the current scene shows a board and no cluster.
+  public boolean isBoardOnly() {
+    return index < scenes.size() && scenes.get(index).presses().getFirst().board().isAlone();
+  }
+
   /// Whether there is a title to show or another scene to choose.
   public boolean isShown() {
     return scenes.size() > 1 || scenes.stream().anyMatch(it -> !it.title().isEmpty());

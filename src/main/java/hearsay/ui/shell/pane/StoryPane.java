@@ -130,7 +130,7 @@ public final class StoryPane extends VBox {
   private static Node hints() {
     var grid = new GridPane();
     grid.getStyleClass().add("story-hints");
-    for (var kind : List.of("scene", "say", "ask", "note", "step")) {
+    for (var kind : List.of("scene", "say", "ask", "right", "caption", "board", "note", "step")) {
       var example = new Label(kind.equals("step") ? "n1+1" : kind + ":");
       example.getStyleClass().add("story-example");
       example.setMinWidth(USE_PREF_SIZE);

@@ -152,7 +152,7 @@ public final class StepStrip {
         lessons.viewProperty().get() instanceof Lessons.View.Playing it
             && it.lesson().kind() == Lesson.Kind.CHALLENGE);
     count.setText(TEXTS.get("count", list.taken(), total));
-    hint.setText(TEXTS.get(list.isManual() ? "hint.manual" : "hint"));
+    hint.setText(TEXTS.get(list.isManual() && !sceneList.isBoardOnly() ? "hint.manual" : "hint"));
     chips.getChildren().setAll(chips(list));
   }
 

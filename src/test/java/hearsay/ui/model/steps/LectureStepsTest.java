@@ -153,6 +153,16 @@ class LectureStepsTest {
   }
 
   @Test
+  void predictionsWaitUntilTheLastChoicesAreMarked() {
+    open("nodes 2\nask: Well?\nright: a\nwrong: b\nn1+1\nsay: So", 2);
+    assertThat(user.model.presentation().hides(Concealed.PREDICTIONS)).isTrue();
+
+    user.next();
+
+    assertThat(user.model.presentation().hides(Concealed.PREDICTIONS)).isFalse();
+  }
+
+  @Test
   void returnsFromADetourScene() {
     open(LECTURE, 2);
     user.act(
