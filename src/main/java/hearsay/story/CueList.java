@@ -116,8 +116,7 @@ final class CueList {
     return finished;
   }
 
-  /// Repeats each question whose choices no press follows, so that its own press need not reveal
-  /// the answer.
+  /// Adds a press to reveal the answer if none follows a question with choices.
   private List<Cue> withAnswers() {
     var all = new ArrayList<>(cues);
     for (int index = 0; index < all.size(); index++) {

@@ -95,7 +95,7 @@ public final class StepText {
         step.nodes().stream().map(node -> node + step.operations().get(node)).toList());
   }
 
-  /// Lists links as in "n1–n3", with an arrow for a single direction. No link stands for all.
+  /// Lists links as in "n1–n3", with an arrow for a single direction. An empty set means all links.
   public static String links(Set<Link> links) {
     var names =
         links.stream()

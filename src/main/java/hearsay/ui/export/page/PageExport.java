@@ -101,8 +101,8 @@ public final class PageExport {
           "slide",
           "page");
 
-  /// A place in `page.html` that the export fills.
-  private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)}}");
+  /// A placeholder in `page.html`.
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
 
   private final ObjectNode page = PageJson.object();
   private final PagePictures pictures = new PagePictures();
@@ -230,9 +230,9 @@ public final class PageExport {
             // element.
             "data", json.replace("<", "\\u003c"),
             "script", script.toString());
-    // One pass, because the user's words may look like a place.
+    // One pass, because the user's words may look like a placeholder.
     var html =
-        PLACE
+        PLACEHOLDER
             .matcher(resource("page.html"))
             .replaceAll(
                 it -> Matcher.quoteReplacement(Objects.requireNonNull(parts.get(it.group(1)))));

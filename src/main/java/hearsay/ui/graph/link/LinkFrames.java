@@ -166,7 +166,7 @@ public final class LinkFrames {
         isEncrypted(snapshot, pair));
   }
 
-  /// The few links of a ring, a line or a star are its shape, and cross no call.
+  /// Draws the links of a ring, a line or a star as broad bands, so that the topology is visible.
   private static LinkWeight inRounds(ClusterSnapshot snapshot) {
     boolean isSparse = snapshot.links().size() <= 2 * snapshot.nodes().size();
     return isSparse && !snapshot.topology().equalsIgnoreCase("mesh")

@@ -94,8 +94,8 @@ public record CardModel(
     return lineKind == LineKind.ROUND ? copy(new CardLine("", LineKind.EVENT), Set.of()) : this;
   }
 
-  /// Returns this card without what is concealed. A node that is behind stays so, but how many
-  /// updates it lacks is a conclusion.
+  /// Returns this card without what is concealed. During a question, it still shows that its node
+  /// is behind, but not by how many updates.
   public CardModel without(Set<Concealed> concealed) {
     return concealed.isEmpty() ? this : copy(new CardLine(line, lineKind), concealed);
   }

@@ -8,7 +8,7 @@ import hearsay.run.Scene;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Decides which curves of a story share a chart: those that one changed setting sets apart.
+/// Selects the earlier scenes whose curves appear in a scene's chart.
 public final class ComparedScenes {
   private ComparedScenes() {}
 

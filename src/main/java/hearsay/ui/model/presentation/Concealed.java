@@ -10,8 +10,8 @@ public enum Concealed {
   CONCLUSIONS,
   /// The message bar's status, the verdicts on a partition's sides, and the table of their merge.
   STATUS,
-  /// Who is behind, the colours of gossip, and the account of the latest step. Only lessons hide
-  /// it.
+  /// Which nodes are out of date, the gossip colours, and the description of the latest step. Only
+  /// lessons hide these.
   PROGRESS,
   /// Whether a result is right or wrong, while a story's question is open.
   VERDICTS,

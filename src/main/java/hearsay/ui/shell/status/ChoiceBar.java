@@ -32,7 +32,7 @@ public final class ChoiceBar extends Region {
   /// The font size at which a row holds two lines. Choices take further rows rather than shrink.
   private static final double SMALLEST_EM = 1.15;
 
-  /// The text that two lines hold, in line lengths. Wrapping wastes the rest.
+  /// The usable length of two wrapped lines, as a multiple of the line width.
   private static final double TWO_LINES = 1.8;
 
   private record Card(Region back, FittedText letter, FittedText text, FittedText mark) {}

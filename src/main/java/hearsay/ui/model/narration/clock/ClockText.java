@@ -75,7 +75,7 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
         filter == FrameFilter.ALL && !now.isManual());
   }
 
-  /// The marker of a local event is its name, which the line gives.
+  /// Omits a local event's name, because the line below the headline states it.
   private String unlabelledAction(Stamped stamped) {
     var mark = stamped.event().mark();
     return mark != null && mark.kind() == NodeMark.Kind.LOCAL
