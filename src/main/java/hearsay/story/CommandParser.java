@@ -95,6 +95,18 @@ public final class CommandParser {
   /// Parses a command, or throws a [SyntaxException] that explains the error. It does not check the
   /// condition of `wait until`.
   public static Command parse(String text) {
+    try {
+      return parseNotation(text);
+    } catch (SyntaxException wrong) {
+      try {
+        return parseNotation(StepPhrases.notation(ShortNotation.plain(text).strip()).orElse(text));
+      } catch (SyntaxException _) {
+        throw wrong; // its column is one of the text
+      }
+    }
+  }
+
+  private static Command parseNotation(String text) {
     SideLabels labels;
     try {
       labels = SideLabels.read(text, ProcessNames.NONE);

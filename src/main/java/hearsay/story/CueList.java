@@ -20,10 +20,12 @@ final class CueList {
   /// The story's entries so far.
   private final List<Story.Source> sources;
 
+  private final Mistakes mistakes;
   private final List<Cue> cues = new ArrayList<>();
 
-  CueList(List<Story.Source> sources) {
+  CueList(List<Story.Source> sources, Mistakes mistakes) {
     this.sources = sources;
+    this.mistakes = mistakes;
   }
 
   boolean isEmpty() {
@@ -50,7 +52,7 @@ final class CueList {
   void add(Cue.Content content, int line) throws StoryException {
     var cue = new Cue(sources.size(), content, line);
     if (takesPress(cue)) {
-      requireNoOpenCaption();
+      refuseOpenCaption();
     }
     if (content instanceof Cue.Board more
         && !cues.isEmpty()
@@ -68,10 +70,11 @@ final class CueList {
     }
   }
 
-  private void requireNoOpenCaption() throws StoryException {
+  private void refuseOpenCaption() {
     var caption = lastWords().filter(it -> it.content() instanceof Cue.Caption);
     if (caption.isPresent()) {
-      throw StoryException.of("caption.steps").orAtLine(caption.get().line());
+      cues.remove(caption.get());
+      mistakes.add(StoryException.of("caption.steps").orAtLine(caption.get().line()));
     }
   }
 
@@ -93,8 +96,8 @@ final class CueList {
   }
 
   /// Returns the cues of the whole story.
-  List<Cue> finish(boolean hasSetup) throws StoryException {
-    requireNoOpenCaption();
+  List<Cue> finish(boolean hasSetup) {
+    refuseOpenCaption();
     boolean isBoardAlone =
         !hasSetup
             && sources.isEmpty()
@@ -148,23 +151,23 @@ final class CueList {
     return below.reversed().stream().dropWhile(String::isEmpty).toList().reversed();
   }
 
-  private int stepsOf(Cue caption) throws StoryException {
+  private int stepsOf(Cue caption) {
     int line = sources.get(caption.after()).place().line();
     var steps =
         sources.stream().skip(caption.after()).takeWhile(it -> it.place().line() == line).toList();
     if (steps.stream().anyMatch(it -> it.written() instanceof Command.StartOver)) {
-      throw StoryException.of("caption.scene").orAtLine(line);
+      mistakes.add(StoryException.of("caption.scene").orAtLine(line));
     }
     return steps.size();
   }
 
-  private static Cue.Words checked(Cue.Words words, int line) throws StoryException {
+  private Cue.Words checked(Cue.Words words, int line) {
     var choices = words.choices();
     if (!choices.isEmpty() && choices.size() < MIN_CHOICES) {
-      throw StoryException.of("choice.count", MIN_CHOICES, MAX_CHOICES).orAtLine(line);
+      mistakes.add(StoryException.of("choice.count", MIN_CHOICES, MAX_CHOICES).orAtLine(line));
     }
     if (!choices.isEmpty() && choices.stream().noneMatch(Cue.Choice::isRight)) {
-      throw StoryException.of("choice.right").orAtLine(line);
+      mistakes.add(StoryException.of("choice.right").orAtLine(line));
     }
     return words;
   }

@@ -27,6 +27,15 @@ enum Keyword {
     this.maxChars = maxChars;
   }
 
+  boolean mayBeEmpty() {
+    return this == SCENE || this == BOARD || this == NOTE;
+  }
+
+  /// Whether the text is made of sentences, unlike a title or a board.
+  boolean hasSentences() {
+    return this != TITLE && this != SCENE && this != BOARD;
+  }
+
   static Keyword of(String typed) {
     return valueOf(typed.toUpperCase(Locale.ROOT));
   }

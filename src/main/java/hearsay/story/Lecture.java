@@ -4,7 +4,9 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +57,7 @@ public record Lecture(List<Story> stories) {
 
   /// Reads a text as people type, paste or save it.
   ///
-  /// @throws StoryException naming the first command that is wrong, and its line
+  /// @throws StoryException naming each line that is wrong
   public static Lecture parse(String text) throws StoryException {
     return LectureParser.parse(text, _ -> false);
   }
@@ -88,6 +90,23 @@ public record Lecture(List<Story> stories) {
   /// Returns the story whose last run is one of the [#scenes]; see [Story#firstSteps].
   public Story endingWith(Part scene) {
     return stories.get(scene.story()).firstSteps(scene.first() + scene.steps().size());
+  }
+
+  /// Refuses all steps that do not suit their rule; see [Story#check].
+  ///
+  /// @param rules gives the rule on which a story starts, or nothing if it cannot be checked yet
+  public void check(Function<Story, Optional<Rule>> rules) throws StoryException {
+    var mistakes = new Mistakes();
+    stories.forEach(story -> rules.apply(story).ifPresent(rule -> check(story, rule, mistakes)));
+    mistakes.raise();
+  }
+
+  private static void check(Story story, Rule rule, Mistakes mistakes) {
+    try {
+      story.check(rule);
+    } catch (StoryException unsuited) {
+      mistakes.add(unsuited);
+    }
   }
 
   /// See [Story#withRule].

@@ -1,17 +1,19 @@
 package hearsay.story;
 
+import hearsay.base.text.Printable;
 import hearsay.journal.event.Command;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the words out of a text and splits it at its `scene:` lines. One [StoryParser] for each
-/// scene reads the commands.
+/// scene reads the commands. It reads on after a mistake, to report all wrong lines.
 final class LectureParser {
   /// The longest text, with its words and comments. The last line end does not count.
   static final int MAX_CHARS = 1_000_000;
@@ -24,6 +26,12 @@ final class LectureParser {
 
   private static final Pattern MARGINS = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
 
+  /// The keys of the errors that prose causes when it is read as commands.
+  private static final Pattern SPELLING =
+      Pattern.compile(
+          "step\\.(form|incomplete|item|verb|name|unknown|time)|slip\\.unknown|side.*"
+              + "|story\\.(usage|verb|synonym|lesson|opening|names.*)");
+
   /// The longest explanation of a choice.
   private static final int MAX_WHY_CHARS = 300;
 
@@ -33,7 +41,15 @@ final class LectureParser {
   private final Predicate<String> mayBeGarbled;
   private final int maxNode;
   private final List<Story> stories = new ArrayList<>();
+  private final Mistakes mistakes = new Mistakes(this::explain);
   private final BitSet linesWithWords = new BitSet();
+
+  /// The lines whose words are running text, which a writer or an editor may have wrapped.
+  private final BitSet linesWithSentences = new BitSet();
+
+  /// The scenes whose setup is known in spite of any mistakes.
+  private final List<Story> certain = new ArrayList<>();
+
   private @Nullable Cue lectureTitle;
 
   // The scene that is being read
@@ -46,7 +62,7 @@ final class LectureParser {
     this.mayBeGarbled = mayBeGarbled;
     lines = List.of(whole.split("\\R", -1));
     maxNode = StoryParser.maxNode(lines);
-    commands = new StoryParser(maxNode);
+    commands = new StoryParser(maxNode, mistakes);
   }
 
   /// @param mayBeGarbled whether words depend on a guess about the file's encoding
@@ -54,36 +70,45 @@ final class LectureParser {
     if (text.length() - (text.endsWith("\n") ? 1 : 0) > MAX_CHARS) {
       throw StoryException.of("text.long", MAX_CHARS);
     }
-    var parser = new LectureParser(text, mayBeGarbled);
-    try {
-      return parser.readAll();
-    } catch (StoryException wrong) {
-      throw parser.explain(wrong);
-    }
+    return new LectureParser(text, mayBeGarbled).readAll();
   }
 
   private Lecture readAll() throws StoryException {
-    for (int index = 0; index < lines.size(); index++) {
+    for (int index = 0; index < lines.size() && !mistakes.isFull(); index++) {
       try {
         read(index);
       } catch (StoryException wrong) {
-        throw wrong.orAtLine(number(index));
+        mistakes.add(wrong.orAtLine(number(index)));
+        mistakes.doubt(Mistakes.Doubt.SETUP);
       }
     }
-    endScene();
+    if (!mistakes.isFull()) {
+      endScene();
+    }
+    if (!mistakes.isEmpty()) {
+      // Otherwise the caller checks the fit, since it may choose another rule.
+      mistakes.beginScene();
+      try {
+        new Lecture(certain).check(it -> Optional.ofNullable(it.rule()));
+      } catch (StoryException unsuited) {
+        mistakes.add(unsuited);
+      }
+    }
+    mistakes.raise();
     return new Lecture(stories);
   }
 
   /// Replaces an error about commands if their line was probably meant as words.
   private StoryException explain(StoryException wrong) {
     int index = lines.size() == 1 ? 0 : wrong.line() - 1;
-    if (index < 0 || linesWithWords.get(index)) {
+    if (index < 0 || linesWithWords.get(index) || !SPELLING.matcher(wrong.key()).matches()) {
       return wrong;
     }
     int words = linesWithWords.previousSetBit(index);
     boolean followsWords =
         words >= 0 && lines.subList(words + 1, index).stream().allMatch(String::isBlank);
-    return LineSlips.find(lines.get(index), followsWords, commands.names())
+    return LineSlips.find(
+            lines.get(index), followsWords ? lines.get(words) : null, commands.names())
         .map(it -> it.orAtLine(wrong.line()))
         .orElse(wrong);
   }
@@ -94,6 +119,36 @@ final class LectureParser {
 
   private void read(int index) throws StoryException {
     var line = lines.get(index);
+    if (line.length() <= Story.MAX_CHARS && LineSlips.isDecoration(line)) {
+      text.append(line).append(index + 1 < lines.size() ? "\n" : "");
+      return;
+    }
+    read(index, withoutMarkdown(index));
+    if (index > 0
+        && linesWithSentences.get(index - 1)
+        && !linesWithWords.get(index)
+        && LineSlips.endsSentence(line, lines.get(index - 1))) {
+      var sentence = Printable.shortened(line.strip());
+      mistakes.add(StoryException.of("slip.sentence", sentence).orAtLine(number(index)));
+    }
+  }
+
+  /// Refuses Markdown at the start of a line, and returns the rest. A list may be meant as words or
+  /// as steps, so neither is assumed.
+  private String withoutMarkdown(int index) {
+    var line = lines.get(index);
+    var plain = ShortNotation.plain(line.substring(0, Math.min(line.length(), Story.MAX_CHARS)));
+    var mark = LineSlips.mark(plain);
+    if (mark.isEmpty() || commands.continuesStep(StoryParser.withoutComment(plain))) {
+      return line;
+    }
+    mistakes.add(
+        StoryException.of("slip.markdown", Printable.shortened(line.strip()), mark.get().strip())
+            .orAtLine(number(index)));
+    return plain.substring(mark.get().length()).replace("*", "");
+  }
+
+  private void read(int index, String line) throws StoryException {
     var found = KEYWORD.matcher(line);
     int from = 0;
     boolean hasWords = false;
@@ -109,6 +164,7 @@ final class LectureParser {
     }
     if (hasWords) {
       linesWithWords.set(index);
+      linesWithSentences.set(index, Keyword.of(found.group(1)).hasSentences());
       readWords(found.group(1), line.substring(found.end()), number(index));
     } else {
       commands.read(number(index), line.substring(from));
@@ -126,17 +182,21 @@ final class LectureParser {
         rest.length() > Story.MAX_CHARS ? rest : Normalizer.normalize(rest, Normalizer.Form.NFC);
     var keyword = Keyword.of(typed);
     var cues = commands.cues();
+    try {
+      checkLength(typed, written);
+    } catch (StoryException wrong) {
+      // The line still counts, or the choices below a long question would have none.
+      mistakes.add(wrong.orAtLine(line));
+    }
     switch (keyword) {
-      case TITLE -> readTitle(required(typed, written), line);
-      case SCENE -> beginScene(limited(typed, trimmed(written)), line);
-      case NOTE -> cues.add(new Cue.Note(limited(typed, trimmed(written))), line);
+      case TITLE -> readTitle(trimmed(written), line);
+      case SCENE -> beginScene(trimmed(written), line);
+      case NOTE -> cues.add(new Cue.Note(trimmed(written)), line);
       case SAY, ASK ->
-          cues.add(
-              new Cue.Words(required(typed, written), keyword == Keyword.ASK, List.of()), line);
-      case RIGHT, WRONG -> cues.add(choice(typed, written), typed);
-      case CAPTION -> cues.add(new Cue.Caption(required(typed, written), 0), line);
-      case BOARD ->
-          cues.add(new Cue.Board(List.of(limited(typed, boardLine(written))), false), line);
+          cues.add(new Cue.Words(trimmed(written), keyword == Keyword.ASK, List.of()), line);
+      case RIGHT, WRONG -> cues.add(choice(keyword, written), typed);
+      case CAPTION -> cues.add(new Cue.Caption(trimmed(written), 0), line);
+      case BOARD -> cues.add(new Cue.Board(List.of(boardLine(written)), false), line);
     }
   }
 
@@ -144,34 +204,32 @@ final class LectureParser {
     return MARGINS.matcher(written).replaceAll("");
   }
 
-  private static String required(String keyword, String written) throws StoryException {
-    var words = trimmed(written);
-    if (words.isEmpty()) {
-      throw StoryException.of("words.empty", keyword);
+  private static void checkLength(String typed, String written) throws StoryException {
+    var keyword = Keyword.of(typed);
+    var words = keyword == Keyword.BOARD ? boardLine(written) : trimmed(written);
+    if (keyword == Keyword.RIGHT || keyword == Keyword.WRONG) {
+      var choice = choice(keyword, written);
+      words = choice.text();
+      if (length(words) > keyword.maxChars || length(choice.why()) > MAX_WHY_CHARS) {
+        throw StoryException.of("choice.long", keyword.maxChars, MAX_WHY_CHARS);
+      }
     }
-    return limited(keyword, words);
-  }
-
-  private static String limited(String keyword, String words) throws StoryException {
-    int most = Keyword.of(keyword).maxChars;
-    if (length(words) > most) {
-      throw StoryException.of("words.long", keyword, most, length(words));
+    if (words.isEmpty() && !keyword.mayBeEmpty()) {
+      throw StoryException.of("words.empty", typed);
     }
-    return words;
+    if (length(words) > keyword.maxChars) {
+      throw StoryException.of("words.long", typed, keyword.maxChars, length(words));
+    }
   }
 
   private static int length(String words) {
     return words.codePointCount(0, words.length());
   }
 
-  private static Cue.Choice choice(String keyword, String written) throws StoryException {
+  private static Cue.Choice choice(Keyword keyword, String written) {
     var parts = written.split("[|｜]", 2);
     var why = parts.length == 1 ? "" : trimmed(parts[1]);
-    int most = Keyword.of(keyword).maxChars;
-    if (length(trimmed(parts[0])) > most || length(why) > MAX_WHY_CHARS) {
-      throw StoryException.of("choice.long", most, MAX_WHY_CHARS);
-    }
-    return new Cue.Choice(required(keyword, parts[0]), Keyword.of(keyword) == Keyword.RIGHT, why);
+    return new Cue.Choice(trimmed(parts[0]), keyword == Keyword.RIGHT, why);
   }
 
   /// Keeps the spaces after the first one, and turns tabs into spaces.
@@ -196,14 +254,15 @@ final class LectureParser {
       requireRoom(1);
     } else if (!commands.isEmpty()) {
       // The author probably expects these lines to apply to every scene.
-      throw StoryException.of("scenes.preamble");
+      mistakes.add(StoryException.of("scenes.preamble").orAtLine(line));
     }
-    commands = new StoryParser(maxNode);
+    mistakes.beginScene();
+    commands = new StoryParser(maxNode, mistakes);
     title = next;
     firstLine = line;
   }
 
-  private void endScene() throws StoryException {
+  private void endScene() {
     try {
       var story = commands.story(title, firstLine, text.toString());
       stories.add(
@@ -211,11 +270,14 @@ final class LectureParser {
               ? story.with(story.prose().startingWith(lectureTitle))
               : story);
       text.setLength(0);
+      if (mistakes.isSetupCertain()) {
+        certain.add(story);
+      }
       if (title != null) {
         requireRoom(0);
       }
     } catch (StoryException wrong) {
-      throw wrong.orAtLine(firstLine);
+      mistakes.add(wrong.orAtLine(firstLine));
     }
   }
 

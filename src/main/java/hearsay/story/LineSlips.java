@@ -1,12 +1,12 @@
 package hearsay.story;
 
-import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/// Recognises the usual mistakes with a [Keyword] in a line that has already been refused.
+/// Recognises prose, Markdown and the usual mistakes with a [Keyword] in a line without words.
 final class LineSlips {
   /// The first word, its optional number and colon, as in `Scene 2:`.
   private static final Pattern START =
@@ -22,15 +22,107 @@ final class LineSlips {
   private static final Pattern SIDE_NAME =
       Pattern.compile("(?iU)(?<=\\bsplit\\h|\\|)\\h*+\\w++\\h*+:");
 
+  /// A ruler or a code fence, which means nothing.
+  private static final Pattern DECORATION =
+      Pattern.compile("\\h*+(?:(?:[-*_=–—]\\h*+){3,}+|—|(?:```|~~~)\\w*+)\\h*+");
+
+  /// Bullets, a list's number, a quotation, emphasis, a table's row or a link.
+  private static final Pattern MARK =
+      Pattern.compile("\\h*+((?:(?:[-+•‣◦▪·]\\h|\\d{1,3}[.)]\\h|[>*_|]|!?\\[[^]]*+]\\()\\h*+)++)");
+
+  private static final Pattern LETTERED = Pattern.compile("(?i)\\(?[a-e][.)]\\h");
+  private static final Pattern FOREIGN_COMMENT = Pattern.compile("//|/\\*|<!-|%|--\\h");
+  private static final Pattern FIRST_WORD = Pattern.compile("\\P{L}*+([\\p{L}\\p{M}]*+)");
+  private static final Pattern NODE_OR_MESSAGE = Pattern.compile("(?i)\\b[nm]\\d");
+
+  /// A message's name, or an update that sends messages without naming them.
+  private static final Pattern SENDS =
+      Pattern.compile("(?i)\\bm\\d|^(together|add|subtract|remove)");
+
+  /// The commands that change what later steps may do.
+  private static final Pattern SETUP =
+      Pattern.compile(String.join("|", Opening.VERBS) + "|join|leave|start");
+
+  private static final Pattern OPEN_SENTENCE = Pattern.compile(".*[\\p{L}\\p{N},]\\h*+");
+  private static final Pattern SENTENCE_END = Pattern.compile("\\p{Ll}[^;]*[.?!]");
+
   private LineSlips() {}
 
-  /// Returns the better error, without the number of its line.
-  static Optional<StoryException> find(String line, boolean followsWords, ProcessNames names) {
+  static boolean isDecoration(String line) {
+    return DECORATION.matcher(ShortNotation.normalized(line)).matches();
+  }
+
+  /// Returns the Markdown at the start of a line that is [ShortNotation#plain], with its spaces.
+  static Optional<String> mark(String line) {
+    var mark = MARK.matcher(line);
+    return mark.lookingAt() ? Optional.of(mark.group()) : Optional.empty();
+  }
+
+  /// Whether a line reads as the end of the sentence above it, as "round." does below "say: Watch
+  /// the next".
+  static boolean endsSentence(String line, String above) {
+    var text = StoryParser.withoutComment(line);
+    return SENTENCE_END.matcher(text).matches()
+        && !STEP.matcher(text).find()
+        && OPEN_SENTENCE.matcher(above).matches();
+  }
+
+  /// Returns what a refused command may have been meant to set up.
+  static Mistakes.Doubt doubt(Story.Place place) {
+    var command = place.command();
+    // A word among short steps is rarely a mistyped verb.
+    var verb = place.context().isEmpty() ? meantVerb(command) : ShortNotation.lowerCase(command);
+    if (verb.equals(NameList.VERB)) {
+      return Mistakes.Doubt.NAMES;
+    }
+    if (SETUP.matcher(verb).matches() || mayBeWords(command)) {
+      return Mistakes.Doubt.SETUP;
+    }
+    return SENDS.matcher(command).find() ? Mistakes.Doubt.MESSAGES : Mistakes.Doubt.NONE;
+  }
+
+  /// Whether a refused command was meant as a step, rather than as setup or words.
+  static boolean isStep(String command) {
+    var verb = meantVerb(command);
+    return !Opening.VERBS.contains(verb)
+        && !verb.equals(StoryParser.SHOW)
+        && !mayBeWords(command)
+        && !isSentence(command, verb)
+        && (!verb.isEmpty()
+            || STEP.matcher(command).find()
+            || NODE_OR_MESSAGE.matcher(command).find());
+  }
+
+  private static String firstWord(String command) {
+    var first = FIRST_WORD.matcher(command);
+    return first.lookingAt() ? first.group(1) : "";
+  }
+
+  private static String meantVerb(String command) {
+    var word = firstWord(Usage.synonym(command).orElse(command));
+    return word.length() < 2 ? "" : Usage.verb(word).orElse("");
+  }
+
+  private static boolean mayBeWords(String command) {
+    var start = START.matcher(command);
+    return firstWord(command).matches(Keyword.ANY) || (start.lookingAt() && start.group(2) != null);
+  }
+
+  /// Returns a better error for a refused line, without its number.
+  ///
+  /// @param above the words of the last line that is not blank, or null if it has none
+  static Optional<StoryException> find(String line, @Nullable String above, ProcessNames names) {
     var typed = StoryParser.withoutComment(line);
     if (typed.length() > Story.MAX_CHARS) {
       return Optional.empty();
     }
     var text = SIDE_NAME.matcher(ShortNotation.plain(typed).strip()).replaceAll(" _ ");
+    if (LETTERED.matcher(text).lookingAt()) {
+      return slip("slip.choice", typed);
+    }
+    if (FOREIGN_COMMENT.matcher(text).lookingAt()) {
+      return slip("slip.comment", typed);
+    }
     var start = START.matcher(text);
     var word = start.lookingAt() && names.node(start.group(1)).isEmpty() ? start.group(1) : "";
     var verb = ShortNotation.lowerCase(word);
@@ -44,17 +136,22 @@ final class LineSlips {
     if (embedded.find() && names.node(embedded.group(1)).isEmpty()) {
       return slip("slip.embedded", embedded.group(1));
     }
-    return followsWords && isSentence(text, verb) ? slip("slip.wrapped", typed) : Optional.empty();
+    if (above != null && (isSentence(text, verb) || endsSentence(line, above))) {
+      return slip("slip.wrapped", typed);
+    }
+    // A single word may be what a shell has left of a step.
+    return isSentence(text, verb) && text.contains(" ")
+        ? slip("slip.unknown", typed)
+        : Optional.empty();
   }
 
   private static boolean isSentence(String text, String verb) {
     boolean isLong = text.split("\\h+", -1).length > 3;
     boolean mayBeCommand =
         StoryParser.VERBS.contains(verb)
-            || ((!isLong || text.contains(";"))
-                && NearestWord.of(verb, StoryParser.VERBS)
-                    .filter(it -> verb.startsWith(it.substring(0, 1)))
-                    .isPresent());
+            || ((!isLong || text.contains(";")) && Usage.verb(verb).isPresent())
+            || Usage.synonym(text).isPresent()
+            || verb.startsWith("compar");
     return (isLong && text.matches(".*[.?!]")) || !(mayBeCommand || STEP.matcher(text).find());
   }
 

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 final class NodeCheck {
   private NodeCheck() {}
 
-  static void check(Story story) throws StoryException {
+  static void check(Story story, Mistakes mistakes) {
     var commands = story.sources().stream().map(Story.Source::written).toList();
     boolean hasRounds = story.opening().gossipMode().hasRounds();
     boolean isManual = story.opening().isManual();
@@ -25,7 +25,7 @@ final class NodeCheck {
       }
       for (var node : step.nodes()) {
         if (!present.contains(node)) {
-          throw story.error(i, "step.missing", node);
+          mistakes.add(story.error(i, "step.missing", node));
         }
       }
       switch (step) {
@@ -34,7 +34,7 @@ final class NodeCheck {
           int limit = Story.maxNodes(hasRounds || (!isManual && preparesRounds(rest)));
           total += count;
           if (total > limit) {
-            throw story.error(i, "step.crowded", limit);
+            mistakes.add(story.error(i, "step.crowded", limit));
           }
           present.addAll(nodes(named + 1, named + count));
           named += count;
@@ -44,7 +44,7 @@ final class NodeCheck {
         case Step.SetGossip(var mode) -> {
           hasRounds = mode.hasRounds();
           if (present.size() > Story.maxNodes(hasRounds)) {
-            throw story.error(i, "step.tree", Story.MAX_NODES, present.size());
+            mistakes.add(story.error(i, "step.tree", Story.MAX_NODES, present.size()));
           }
         }
         case Step _ -> {}

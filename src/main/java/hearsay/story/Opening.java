@@ -91,8 +91,6 @@ final class Opening {
   }
 
   void read(String verb, int line, CommandParser parser, TokenStream tokens) {
-    lines.put(verb, line);
-    given.add(verb);
     switch (verb) {
       case "rule" -> rule = parser.rule();
       case "nodes" -> nodes = parser.number(Story.MAX_NODES_IN_ROUNDS);
@@ -104,6 +102,9 @@ final class Opening {
       case GossipNotation.VERB -> gossip = GossipNotation.read(tokens);
       default -> isManual = parser.isOn();
     }
+    tokens.expectEnd();
+    lines.put(verb, line);
+    given.add(verb);
   }
 
   private static InjectedBug bug(TokenStream tokens) {

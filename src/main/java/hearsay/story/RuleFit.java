@@ -19,31 +19,44 @@ final class RuleFit {
   static void check(Story story, Rule first) throws StoryException {
     checkSetup(story, first);
     checkGossip(story, first);
-    var written = story.sources().stream().map(Story.Source::written).toList();
+    var mistakes = new Mistakes();
     var rule = first;
-    for (int i = 0; i < written.size(); i++) {
-      var command = written.get(i);
-      if (command instanceof Command.StartOver(var next) && next != null) {
+    for (int i = 0; i < story.sources().size(); i++) {
+      if (story.sources().get(i).written() instanceof Command.StartOver(var next) && next != null) {
         rule = next;
       }
-      for (var update : command.updates()) {
-        if (!rule.type().accepts(update.operation())) {
-          boolean isDefault =
-              !rule.isCustom()
-                  && rule == story.ruleAfter(rule)
-                  && story.rule() == null
-                  && story.prose().title() != null;
-          var counter = isDefault ? "step.default" : "step.counter";
-          throw story.error(i, rule.type().isCounter() ? counter : "step.cart");
+      try {
+        checkStep(story, i, rule);
+      } catch (StoryException wrong) {
+        mistakes.add(wrong);
+        if (wrong.key().equals("step.default")) {
+          break; // one missing line explains all the scene's items
         }
       }
-      if (!rule.sendsStates() && (command instanceof Step.Send || command instanceof Step.Merge)) {
-        throw story.error(i, "step.state", insteadOfState((Step) command, written.subList(0, i)));
+    }
+    mistakes.raise();
+  }
+
+  private static void checkStep(Story story, int index, Rule rule) throws StoryException {
+    var command = story.sources().get(index).written();
+    for (var update : command.updates()) {
+      if (!rule.type().accepts(update.operation())) {
+        boolean isDefault =
+            !rule.isCustom()
+                && rule == story.ruleAfter(rule)
+                && story.rule() == null
+                && story.prose().title() != null;
+        var counter = isDefault ? "step.default" : "step.counter";
+        throw story.error(index, rule.type().isCounter() ? counter : "step.cart");
       }
-      var reason = refusal(command, rule);
-      if (reason.isPresent()) {
-        throw story.error(i, "step.unsuited", reason.get());
-      }
+    }
+    if (!rule.sendsStates() && (command instanceof Step.Send || command instanceof Step.Merge)) {
+      var earlier = story.sources().stream().limit(index).map(Story.Source::written).toList();
+      throw story.error(index, "step.state", insteadOfState((Step) command, earlier));
+    }
+    var reason = refusal(command, rule);
+    if (reason.isPresent()) {
+      throw story.error(index, "step.unsuited", reason.get());
     }
   }
 

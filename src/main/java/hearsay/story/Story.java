@@ -85,7 +85,7 @@ public record Story(
 
   /// Reads a text that has no more than one `scene:` line.
   ///
-  /// @throws StoryException naming the first command that is wrong, and its line
+  /// @throws StoryException naming each line that is wrong
   public static Story parse(String text) throws StoryException {
     return Lecture.parse(text).only();
   }

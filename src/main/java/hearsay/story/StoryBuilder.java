@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class StoryBuilder {
   private final Opening opening;
   private final List<Story.Source> sources = new ArrayList<>();
-  private final CueList cues = new CueList(sources);
+  private final Mistakes mistakes;
+  private final CueList cues;
   private final List<Boolean> concurrent = new ArrayList<>();
 
   /// The completed commands before those of [#messages].
@@ -34,8 +35,10 @@ final class StoryBuilder {
   private boolean isAfterWait;
   private int highestNode = 1;
 
-  StoryBuilder(Opening opening) {
+  StoryBuilder(Opening opening, Mistakes mistakes) {
     this.opening = opening;
+    this.mistakes = mistakes;
+    cues = new CueList(sources, mistakes);
   }
 
   boolean isEmpty() {
@@ -127,6 +130,15 @@ final class StoryBuilder {
     isAfterWait = false;
   }
 
+  /// Adds a step that suits every story in place of one that was refused.
+  void addStandIn(Story.Place place) {
+    try {
+      add(new Story.Source(new Step.Heal(Set.of()), place, ""), false);
+    } catch (StoryException tooLong) {
+      mistakes.add(tooLong.orAtLine(place.line()));
+    }
+  }
+
   private boolean holdsMessages() {
     return isManual && !hasRounds;
   }
@@ -188,7 +200,7 @@ final class StoryBuilder {
   }
 
   Story story(@Nullable String title, int line, String text) throws StoryException {
-    if (isBlank() && title == null) {
+    if (isBlank() && title == null && mistakes.isEmpty()) {
       throw StoryException.of("story.empty");
     }
     endMessages();
@@ -206,7 +218,7 @@ final class StoryBuilder {
             entries,
             sources,
             new Prose(title, line, opening.lines(), cues.finish(!opening.isEmpty()), text));
-    NodeCheck.check(story);
+    NodeCheck.check(story, mistakes);
     checkWaiting(story);
     return story;
   }

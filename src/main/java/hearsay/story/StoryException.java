@@ -3,7 +3,9 @@ package hearsay.story;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,30 +17,48 @@ public class StoryException extends Exception {
 
   private static final Texts TEXTS = Texts.of(StoryException.class);
 
+  private final String key;
   private final int position;
   private int line;
-  private final boolean isIncompleteStep;
 
   /// Writes the message for a spelling of the step; null unless a step has yet to be located.
   private final transient @Nullable UnaryOperator<String> wording;
 
+  /// The errors of several lines; empty if this is a single one.
+  private transient List<StoryException> parts = List.of();
+
   protected StoryException(String message) {
-    this(message, 0, false, null);
+    this("", message);
+  }
+
+  /// @param key that of the message, which tells the kind of error
+  StoryException(String key, String message) {
+    this(key, message, 0, null);
   }
 
   private StoryException(
-      String message,
-      int position,
-      boolean isIncompleteStep,
-      @Nullable UnaryOperator<String> wording) {
+      String key, String message, int position, @Nullable UnaryOperator<String> wording) {
     super(message);
+    this.key = key;
     this.position = position;
-    this.isIncompleteStep = isIncompleteStep;
     this.wording = wording;
   }
 
   static StoryException of(String key, Object... arguments) {
-    return new StoryException(TEXTS.get(key, arguments));
+    return new StoryException(key, TEXTS.get(key, arguments));
+  }
+
+  /// Makes one error of several. Its message has a line for each.
+  static StoryException join(List<StoryException> errors) {
+    if (errors.size() == 1) {
+      return errors.getFirst();
+    }
+    var joined =
+        new StoryException(
+            errors.stream().map(StoryException::getMessage).collect(Collectors.joining("\n")));
+    joined.line = errors.getFirst().line;
+    joined.parts = List.copyOf(errors);
+    return joined;
   }
 
   /// Creates the error for a step, whose position is counted from 1.
@@ -55,7 +75,7 @@ public class StoryException extends Exception {
           return texts.get(
               key, Stream.concat(Stream.of(position, quoted), Stream.of(details)).toArray());
         };
-    return new StoryException(wording.apply(step), position, key.equals(INCOMPLETE), wording);
+    return new StoryException(key, wording.apply(step), position, wording);
   }
 
   /// Returns this error with the number of its line, the step as it was typed, and the story's
@@ -66,7 +86,7 @@ public class StoryException extends Exception {
         write == null
             ? String.valueOf(getMessage())
             : names.in(() -> write.apply(ShortNotation.asTyped(place.command(), place.context())));
-    return new StoryException(message, 0, isIncompleteStep, null).orAtLine(place.line());
+    return new StoryException(key, message).orAtLine(place.line());
   }
 
   /// Returns this error with the number of a line, unless it has one or `number` is 0.
@@ -75,12 +95,34 @@ public class StoryException extends Exception {
       return this;
     }
     var message = TEXTS.get("story.line", Integer.toString(number), String.valueOf(getMessage()));
-    var located = new StoryException(message, 0, isIncompleteStep, null);
+    var located = new StoryException(key, message);
     located.line = number;
     return located;
   }
 
-  /// The line that the message names, counted from 1, or 0 if it names none.
+  /// Returns the error of each wrong line, in their order.
+  public List<StoryException> each() {
+    return parts.isEmpty() ? List.of(this) : parts;
+  }
+
+  /// Returns the first error with the numbers of the other wrong lines, for where there is no room
+  /// for them all.
+  public StoryException summary() {
+    var others = each().stream().skip(1).filter(it -> it.line > 0).map(it -> "" + it.line).toList();
+    return others.isEmpty()
+        ? each().getFirst()
+        : of(
+            "story.more",
+            String.valueOf(parts.getFirst().getMessage()),
+            others.size(),
+            String.join(", ", others));
+  }
+
+  String key() {
+    return key;
+  }
+
+  /// The first line that the message names, counted from 1, or 0 if it names none.
   public int line() {
     return line;
   }
@@ -92,6 +134,6 @@ public class StoryException extends Exception {
 
   /// Whether a step is only a name, which is what a shell leaves of an unquoted `n1>n2`.
   public boolean isIncompleteStep() {
-    return isIncompleteStep;
+    return key.equals(INCOMPLETE);
   }
 }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits a story's text into commands, which semicolons and line ends separate. One that starts
 /// with a verb goes to [CommandParser], and any other to [ShortNotation]. A short step may continue
-/// after a separator.
+/// after a separator. A refused command goes to the [Mistakes], and the reading goes on.
 final class StoryParser {
   static final String CONCURRENT = "meanwhile";
   static final String KEEP = "keep";
-  private static final String SHOW = "show";
+  static final String SHOW = "show";
 
   private static final Texts TEXTS = Texts.of(StoryParser.class);
 
@@ -40,6 +40,9 @@ final class StoryParser {
 
   /// Where `gossip` is a command even if a process has that name.
   private static final Pattern GOSSIP = Pattern.compile("(?iu)gossip\\h++(tree|push|pull)");
+
+  /// A hint that a text has rounds, even if it mistypes their command.
+  private static final Pattern ROUNDS = Pattern.compile("(?iu)gossip\\W|\\bpu(sh|ll)\\b");
 
   /// The same for `show`.
   private static final Pattern STAGE =
@@ -61,26 +64,21 @@ final class StoryParser {
   private static final Pattern ARROW = Pattern.compile("[-=]{0,2}>|[→⇒⟶➔➜]");
   private static final Pattern NODE = Pattern.compile("n0*([1-9]\\d{0,2})");
 
-  /// No line can make a valid step of a word that is this long.
-  private static final int MAX_OPEN_CHARS = 100;
-
-  private static final Story.Place NOWHERE = new Story.Place(0, "", "");
-
   private final Opening opening = new Opening();
-  private final StoryBuilder steps = new StoryBuilder(opening);
-
-  /// The last short step, which is parsed once the next command shows that it has ended.
-  private Story.Place open = NOWHERE;
-
-  private boolean isOpenConcurrent;
+  private final Mistakes mistakes;
+  private final StoryBuilder steps;
+  private final ShortSteps shortSteps;
 
   /// The highest number that a node's name may have. [NodeCheck] decides whether the node exists.
   private final int maxNode;
 
   private int chars;
 
-  StoryParser(int maxNode) {
+  StoryParser(int maxNode, Mistakes mistakes) {
     this.maxNode = maxNode;
+    this.mistakes = mistakes;
+    steps = new StoryBuilder(opening, mistakes);
+    shortSteps = new ShortSteps(opening, steps, maxNode, this::refuse);
   }
 
   static int maxNode(List<String> lines) {
@@ -89,10 +87,12 @@ final class StoryParser {
             .map(it -> it.split("#", 2)[0].strip())
             .map(it -> it.substring(0, Math.min(it.length(), Story.MAX_CHARS)))
             .map(ShortNotation::normalized)
-            .anyMatch(GOSSIP.asPredicate()));
+            .anyMatch(ROUNDS.asPredicate()));
   }
 
   /// Reads a line, or the part of it before its words.
+  ///
+  /// @throws StoryException if the story is too long
   void read(int line, String text) throws StoryException {
     var commands = withoutComment(text);
     chars += commands.length();
@@ -191,36 +191,53 @@ final class StoryParser {
     }
   }
 
-  private void read(Story.Place typed) throws StoryException {
-    var command = AROUND.matcher(typed.command()).replaceAll("");
-    var verb = verb(command);
-    if (verb.isEmpty()
-        || (ShortNotation.isUnfinished(open.command(), opening.names()) && continuesStep(verb))) {
-      readSteps(typed.command(), typed, false);
+  private void read(Story.Place typed) {
+    var command = withoutMargins(typed.command());
+    if (command.isEmpty()) {
+      return;
+    }
+    if (continuesStep(typed.command())) {
+      shortSteps.continueWith(typed);
       return;
     }
     closeStep();
-    boolean isConcurrent = verb.equals(CONCURRENT);
+    boolean isConcurrent = verb(command).equals(CONCURRENT);
     if (isConcurrent) {
-      command = AROUND.matcher(command.substring(verb.length())).replaceAll("");
-    }
-    if (!command.isEmpty() && verb(command).isEmpty()) {
-      readSteps(command, typed, true);
-      return;
+      command = withoutMargins(command.substring(CONCURRENT.length()));
     }
     var place = new Story.Place(typed.line(), command, "");
     try {
       if (command.isEmpty()) {
-        throw new StoryException(opening.names().in(TEXTS.get("story.meanwhile")));
-      } else if (verb.equals(NameList.VERB)) {
+        throw new StoryException("story.meanwhile", names().in(TEXTS.get("story.meanwhile")));
+      } else if (verb(command).isEmpty()) {
+        var text = isConcurrent ? command : typed.command();
+        if (shortSteps.mayBeSteps(text) || !readPhrase(place, isConcurrent)) {
+          shortSteps.read(text, typed, isConcurrent);
+        }
+      } else if (verb(command).equals(NameList.VERB) && !isConcurrent) {
         // An apostrophe that closes no quotation belongs to the last name.
         var whole = typed.command().strip();
         readNames(whole.matches("\\p{L}.*['’]") ? whole : command);
       } else {
-        readCommand(place, isConcurrent);
+        readCommandOrPhrase(place, isConcurrent);
       }
     } catch (StoryException wrong) {
-      throw wrong.at(place, opening.names());
+      refuse(wrong, place);
+    }
+  }
+
+  private static String withoutMargins(String command) {
+    return AROUND.matcher(command).replaceAll("");
+  }
+
+  /// Records a mistake, and what it leaves unknown. A stand-in takes the place of a step, so that
+  /// later steps keep their numbers and captions.
+  private void refuse(StoryException wrong, Story.Place place) {
+    boolean isFirstOfLine = !mistakes.has(place.line());
+    mistakes.add(wrong.at(place, names()));
+    mistakes.doubt(LineSlips.doubt(place));
+    if (isFirstOfLine && LineSlips.isStep(place.command())) {
+      steps.addStandIn(place);
     }
   }
 
@@ -249,45 +266,49 @@ final class StoryParser {
     opening.read(NameList.parse(command.substring(NameList.VERB.length()), RESERVED));
   }
 
-  private static boolean continuesStep(String word) {
-    return !RESERVED.contains(word) || List.of("add", "remove", "restart").contains(word);
+  /// Whether a text goes on with the last short step, as `+1` does after `n1`.
+  boolean continuesStep(String text) {
+    var verb = verb(withoutMargins(text));
+    boolean mayFollowNode =
+        !RESERVED.contains(verb) || List.of("add", "remove", "restart").contains(verb);
+    return (verb.isEmpty() || (mayFollowNode && shortSteps.isUnfinished()))
+        && shortSteps.isContinuedBy(text);
   }
 
-  private void readSteps(String text, Story.Place typed, boolean isConcurrent)
-      throws StoryException {
-    if (open.command().length() > MAX_OPEN_CHARS) {
-      closeStep();
-    }
-    boolean isContinued = !open.command().isEmpty();
-    for (var word : ShortNotation.words(open.command() + " " + text)) {
-      if (!isContinued) {
-        closeStep();
-        isOpenConcurrent = isConcurrent;
-      }
-      var start = isContinued ? open : typed;
-      open = new Story.Place(start.line(), word, start.context());
-      isContinued = false;
-    }
+  void closeStep() {
+    shortSteps.close();
   }
 
-  void closeStep() throws StoryException {
-    if (open.command().isEmpty()) {
-      return;
-    }
+  private void readCommandOrPhrase(Story.Place place, boolean isConcurrent) throws StoryException {
     try {
-      steps.add(
-          ShortNotation.parse(open, steps.nextPosition(), opening.names(), maxNode),
-          isOpenConcurrent);
+      readCommand(place.command(), place, isConcurrent);
     } catch (StoryException wrong) {
-      throw wrong.at(open, opening.names());
+      if (!readPhrase(place, isConcurrent)) {
+        throw wrong;
+      }
     }
-    open = NOWHERE;
   }
 
-  private void readCommand(Story.Place place, boolean isConcurrent) throws StoryException {
+  /// Reads the window's words for a step. Returns false if the command is none of them.
+  private boolean readPhrase(Story.Place place, boolean isConcurrent) throws StoryException {
+    var notation = StepPhrases.notation(place.command());
+    for (var command : notation.map(it -> it.split("; ", -1)).orElse(new String[0])) {
+      if (verb(command).isEmpty()) {
+        var step = shortSteps.parse(new Story.Place(place.line(), command.replace(" ", ""), ""));
+        steps.add(new Story.Source(step.written(), place, step.name()), isConcurrent);
+      } else {
+        readCommand(command, place, isConcurrent);
+      }
+    }
+    return notation.isPresent();
+  }
+
+  /// @param notation what `place` says, in the notation
+  private void readCommand(String notation, Story.Place place, boolean isConcurrent)
+      throws StoryException {
     var shown = Printable.shortened(place.command());
     try {
-      var labels = SideLabels.read(place.command(), opening.names());
+      var labels = SideLabels.read(notation, opening.names());
       var text = ARROW.matcher(ShortNotation.lowerCase(labels.command())).replaceAll("->");
       var tokens = new TokenStream(text);
       var parser = new CommandParser(text, tokens, this::node);
@@ -310,7 +331,8 @@ final class StoryParser {
       // The reason may quote a word of the command, which must stay as it is.
       var names =
           NODE.matcher(ShortNotation.lowerCase(shown)).find() ? ProcessNames.NONE : opening.names();
-      throw StoryException.of("story.command", shown, names.in(String.valueOf(wrong.getMessage())));
+      throw Usage.refusal(
+          shown, notation, verb(notation), names.in(String.valueOf(wrong.getMessage())));
     }
   }
 
@@ -337,6 +359,7 @@ final class StoryParser {
     for (var message : messages) {
       if (!steps.keep(message, to)) {
         throw new StoryException(
+            "story.keep",
             opening
                 .names()
                 .in(() -> TEXTS.get("story.keep", ProcessNames.verbatim(shown), message)));

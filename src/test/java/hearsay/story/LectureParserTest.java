@@ -98,7 +98,7 @@ class LectureParserTest {
           names P Q~Szene 2: x | 2 | slip.keyword | Szene
           scene:~show: graph | 2 | slip.command | show
           scene:~n1+1 say: a | 2 | slip.embedded | say
-          scene:~- note: a | 2 | slip.embedded | note
+          scene:~(note: a) | 2 | slip.embedded | note
           note: Let them~  vote first~n1+1 | 2 | slip.wrapped | vote first
           note: Let them~read the value aloud. | 2 | slip.wrapped | read the value aloud.
           note: a~~n1 has 3~scene: | 3 | slip.wrapped | n1 has 3
@@ -107,7 +107,7 @@ class LectureParserTest {
           nodes 3~scene: A | 2 | scenes.preamble |
           """)
   void slipIsExplainedAtItsLine(String text, int line, String key, String quoted) {
-    assertThat(refusal(text))
+    assertThat(refusal(text).each().getFirst())
         .hasMessageEndingWith(StoryException.of(key, quoted).getMessage())
         .extracting(StoryException::line)
         .isEqualTo(line);

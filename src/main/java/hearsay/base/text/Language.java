@@ -16,7 +16,7 @@ public final class Language {
   /// lengthened, accented and enclosed in brackets.
   public static final Locale PSEUDO = Locale.forLanguageTag("en-XA");
 
-  private static final ScopedValue<Boolean> IN_ENGLISH = ScopedValue.newInstance();
+  private static final ScopedValue<Locale> OF_THREAD = ScopedValue.newInstance();
 
   private static volatile Locale system = Locale.ENGLISH;
   private static volatile Locale current = Locale.ENGLISH;
@@ -47,13 +47,19 @@ public final class Language {
   }
 
   public static Locale current() {
-    return IN_ENGLISH.isBound() ? Locale.ENGLISH : current;
+    return OF_THREAD.orElse(current);
   }
 
   /// Runs an action with this thread's language set to English, the language of exports and stored
   /// text. The action must format all of its text before it returns.
   public static <T, X extends Throwable> T inEnglish(ScopedValue.CallableOp<T, X> action) throws X {
-    return ScopedValue.where(IN_ENGLISH, true).call(action);
+    return in(Locale.ENGLISH, action);
+  }
+
+  /// Like [#inEnglish], for any language.
+  public static <T, X extends Throwable> T in(Locale language, ScopedValue.CallableOp<T, X> action)
+      throws X {
+    return ScopedValue.where(OF_THREAD, language).call(action);
   }
 
   /// Sets the display language. Untranslated texts fall back to English.

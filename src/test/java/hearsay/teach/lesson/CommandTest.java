@@ -97,7 +97,6 @@ class CommandTest {
             "lose 101 % everywhere",
             "lose 10 % anywhere",
             "topology rnig",
-            "cut n1–n2",
             "add 1 at n1, join",
             "crash #2",
             "join 1001",

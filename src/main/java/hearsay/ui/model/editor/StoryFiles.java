@@ -84,7 +84,7 @@ public record StoryFiles(
   }
 
   private void offerRepair(Path file, String text, StoryException wrong) {
-    var notice = Sessions.unopened(file, wrong);
+    var notice = Sessions.unopened(file, wrong.summary());
     notices.add(
         editor.isAvailable()
             ? new Notice(

@@ -60,10 +60,10 @@ public final class StoryPlayer {
 
   /// Checks that each scene suits the rule on which [#start] would play it.
   public void check(Lecture lecture, boolean isRevision) throws StoryException {
+    var inherited = inherited(isRevision).rule();
+    lecture.check(story -> Optional.of(story.ruleAfter(inherited)));
     for (var story : lecture.stories()) {
-      var rule = story.ruleAfter(inherited(isRevision).rule());
-      story.check(rule);
-      if (rule == run.settings().rule() && !lecture.hasSceneLines()) {
+      if (story.ruleAfter(inherited) == run.settings().rule() && !lecture.hasSceneLines()) {
         for (var side : run.engines()) {
           story.check(side.settings().rule());
         }
