@@ -373,6 +373,17 @@
     </profile>
 
     <profile>
+      <!-- mvn -Psite verify -Dsite="REPOSITORY_URL RELEASE_FILE_URL...": builds the web site in target/pages. -->
+      <id>site</id>
+      <properties>
+        <site/>
+        <tool.command>hearsay.docs.Site target/pages ${site}</tool.command>
+        <tool.skip>false</tool.skip>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+
+    <profile>
       <!-- mvn -Pfuzz verify -Dfuzz="-max_total_time=180": fuzzes the parsers. The default run is repeatable. -->
       <id>fuzz</id>
       <properties>

@@ -17,7 +17,7 @@ public record LectureScene(
   private static final Texts CONCEPTS = Texts.of(LectureScene.class, "concepts");
 
   /// Reads the scenes of all lectures, in teaching order. It may block.
-  static List<LectureScene> readAll() throws IOException, StoryException {
+  public static List<LectureScene> readAll() throws IOException, StoryException {
     var all = new ArrayList<LectureScene>();
     for (var lecture : BundledLecture.values()) {
       var scenes = lecture.read().scenes();

@@ -55,8 +55,13 @@ final class Browser implements AutoCloseable {
   }
 
   void open(Path page, String fragment) throws InterruptedException {
-    var address = page.toUri() + "?" + ++pages;
-    chromium.call("Page.navigate", Json.object().put("url", address + fragment));
+    open(page.toUri() + fragment);
+  }
+
+  /// Loads an address afresh, even if only its fragment is new.
+  void open(String address) throws InterruptedException {
+    var fresh = address.replaceFirst("#|$", "?" + ++pages + "$0");
+    chromium.call("Page.navigate", Json.object().put("url", fresh));
     await("location.search + document.readyState", "?" + pages + "complete");
   }
 
