@@ -70,9 +70,11 @@ class WholeCourseTest {
     var pages = student.openList();
 
     var scores = new HashMap<String, String>();
+    var next = Course.LESSONS.getFirst();
     for (var id : Course.LESSONS) {
-      // Next lesson follows the core path until the student takes the first lesson outside it.
-      boolean leavesCore = id.equals("same-version");
+      // Next lesson skips optional lessons on the core path, so the student picks those.
+      boolean leavesCore = !id.equals(next);
+      next = Course.after(id).orElse("");
       if (leavesCore) {
         student.press("#lessonAll");
       }

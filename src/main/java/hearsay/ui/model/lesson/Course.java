@@ -110,10 +110,9 @@ public final class Course {
   }
 
   /// Returns the lesson to take after `lesson`, or empty if its path ends there or it is not part
-  /// of the course. A core lesson leads to the next core lesson, unless the student takes every
-  /// lesson.
-  public static Optional<String> after(String lesson, Predicate<String> isTaken) {
-    boolean isOnCore = CORE.contains(lesson) && !takesAllBefore(lesson, isTaken);
+  /// of the course. A core lesson leads to the next core lesson, and any other to the next of all.
+  public static Optional<String> after(String lesson) {
+    boolean isOnCore = CORE.contains(lesson);
     return LESSONS.stream()
         .dropWhile(id -> !id.equals(lesson))
         .skip(1)
@@ -121,23 +120,9 @@ public final class Course {
         .findFirst();
   }
 
-  /// Returns the first lesson not yet taken. The core path comes first, unless the student takes
-  /// every lesson.
+  /// Returns the first lesson not yet taken. The core path comes first.
   static Optional<String> firstOpen(Predicate<String> isTaken) {
     var open = LESSONS.stream().filter(isTaken.negate()).toList();
-    return open.stream()
-        .filter(id -> CORE.contains(id) || takesAllBefore(id, isTaken))
-        .findFirst()
-        .or(() -> open.stream().findFirst());
-  }
-
-  /// Whether there are optional lessons before `lesson`, and the student has taken them all.
-  private static boolean takesAllBefore(String lesson, Predicate<String> isTaken) {
-    var optional =
-        LESSONS.stream()
-            .takeWhile(id -> !id.equals(lesson))
-            .filter(id -> !CORE.contains(id))
-            .toList();
-    return !optional.isEmpty() && optional.stream().allMatch(isTaken);
+    return open.stream().filter(CORE::contains).findFirst().or(() -> open.stream().findFirst());
   }
 }

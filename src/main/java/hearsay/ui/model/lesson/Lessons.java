@@ -205,7 +205,7 @@ public final class Lessons {
   }
 
   public Optional<String> after(Lesson shown) {
-    return Course.after(shown.id(), completed()::contains);
+    return Course.after(shown.id());
   }
 
   /// Starts [#nextLesson], or shows the lesson chooser if there is none.

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,9 +24,9 @@ class CorePathTest {
   /// Returns the lessons of a student who takes `first`, and then always chooses *Next lesson*.
   private static List<String> follow(List<String> first) {
     var taken = new ArrayList<>(first);
-    for (var next = Course.after(taken.getLast(), taken::contains);
+    for (var next = Course.after(taken.getLast());
         next.isPresent();
-        next = Course.after(taken.getLast(), taken::contains)) {
+        next = Course.after(taken.getLast())) {
       assertThat(Course.firstOpen(taken::contains)).isEqualTo(next);
       taken.add(next.get());
     }
@@ -41,13 +40,14 @@ class CorePathTest {
   }
 
   @Test
-  void studentWhoLeavesNothingOutIsLedThroughEveryLesson() {
-    assertThat(follow(Course.LESSONS.subList(0, 3))).isEqualTo(Course.LESSONS);
+  void optionalLessonLeadsToTheOneBelowIt() {
+
+    assertThat(Course.after("when-to-stop")).contains("one-way");
   }
 
   @Test
-  void oneDetourDoesNotLeaveThePath() {
-    assertThat(Course.after("stale-read", Set.of("decrements")::contains)).contains("last-writer");
+  void coreLessonSkipsTheOptionalOnes() {
+    assertThat(Course.after("stale-read")).contains("last-writer");
   }
 
   @Test
@@ -110,7 +110,7 @@ class CorePathTest {
   @Tag("long")
   void manualGivesItsLength() throws IOException {
     int minutes = CORE.stream().map(LessonDriver::builtIn).mapToInt(Lesson::minutes).sum();
-    assertThat(Files.readString(Path.of("docs/teaching.md")))
+    assertThat(Files.readString(Path.of("docs/course.md")))
         .contains(CORE.size() + " lessons and takes " + minutes + " minutes");
   }
 }

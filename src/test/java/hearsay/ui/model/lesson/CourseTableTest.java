@@ -12,14 +12,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Ties the table in `docs/teaching.md` to the course.
+/// Ties the table in `docs/course.md` to the course.
 @Tag("long")
 class CourseTableTest {
   private final LessonLibrary library = LessonLibrary.open();
 
   @Test
   void everyUnitHasItsTitleDurationAndLessons() throws IOException {
-    var page = Files.readString(Path.of("docs/teaching.md"));
+    var page = Files.readString(Path.of("docs/course.md"));
 
     assertThat(Course.UNITS).allSatisfy(unit -> assertThat(page).contains(row(unit)));
   }
@@ -36,7 +36,12 @@ class CourseTableTest {
     int minutes = unit.lessons().stream().mapToInt(id -> lesson(id).minutes()).sum();
     var lessons =
         unit.lessons().stream()
-            .map(id -> "*" + lesson(id).title().in("en") + "*")
+            .map(
+                id ->
+                    "*"
+                        + lesson(id).title().in("en")
+                        + "*"
+                        + (Course.CORE.contains(id) ? " ★" : ""))
             .collect(joining(" · "));
     return "| %s | %d | %s |".formatted(title, minutes, lessons);
   }

@@ -21,9 +21,9 @@ class CourseTest {
   @Test
   void numbersAndOrderContinueAcrossUnits() {
     assertThat(Course.number("same-version")).contains("1.3");
-    assertThat(Course.after("same-version", _ -> false).flatMap(Course::number)).contains("2.1");
-    assertThat(Course.after(Course.LESSONS.getLast(), _ -> false)).isEmpty();
-    assertThat(Course.after("my-lesson", _ -> false)).isEmpty();
+    assertThat(Course.after("same-version").flatMap(Course::number)).contains("2.1");
+    assertThat(Course.after(Course.LESSONS.getLast())).isEmpty();
+    assertThat(Course.after("my-lesson")).isEmpty();
   }
 
   @Test
