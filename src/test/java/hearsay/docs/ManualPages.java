@@ -13,9 +13,9 @@ final class ManualPages {
 
   private ManualPages() {}
 
-  /// The README, the pages in `docs` and the READMEs of the source folders.
+  /// The README, the pages below `docs` and the READMEs of the source folders.
   static List<Path> all() throws IOException {
-    try (var files = Files.list(Path.of("docs"));
+    try (var files = Files.walk(Path.of("docs"));
         var folders = Files.list(Path.of("src"))) {
       var pages = files.filter(file -> file.toString().endsWith(".md")).sorted();
       var readmes = folders.map(folder -> folder.resolve(README)).filter(Files::exists).sorted();

@@ -94,7 +94,7 @@ class ManualTest {
   }
 
   private static List<String> links(Path page) throws IOException {
-    return find("]\\((?!https?:)([^)]+)\\)", prose(page));
+    return find("(?:]\\(|<img src=\")(?!https?:)([^)\"]+)", prose(page));
   }
 
   /// Derives anchors from headings in the same way as GitHub.

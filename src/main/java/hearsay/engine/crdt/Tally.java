@@ -18,6 +18,8 @@ public record Tally(long increments, long decrements) {
     require(decrements >= 0 && decrements <= MAX, "decrements must be in 0..2^62");
   }
 
+  /// Merges two copies of one entry. Only one replica writes it, and its totals never decrease, so
+  /// the larger number is the newer one.
   public Tally max(Tally other) {
     return new Tally(
         Math.max(increments, other.increments), Math.max(decrements, other.decrements));
