@@ -127,6 +127,7 @@ final class JsonTrace {
     } else if (timeForms.size() > 1) {
       found.warn(TEXTS.get("trace.mixed_times"));
     }
+    found.reportFallingTimes(0);
   }
 
   private void add(ObjectNode object) throws BadLineException, SessionException {

@@ -43,6 +43,7 @@ final class MaelstromLog {
   private final Map<String, Long> sentNanos = new HashMap<>();
   private final Set<String> received = new HashSet<>();
   private final Set<String> sentIntoCut = new HashSet<>();
+  private final List<Long> repeatedIds = new ArrayList<>();
   private long graceNanos = MIN_GRACE_NANOS;
   private long endNanos;
 
@@ -155,7 +156,9 @@ final class MaelstromLog {
     var event = logged.event();
     events.add(logged);
     if (event.kind() == TraceEvent.Kind.SEND) {
-      sentNanos.put(event.messageId(), endNanos);
+      if (sentNanos.put(event.messageId(), endNanos) != null && !event.messageId().isEmpty()) {
+        repeatedIds.add(logged.line());
+      }
       if (cuts.contains(new Link(event.node(), event.peer()))) {
         sentIntoCut.add(event.messageId());
       }
@@ -185,6 +188,8 @@ final class MaelstromLog {
                 event.node(), TraceEvent.Kind.LOSE, reason, event.messageId(), event.peer()));
       }
     }
+    found.warnAbout("trace.maelstrom.repeated", repeatedIds);
+    found.reportFallingTimes(MIN_GRACE_NANOS); // its threads log slightly out of order
   }
 
   private boolean isLost(String id) {

@@ -1,13 +1,16 @@
 package hearsay.journal.importer;
 
-import hearsay.base.text.Texts;
+import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.SessionException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Inference of messages from vector clocks (Fidge 1988; Mattern 1989).
@@ -15,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 /// If the entry for host B in the clock of host A increases to n, then A is assumed to have
 /// received a message that B sent at its n-th event. No message is inferred if a message from a
 /// third host already explains the increase.
+///
+/// The clocks are shown as logged. A warning names the lines in which they break a rule of vector
+/// clocks, and therefore differ from what the messages imply.
 final class MessageInference {
-  private static final Texts TEXTS = Texts.of(MessageInference.class);
-
   private static final long SECOND = 1_000_000_000L;
 
   private final List<Stamp> stamps = new ArrayList<>();
@@ -26,7 +30,27 @@ final class MessageInference {
   /// The receiving events, keyed by the number of the sending event.
   private final Map<Integer, List<Stamp>> targets = new HashMap<>();
 
-  private int missing;
+  private final Map<Fault, TreeSet<Long>> faultyLines = new EnumMap<>(Fault.class);
+
+  private enum Fault {
+    FALLS("trace.clock_falls"),
+    SKIPS("trace.clock_skips"),
+    NOT_MERGED("trace.clock_not_merged"),
+    CIRCULAR("trace.clock_circular"),
+    UNKNOWN_SEND("trace.unknown");
+
+    private final String key;
+
+    Fault(String key) {
+      this.key = key;
+    }
+  }
+
+  /// What an event's clock adds to the earlier ones of its host.
+  ///
+  /// @param sources the events from which it receives a message
+  /// @param sum the sum of the highest entries that the host has had, which rises with each event
+  private record Advance(List<Stamp> sources, long sum) {}
 
   /// An event with its vector clock. `number` is the event's index, and `own` is `clock.get(host)`.
   private record Stamp(
@@ -35,39 +59,45 @@ final class MessageInference {
       return clock.getOrDefault(other, 0L);
     }
 
+    boolean covers(Map<String, Long> other) {
+      return other.entrySet().stream().allMatch(it -> count(it.getKey()) >= it.getValue());
+    }
+
     boolean happenedAfter(Stamp other) {
       return count(other.host) >= other.own;
     }
-
-    /// Returns the sum of the clock entries, which increases along every causal chain.
-    long sum() {
-      return clock.values().stream().mapToLong(Long::longValue).sum();
-    }
   }
 
-  /// Adds an event and returns true. Returns false without adding it if `clock.get(host)` is
-  /// missing, or if another event of `host` already has that clock value.
-  boolean add(long lineNumber, String host, Map<String, Long> clock, String text) {
-    long own = clock.getOrDefault(host, 0L);
+  /// Adds an event, whose own entry in `clock` must be positive and new for its host.
+  void add(long lineNumber, String host, Map<String, Long> clock, String text)
+      throws BadLineException {
+    long own = clock.getOrDefault(host, -1L);
+    var name = MalformedValueException.excerpt(host);
+    if (own < 1) {
+      throw new BadLineException(own == 0 ? "trace.clock_zero" : "trace.clock", name);
+    }
     var line = hosts.computeIfAbsent(host, _ -> new TreeMap<>());
-    if (own < 1 || line.containsKey(own)) {
-      return false;
+    var earlier = line.get(own);
+    if (earlier != null) {
+      throw new BadLineException("trace.clock_repeats", name, Long.toString(earlier.line()));
     }
     var stamp = new Stamp(stamps.size(), lineNumber, host, own, clock, text);
     line.put(own, stamp);
     stamps.add(stamp);
-    return true;
   }
 
   /// Adds the events and inferred messages to `found`, with timestamps one second apart. File order
   /// is used if it respects causality; otherwise events are ordered by the sums of their clocks.
   void addTo(TraceCollector found) throws SessionException {
     TraceCollector.checkSize(stamps.size(), hosts.size());
-    var sources = new ArrayList<List<Stamp>>();
+    var advances = new Advance[stamps.size()];
+    for (var line : hosts.values()) {
+      var highest = new HashMap<String, Long>();
+      line.values().forEach(stamp -> advances[stamp.number()] = advance(stamp, highest));
+    }
     var isInOrder = true;
     for (var stamp : stamps) {
-      var from = sources(stamp);
-      sources.add(from);
+      var from = advances[stamp.number()].sources();
       from.forEach(
           source -> targets.computeIfAbsent(source.number(), _ -> new ArrayList<>()).add(stamp));
       var before = before(stamp);
@@ -75,22 +105,38 @@ final class MessageInference {
           (before == null || before.number() < stamp.number())
               && from.stream().allMatch(source -> source.number() < stamp.number());
     }
-    var sums = stamps.stream().map(Stamp::sum).distinct().sorted().toList();
+    var sums = Stream.of(advances).map(Advance::sum).distinct().sorted().toList();
     var moments = new HashMap<Long, Integer>();
     sums.forEach(sum -> moments.put(sum, moments.size()));
     var order = new ArrayList<>(stamps);
     if (!isInOrder) {
-      order.sort(Comparator.comparingLong(Stamp::sum));
+      order.sort(Comparator.comparingLong(stamp -> advances[stamp.number()].sum()));
     }
     for (var stamp : order) {
-      long moment = isInOrder ? stamp.number() : moments.getOrDefault(stamp.sum(), 0);
+      var advance = advances[stamp.number()];
+      long moment = isInOrder ? stamp.number() : moments.getOrDefault(advance.sum(), 0);
       var clock = Map.copyOf(stamp.clock());
-      for (var event : events(stamp, sources.get(stamp.number()))) {
+      for (var event : events(stamp, advance.sources())) {
         found.add(stamp.line(), moment * SECOND, event.stamped(clock));
       }
     }
-    if (missing > 0) {
-      found.warn(TEXTS.get("trace.unknown", missing));
+    faultyLines.forEach((fault, lines) -> found.warnAbout(fault.key, List.copyOf(lines)));
+  }
+
+  /// Compares a clock with the `highest` entries of its host so far, and raises these.
+  private Advance advance(Stamp stamp, Map<String, Long> highest) {
+    var sources = sources(stamp, highest);
+    report(Fault.SKIPS, stamp, stamp.own() > highest.getOrDefault(stamp.host(), 0L) + 1);
+    report(Fault.FALLS, stamp, !stamp.covers(highest));
+    report(Fault.NOT_MERGED, stamp, sources.stream().anyMatch(it -> !stamp.covers(it.clock())));
+    report(Fault.CIRCULAR, stamp, sources.stream().anyMatch(it -> it.happenedAfter(stamp)));
+    stamp.clock().forEach((host, count) -> highest.merge(host, Math.max(0, count), Math::max));
+    return new Advance(sources, highest.values().stream().mapToLong(Long::longValue).sum());
+  }
+
+  private void report(Fault fault, Stamp stamp, boolean isPresent) {
+    if (isPresent) {
+      faultyLines.computeIfAbsent(fault, _ -> new TreeSet<>()).add(stamp.line());
     }
   }
 
@@ -121,13 +167,11 @@ final class MessageInference {
   }
 
   @SuppressWarnings("ReferenceEquality") // each event has exactly one Stamp
-  private List<Stamp> sources(Stamp stamp) {
-    var before = before(stamp);
+  private List<Stamp> sources(Stamp stamp, Map<String, Long> highest) {
     var known = new ArrayList<Stamp>();
     var unknown = new ArrayList<String>();
     for (var other : stamp.clock().keySet()) {
-      if (!other.equals(stamp.host())
-          && stamp.count(other) > (before == null ? 0 : before.count(other))) {
+      if (!other.equals(stamp.host()) && stamp.count(other) > highest.getOrDefault(other, 0L)) {
         var last = hosts.getOrDefault(other, new TreeMap<>()).get(stamp.count(other));
         if (last == null) {
           unknown.add(other);
@@ -137,7 +181,10 @@ final class MessageInference {
       }
     }
     for (var host : unknown) {
-      missing += known.stream().anyMatch(one -> one.count(host) >= stamp.count(host)) ? 0 : 1;
+      report(
+          Fault.UNKNOWN_SEND,
+          stamp,
+          known.stream().noneMatch(one -> one.count(host) >= stamp.count(host)));
     }
     return known.stream()
         .filter(one -> known.stream().noneMatch(other -> other != one && other.happenedAfter(one)))

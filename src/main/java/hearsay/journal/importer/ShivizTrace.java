@@ -1,7 +1,6 @@
 package hearsay.journal.importer;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionJson;
 import java.util.ArrayList;
@@ -185,7 +184,7 @@ final class ShivizTrace {
     delimiters.add(lines.size());
     var ends = entries.stream().map(entry -> delimiters.higher(entry.first())).distinct().toList();
     if (ends.size() > 1) {
-      found.warn(TEXTS.get("trace.runs", ends.size()));
+      found.warn(TEXTS.get("trace.runs", ends.size(), String.valueOf(ends.getFirst())));
     }
     int end = ends.isEmpty() ? lines.size() : ends.getFirst();
     var messages = new MessageInference();
@@ -195,9 +194,7 @@ final class ShivizTrace {
       next = entry.last() + 1;
       try {
         var host = TraceEvent.checkName(entry.host(), "host", EXAMPLE);
-        if (!messages.add(entry.first() + 1L, host, clock(entry.clock()), entry.text().strip())) {
-          throw new BadLineException("trace.clock", MalformedValueException.excerpt(host));
-        }
+        messages.add(entry.first() + 1L, host, clock(entry.clock()), entry.text().strip());
       } catch (BadLineException e) {
         found.skipLine(entry.first() + 1L, String.valueOf(e.getMessage()));
       }

@@ -5,11 +5,15 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.SessionException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,9 @@ final class TraceCollector {
   private static final int MAX_NAMED = 3;
 
   private static final long SECOND = 1_000_000_000L;
+
+  private static final Set<TraceEvent.Kind> NETWORK_EVENTS =
+      Set.of(TraceEvent.Kind.LOSE, TraceEvent.Kind.CUT, TraceEvent.Kind.HEAL);
 
   private record SkippedField(int count, String firstProblem) {}
 
@@ -96,6 +103,70 @@ final class TraceCollector {
             .filter(i -> events.get(i).endsMessage() && !order.isMatched(i))
             .mapToObj(lines::get)
             .toList());
+  }
+
+  /// Warns about the messages without an ID that were paired against the evidence of their texts.
+  void reportCrossedTexts(TraceOrder order) {
+    var sent =
+        events.stream()
+            .filter(event -> event.kind() == TraceEvent.Kind.SEND)
+            .map(send -> List.of(send.peer(), send.text()))
+            .collect(Collectors.toSet());
+    var crossed = new ArrayList<Long>();
+    for (int i = 0; i < events.size(); i++) {
+      var end = events.get(i);
+      if (end.kind() == TraceEvent.Kind.RECEIVE
+          && order.isMatched(i)
+          && end.messageId().isEmpty()
+          && !end.text().isEmpty()
+          && !end.text().equals(events.get(order.sendOf(i)).text())
+          && sent.contains(List.of(end.node(), end.text()))) {
+        crossed.add(lines.get(i));
+      }
+    }
+    warnAbout("trace.crossed", crossed);
+  }
+
+  /// Warns about the events that are older than the one before them on their node. A loss or a cut
+  /// may be logged by the network, and so has no place among the node's own events.
+  void reportFallingTimes(long toleranceNanos) {
+    var latest = new HashMap<String, Long>();
+    var falling = new ArrayList<Long>();
+    for (int i = 0; i < events.size(); i++) {
+      var time = times.get(i);
+      if (time != null && !NETWORK_EVENTS.contains(events.get(i).kind())) {
+        var before = latest.put(events.get(i).node(), time);
+        if (before != null && before - time > toleranceNanos) {
+          falling.add(lines.get(i));
+        }
+      }
+    }
+    warnAbout("trace.time_falls", falling);
+  }
+
+  /// Warns about names that differ only in case, and about the events of a node that has crashed.
+  void reportDoubtfulNodes() {
+    var spellings = new HashMap<String, String>();
+    var respelt = new TreeSet<Long>();
+    var down = new HashSet<String>();
+    var afterCrash = new TreeSet<Long>();
+    for (int i = 0; i < events.size(); i++) {
+      var event = events.get(i);
+      for (var name : List.of(event.node(), event.peer())) {
+        if (!spellings.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> name).equals(name)) {
+          respelt.add(lines.get(i));
+        }
+      }
+      if (event.kind() == TraceEvent.Kind.CRASH) {
+        down.add(event.node());
+      } else if (event.kind() == TraceEvent.Kind.START) {
+        down.remove(event.node());
+      } else if (down.contains(event.node()) && !NETWORK_EVENTS.contains(event.kind())) {
+        afterCrash.add(lines.get(i));
+      }
+    }
+    warnAbout("trace.respelt", List.copyOf(respelt));
+    warnAbout("trace.after_crash", List.copyOf(afterCrash));
   }
 
   /// Adds a warning that lists the first few of `items`. Does nothing if `items` is empty.

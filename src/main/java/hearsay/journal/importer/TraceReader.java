@@ -92,6 +92,8 @@ final class TraceReader {
       var events = found.events();
       var order = new TraceOrder(events);
       found.reportUnmatched(order);
+      found.reportCrossedTexts(order);
+      found.reportDoubtfulNodes();
       var journal = TraceJournal.of(events, order, budget);
       if (format == Format.MAELSTROM) {
         var layout = new MaelstromLayout(events);

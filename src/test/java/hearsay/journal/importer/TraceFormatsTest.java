@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Texts;
+import hearsay.base.text.Wording;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -117,7 +118,8 @@ class TraceFormatsTest {
     var session = read(text);
 
     assertThat(labels(session)).containsExactly("a:ask", "b:hear");
-    assertThat(session.warnings()).startsWith(TEXTS.get("trace.runs", 2));
+    assertThat(session.warnings())
+        .containsPattern("^" + Wording.RECORDING.pattern("trace.runs", 2, Wording.ANY));
   }
 
   @Test
