@@ -37,6 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
@@ -141,7 +142,21 @@ public final class RootCommand implements Callable<Integer> {
     if (command.resourceBundle() == null) {
       command.root().commandLine().setResourceBundle(new HelpTexts());
     }
-    return new Help(command, colors);
+    return new Help(command, colors) {
+      @Override
+      public IOptionRenderer createDefaultOptionRenderer() {
+        var renderer = super.createDefaultOptionRenderer();
+        return (option, labels, scheme) -> renderer.render(withoutAlias(option), labels, scheme);
+      }
+    };
+  }
+
+  /// The help shows only the first name of an option whose other names are older spellings.
+  private static OptionSpec withoutAlias(OptionSpec option) {
+    var name = option.names()[0];
+    return name.startsWith("--") && option.names().length > 1
+        ? option.toBuilder().names(name).description(option.description()).build()
+        : option;
   }
 
   @Override

@@ -6,38 +6,30 @@ import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
-/// A story in a text file.
+/// A story in a text file, which may have any name.
 public final class StoryFile {
   public static final String EXTENSION = ".story";
 
   /// Holds the longest text that can be parsed, in UTF-8 or UTF-16 and with any line ends.
   public static final int MAX_BYTES = 4 << 20;
 
-  private static final Pattern NAME = Pattern.compile("(?is)(.*\\.story)(\\.(?:txt|rtf|docx?))?");
-
   private StoryFile() {}
-
-  /// Whether a file's name says that it is a story, even if an editor has added its own extension.
-  public static boolean isStory(String name) {
-    return NAME.matcher(name).matches();
-  }
 
   /// Reads a story in any encoding that an editor may have chosen.
   ///
   /// @throws IOException with a user-facing message that names the file
   /// @throws StoryException naming the line and the command that is wrong, but not the file
   public static Lecture read(Path file) throws IOException, StoryException {
-    var name = NAME.matcher(String.valueOf(file.getFileName()));
-    if (name.matches() && name.group(2) != null) {
-      throw failure("file.misnamed", file, name.group(1));
+    var refusal = FileKind.STORY.refusal(file);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
     }
     TextFile content;
     try {
       content = TextFile.read(file, MAX_BYTES);
     } catch (IOException unreadable) {
-      throw failure("file.unreadable", file, AtomicFile.reason(unreadable));
+      throw unreadable(file, AtomicFile.reason(unreadable));
     }
     try {
       return LectureParser.parse(
@@ -48,14 +40,21 @@ public final class StoryFile {
         var _ = content.unambiguousText();
       } catch (IOException _) {
         // Correcting this text and saving it would garble the file.
-        throw failure("file.unreadable", file, String.valueOf(wrong.getMessage()));
+        throw unreadable(file, String.valueOf(wrong.getMessage()));
       }
       throw wrong;
     }
   }
 
-  private static IOException failure(String key, Path file, String detail) {
-    return new IOException(StoryException.of(key, file.toString(), detail).getMessage());
+  private static IOException unreadable(Path file, String detail) {
+    return new IOException(
+        StoryException.of("file.unreadable", file.toString(), detail).getMessage());
+  }
+
+  /// Returns the file's name without its extensions: `talk` for `talk.md` and `talk.story.txt`.
+  public static String baseName(Path file) {
+    return String.valueOf(file.getFileName())
+        .replaceFirst("(?i)(?<=.)(?:\\.story)?\\.[a-z]{1,8}$", "");
   }
 
   /// Writes the file atomically.

@@ -44,7 +44,7 @@ final class CommandReference {
     commands.stream()
         .flatMap(CommandReference::options)
         .filter(this::isShared)
-        .forEach(option -> shared.putIfAbsent(option.longestName(), option));
+        .forEach(option -> shared.putIfAbsent(option.names()[0], option));
     return optionList(commands.getFirst(), shared.values().stream());
   }
 
@@ -52,7 +52,7 @@ final class CommandReference {
     var shared =
         options(command)
             .filter(this::isShared)
-            .map(OptionSpec::longestName)
+            .map(option -> option.names()[0])
             .sorted()
             .collect(joining(", "));
     return synopsis(command)
@@ -117,7 +117,9 @@ final class CommandReference {
   }
 
   private static Help help(CommandLine command) {
-    return new Help(command.getCommandSpec(), Help.defaultColorScheme(Ansi.OFF));
+    return command
+        .getHelpFactory()
+        .create(command.getCommandSpec(), Help.defaultColorScheme(Ansi.OFF));
   }
 
   private static String section(String title, String text) {

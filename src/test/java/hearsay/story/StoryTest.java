@@ -11,7 +11,6 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,10 +186,10 @@ class StoryTest {
   }
 
   @Test
-  void fileWithAnAddedExtensionIsRefusedWithTheNameThatItNeeds() throws IOException {
+  void fileWithAnAddedExtensionIsRead() throws Exception {
     var file = directory.resolve("demo.story.txt");
     StoryFile.write(file, "n1+1\n");
 
-    assertThatThrownBy(() -> StoryFile.read(file)).hasMessageEndingWith(" demo.story");
+    assertThat(StoryFile.read(file).stories().getFirst().entries()).hasSize(1);
   }
 }

@@ -1,9 +1,13 @@
 package hearsay.cli.lesson;
 
 import hearsay.base.text.Language;
+import hearsay.base.text.Printable;
+import hearsay.cli.option.InputFile;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.CommandTexts;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.importer.SessionLoader;
+import hearsay.story.FileKind;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonCheck;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -73,7 +77,7 @@ public final class LessonCommand {
   static final class NewCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", descriptionKey = "file")
+    @Parameters(paramLabel = "FILE", descriptionKey = "file", converter = OutputPath.ToFile.class)
     private Path file;
 
     @Override
@@ -104,6 +108,12 @@ public final class LessonCommand {
     public Integer call() {
       var exitCode = ExitCode.OK;
       for (var file : files) {
+        var refusal = FileKind.LESSON.refusal(file);
+        if (refusal.isPresent()) {
+          spec.commandLine().getErr().println(Printable.line(refusal.get()));
+          exitCode = ExitCode.SOFTWARE;
+          continue;
+        }
         var findings = LessonCheck.findings(file, isPlayed);
         var problems = findings.problems();
         problems.forEach(spec.commandLine().getErr()::println);
@@ -127,13 +137,20 @@ public final class LessonCommand {
     @Parameters(index = "0", paramLabel = "RECORDING.hearsay", descriptionKey = "session")
     private Path session;
 
-    @Parameters(index = "1", paramLabel = "FILE", descriptionKey = "file")
+    @Parameters(
+        index = "1",
+        paramLabel = "FILE",
+        descriptionKey = "file",
+        converter = OutputPath.ToFile.class)
     private Path file;
 
     @Override
     public Integer call() throws IOException {
       if (Files.exists(file)) {
         throw new IOException(CommandTexts.get("taken", file));
+      }
+      if (!FileKind.of(session).isReplayed()) {
+        InputFile.require(spec, session, FileKind.RECORDING);
       }
       try {
         var problems = LessonRecorder.record(SessionLoader.read(session, part -> {}), file);

@@ -1,8 +1,10 @@
 package hearsay.cli.lesson;
 
+import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Printable;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.LessonArgument;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.MarksWriter;
 import hearsay.teach.lesson.grade.Grade;
 import hearsay.teach.lesson.grade.Homework;
@@ -27,7 +29,7 @@ final class LessonGradeCommand implements Callable<Integer>, CommandFiles.User {
   @Parameters(index = "1", paramLabel = "DIR", descriptionKey = "directory")
   private Path directory;
 
-  @Option(names = "--excel", paramLabel = "FILE")
+  @Option(names = "--excel", paramLabel = "FILE", converter = OutputPath.ToFile.class)
   private @Nullable Path excel;
 
   @Override
@@ -38,6 +40,9 @@ final class LessonGradeCommand implements Callable<Integer>, CommandFiles.User {
 
   @Override
   public Integer call() throws IOException {
+    if (excel != null) {
+      AtomicFile.checkDestination(excel);
+    }
     var homework = new Homework(lesson::read);
     try (homework;
         var table = MarksWriter.open(spec, Grade.COLUMNS, true, excel)) {

@@ -8,7 +8,6 @@ import hearsay.verify.rule.program.RuleInputs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,7 +70,7 @@ public final class CommandFiles {
   public static @Nullable Path path(@Nullable String word) {
     try {
       return word == null || word.isEmpty() ? null : new PathConverter().convert(word);
-    } catch (InvalidPathException | TypeConversionException _) {
+    } catch (TypeConversionException _) {
       return null; // the command reports this if it needs a path
     }
   }
@@ -108,7 +107,9 @@ public final class CommandFiles {
   /// Declares a table of marks, which may replace an earlier one inside an input folder.
   public void writesMarks(@Nullable Path file, List<String> columns) {
     if (file != null) {
-      outputs.add(new Output(file, null, MarksWriter.isTable(file, columns)));
+      // MarksWriter has its own message for a wrong extension.
+      var extension = String.valueOf(file.getFileName()).contains(".") ? null : ".csv";
+      outputs.add(new Output(file, extension, MarksWriter.isTable(file, columns)));
     }
   }
 

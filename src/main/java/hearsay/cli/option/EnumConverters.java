@@ -9,14 +9,15 @@ import hearsay.teach.practice.Difficulty;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converters for `--rule`, `--delivery`, `--gossip`, `--level` and `--bug`. The names of the enum
-/// constants are accepted as aliases.
+/// Converters for every option whose value is an enum constant. A refusal lists the values as one
+/// types them.
 public final class EnumConverters {
   private EnumConverters() {}
 
@@ -35,6 +36,7 @@ public final class EnumConverters {
 
   /// Registers the converters with the command and its existing subcommands.
   public static CommandLine register(CommandLine command) {
+    registerConstants(command);
     return command
         .registerConverter(Rule.class, EnumConverters::toRule)
         .registerConverter(DeliveryOrder.class, EnumConverters::toOrder)
@@ -42,6 +44,27 @@ public final class EnumConverters {
         .registerConverter(Difficulty.class, EnumConverters::toDifficulty)
         .registerConverter(GossipStyle.class, EnumConverters::toStyle)
         .registerConverter(InjectedBug.class, EnumConverters::toBug);
+  }
+
+  private static void registerConstants(CommandLine command) {
+    for (var arg : command.getCommandSpec().args()) {
+      Stream.of(arg.auxiliaryTypes())
+          .filter(Class::isEnum)
+          .forEach(it -> registerEnum(command, it));
+    }
+    command.getSubcommands().values().forEach(EnumConverters::registerConstants);
+  }
+
+  private static <T> void registerEnum(CommandLine command, Class<T> type) {
+    command.registerConverter(type, text -> constant(type, text));
+  }
+
+  /// Returns the constant of an enum whose name is `text`, in any case and with `-` or `_`.
+  public static <T> T constant(Class<T> type, String text) {
+    return find(
+        text.replace('_', '-'),
+        List.of(type.getEnumConstants()),
+        it -> ((Enum<?>) it).name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
   private static DeliveryOrder toOrder(String text) {
@@ -77,11 +100,13 @@ public final class EnumConverters {
 
   /// Returns the choice with this keyword, or throws an error that lists the keywords.
   private static <T> T find(String text, List<T> choices, Function<T, String> keyword) {
-    var keywords = choices.stream().map(keyword).collect(Collectors.joining(", "));
+    var keywords = choices.stream().map(keyword).toList();
     return choices.stream()
         .filter(choice -> keyword.apply(choice).equalsIgnoreCase(text))
         .findFirst()
         .orElseThrow(
-            () -> new TypeConversionException(CommandTexts.get("choice.unknown", text, keywords)));
+            () ->
+                new TypeConversionException(
+                    CommandTexts.get("choice.unknown", text, String.join(", ", keywords))));
   }
 }

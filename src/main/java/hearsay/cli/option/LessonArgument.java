@@ -3,6 +3,7 @@ package hearsay.cli.option;
 import hearsay.base.text.NearestWord;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
+import hearsay.story.FileKind;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -11,6 +12,7 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.ui.model.LabOptions;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -71,12 +73,17 @@ public final class LessonArgument implements CommandFiles.User {
     return result.lesson().get();
   }
 
+  private static LessonFile.Result readFile(CommandSpec spec, Path file, long seed) {
+    InputFile.require(spec, file, FileKind.LESSON);
+    return LessonFile.read(file, seed);
+  }
+
   private static LessonFile.Result result(CommandSpec spec, String lesson, long seed) {
     var library = LessonLibrary.open();
     var file = PathConverter.of(spec, lesson);
     return library
         .find(lesson, seed)
-        .or(() -> Files.exists(file) ? Optional.of(LessonFile.read(file, seed)) : Optional.empty())
+        .or(() -> Files.exists(file) ? Optional.of(readFile(spec, file, seed)) : Optional.empty())
         .orElseThrow(
             () ->
                 NearestWord.of(lesson, library.ids())

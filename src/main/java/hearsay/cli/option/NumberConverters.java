@@ -5,7 +5,8 @@ import hearsay.cli.support.CommandTexts;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converters that let every integer option accept the formats of [Quantities#wholeNumber].
+/// Converters that let every integer option accept the formats of [Quantities#wholeNumber], and
+/// every other number a decimal comma.
 public final class NumberConverters {
   private NumberConverters() {}
 
@@ -15,7 +16,16 @@ public final class NumberConverters {
         .registerConverter(int.class, NumberConverters::toInt)
         .registerConverter(Integer.class, NumberConverters::toInt)
         .registerConverter(long.class, NumberConverters::toLong)
-        .registerConverter(Long.class, NumberConverters::toLong);
+        .registerConverter(Long.class, NumberConverters::toLong)
+        .registerConverter(double.class, NumberConverters::toDouble);
+  }
+
+  private static double toDouble(String text) {
+    try {
+      return Double.parseDouble(text.replaceFirst("^(\\d),(\\d\\d?)$", "$1.$2"));
+    } catch (NumberFormatException _) {
+      throw new TypeConversionException(CommandTexts.get("number.decimal", text));
+    }
   }
 
   /// A whole number of percent, with or without the sign.

@@ -1,16 +1,21 @@
 package hearsay.cli.option;
 
+import hearsay.base.file.AtomicFile;
+import hearsay.base.text.Printable;
+import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// A check that the name of an output file does not promise another format than its content.
-final class OutputExtension {
-  /// Extensions that name a format. A file with any other extension, or none, may hold anything.
+public final class OutputExtension {
+  /// Extensions that name a format. Any other extension, or none, gets only a warning.
   private static final Set<String> KNOWN =
       Set.of(
           ("png apng gif svg jpg jpeg webp bmp tif tiff eps pdf mp4 webm csv tsv xls xlsx ods doc"
@@ -32,20 +37,61 @@ final class OutputExtension {
           "html", List.of("htm"),
           "hearsay", List.of("gz"));
 
+  /// Formats that Hearsay does not write, under the key of the text that names the nearest way.
+  private static final Map<String, String> GUESSES =
+      Map.of(
+          "format.slides",
+              "pdf|slides?|pptx?|powerpoint|odp|keynote|beamer|handouts?|docx?|word|odt|print",
+          "format.page", "htm|web|webpage|page",
+          "format.picture", "jpe?g|webp|bmp|tiff?|eps|emf|tikz|image|picture",
+          "format.animation", "mp4|webm|mov|avi|mkv|video|movie|animation",
+          "format.table", "xlsx?|excel|ods|tsv|table",
+          "format.events", "json|ndjson|txt|text|log");
+
   private OutputExtension() {}
 
-  /// Throws a usage error if `file` has the extension of another format.
+  /// Names the nearest way for a format that Hearsay does not write, such as `pdf`.
+  public static Optional<String> advice(String format) {
+    return GUESSES.entrySet().stream()
+        .filter(guess -> format.matches("(?i)\\.?(?:" + guess.getValue() + ")"))
+        .findFirst()
+        .map(guess -> CommandTexts.get(guess.getKey()));
+  }
+
+  /// Throws a usage error if `file` has the extension of another format, and warns if it has none
+  /// that fits.
   ///
   /// @param extension the usual extension of the content, such as `.csv`
   static void check(CommandSpec spec, Path file, String extension) {
-    if (!fits(String.valueOf(file.getFileName()), extension.substring(1))) {
-      throw Usage.error(spec, "out.extension", file, extension);
+    var name = String.valueOf(file.getFileName());
+    var usual = extension.substring(1);
+    if (!fits(name, usual)) {
+      var problem = CommandTexts.get("out.extension", file, extension);
+      var advice = advice(extensionOf(name)).filter(_ -> usual.matches("html|a?png|svg|gif"));
+      throw Usage.lines(spec, List.of(advice.map(it -> problem + "; " + it).orElse(problem)));
+    }
+    // Such a name may have been meant as a folder, and no double click will open the file.
+    if (!KNOWN.contains(extensionOf(name)) && isOrdinary(file)) {
+      var warning = Printable.line(CommandTexts.get("out.unnamed", file, extension));
+      spec.commandLine().getErr().println(spec.qualifiedName() + ": " + warning);
     }
   }
 
-  static boolean fits(String name, String usual) {
+  private static boolean isOrdinary(Path file) {
+    try {
+      return !AtomicFile.isStream(file);
+    } catch (IOException _) {
+      return false; // writing will report this
+    }
+  }
+
+  private static String extensionOf(String name) {
     int dot = name.lastIndexOf('.');
-    var given = dot < 0 ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT);
+    return dot < 0 ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT);
+  }
+
+  static boolean fits(String name, String usual) {
+    var given = extensionOf(name);
     return given.equals(usual)
         || !KNOWN.contains(given)
         || ALTERNATIVES.getOrDefault(usual, List.of()).contains(given);

@@ -3,6 +3,7 @@ package hearsay.cli.option;
 import hearsay.cli.support.CommandTexts;
 import java.io.File;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,7 +15,12 @@ import picocli.CommandLine.TypeConversionException;
 public final class PathConverter implements ITypeConverter<Path> {
   @Override
   public Path convert(String text) {
-    var path = Path.of(text);
+    Path path;
+    try {
+      path = Path.of(text);
+    } catch (InvalidPathException _) {
+      throw new TypeConversionException(CommandTexts.get("path.invalid", text));
+    }
     return text.startsWith("~")
         ? expand(text, Path.of(System.getProperty("user.home")), Files.exists(path))
         : path;

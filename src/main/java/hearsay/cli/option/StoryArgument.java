@@ -1,7 +1,6 @@
 package hearsay.cli.option;
 
-import hearsay.base.text.Printable;
-import hearsay.cli.support.CommandTexts;
+import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
@@ -18,10 +17,11 @@ public final class StoryArgument {
   private StoryArgument() {}
 
   public static Lecture read(CommandSpec spec, Path file) {
+    InputFile.refuseNearMiss(spec, file);
     try {
       return StoryFile.read(file);
     } catch (IOException unreadable) {
-      throw usage(spec, String.valueOf(unreadable.getMessage()));
+      throw Usage.lines(spec, String.valueOf(unreadable.getMessage()).lines().toList());
     } catch (StoryException wrong) {
       throw error(spec, file, wrong);
     }
@@ -34,7 +34,7 @@ public final class StoryArgument {
     if (named == null
         && story.prose().title() == null
         && first.filter(it -> !Rule.PN.type().accepts(it.operation())).isPresent()) {
-      throw usage(spec, CommandTexts.get("story.rule"));
+      throw Usage.error(spec, "story.rule");
     }
     return named == null ? Rule.PN : named;
   }
@@ -42,11 +42,8 @@ public final class StoryArgument {
   /// Creates the error for a story, which is in `file` unless that is null.
   public static ParameterException error(
       CommandSpec spec, @Nullable Path file, StoryException wrong) {
-    return usage(spec, (file == null ? "" : file + ": ") + wrong.getMessage());
-  }
-
-  private static ParameterException usage(CommandSpec spec, String message) {
-    return new ParameterException(
-        spec.commandLine(), CommandTexts.withAsciiQuotes(Printable.line(message)));
+    var place = file == null ? "" : file + ": ";
+    return Usage.lines(
+        spec, String.valueOf(wrong.getMessage()).lines().map(place::concat).toList());
   }
 }

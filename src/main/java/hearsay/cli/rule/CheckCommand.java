@@ -2,6 +2,7 @@ package hearsay.cli.rule;
 
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.DurationConverter;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.ProgressLine;
 import hearsay.engine.crdt.Rule;
@@ -40,7 +41,7 @@ final class CheckCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--time-limit", paramLabel = "DURATION", converter = DurationConverter.class)
   private Duration timeLimit = RuleCheck.TIME_LIMIT;
 
-  @Option(names = "--excel", paramLabel = "FILE")
+  @Option(names = "--excel", paramLabel = "FILE", converter = OutputPath.ToFile.class)
   private @Nullable Path excel;
 
   /// Accepted only to say why no order can be checked.

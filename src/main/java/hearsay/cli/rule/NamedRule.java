@@ -3,10 +3,12 @@ package hearsay.cli.rule;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import hearsay.cli.option.CommandFiles;
+import hearsay.cli.option.InputFile;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
+import hearsay.story.FileKind;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.RuleCheck;
 import hearsay.verify.rule.program.ChosenClass;
@@ -82,6 +84,9 @@ sealed interface NamedRule extends MarkedWork {
       }
       if (Files.isDirectory(file)) {
         throw RuleTexts.usage(spec, "rule.folder", word);
+      }
+      if (options.command() == null) {
+        InputFile.require(spec, file, FileKind.RULE);
       }
     }
     return of(spec, word, options);

@@ -1,6 +1,7 @@
 package hearsay.cli.rule;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.OutputPath;
 import hearsay.verify.rule.check.RuleTemplate;
 import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
 final class NewCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", descriptionKey = "file")
+  @Parameters(paramLabel = "FILE", descriptionKey = "file", converter = OutputPath.ToFile.class)
   private Path file;
 
   @Option(names = "--type", paramLabel = "counter|cart")

@@ -2,6 +2,7 @@ package hearsay.cli.rule;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.CommandFiles;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.Display;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionFile;
@@ -29,7 +30,11 @@ final class OutputOptions implements CommandFiles.User {
   @Option(names = "--open", descriptionKey = "story-open")
   private boolean isOpened;
 
-  @Option(names = "--save", paramLabel = "FILE.hearsay", descriptionKey = "story-save")
+  @Option(
+      names = "--save",
+      paramLabel = "FILE.hearsay",
+      descriptionKey = "story-save",
+      converter = OutputPath.ToFile.class)
   private @Nullable Path save;
 
   @Override

@@ -7,15 +7,16 @@ import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.option.SceneOption;
 import hearsay.cli.option.StoryArgument;
 import hearsay.cli.support.ConsoleWriter;
+import hearsay.cli.support.Usage;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.journal.file.Session;
 import hearsay.run.StoryRecorder;
+import hearsay.story.FileKind;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
-import hearsay.story.StoryFile;
 import hearsay.verify.rule.DeliveryReport;
 import hearsay.verify.rule.ModelState;
 import hearsay.verify.rule.ModelStory;
@@ -28,7 +29,6 @@ import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -93,8 +93,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
   public Integer call() throws IOException, InterruptedException {
     var words = new ArrayList<>(rest);
     Optional.ofNullable(first).ifPresent(words::addFirst);
-    var fileName =
-        words.stream().filter(it -> StoryFile.isStory(it) && !it.contains("\n")).findFirst();
+    var fileName = words.reversed().stream().filter(this::namesStory).findFirst();
     fileName.ifPresent(words::remove);
     var file = fileName.map(name -> PathConverter.of(spec, name)).orElse(null);
     var named = takeRule(words, file != null);
@@ -107,10 +106,24 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
           file == null ? Lecture.parse(String.join(" ", words)) : StoryArgument.read(spec, file));
     } catch (StoryException e) {
       if (e.isIncompleteStep() && words.stream().allMatch(PlayCommand::mayBeUnquoted)) {
-        throw RuleTexts.usage(spec, "story.unquoted", String.valueOf(e.getMessage()));
+        throw Usage.lines(
+            spec, RuleTexts.get("story.unquoted", String.valueOf(e.getMessage())).lines().toList());
       }
       throw StoryArgument.error(spec, file, e);
     }
+  }
+
+  /// Whether an argument names the story's file. One in the place of the rule must hold a story.
+  private boolean namesStory(String word) {
+    var file = word.contains("\n") ? null : NamedRule.path(word);
+    if (file == null) {
+      return false;
+    }
+    var kind = FileKind.of(file);
+    boolean isFileName =
+        word.matches("[^\\s>+;]*\\.\\p{L}+") || (kind != FileKind.UNKNOWN && Files.exists(file));
+    return kind == FileKind.STORY
+        || (rest.equals(List.of(word)) && isFileName && kind != FileKind.RULE);
   }
 
   private int playAll(@Nullable NamedRule named, Lecture written)
@@ -210,11 +223,8 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     if (rest.isEmpty()) {
       return false;
     }
-    try {
-      return word.matches(".*\\.\\p{L}+") || Files.exists(PathConverter.of(spec, word));
-    } catch (InvalidPathException _) { // Windows allows no > in a path
-      return false;
-    }
+    var file = CommandFiles.path(word); // Windows allows no > in a path
+    return word.matches(".*\\.\\p{L}+") || (file != null && Files.exists(file));
   }
 
   /// Prints the nodes at the end of the story, or returns how the rule failed. The checker's model

@@ -6,6 +6,7 @@ import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.ListenAddress;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.option.PeerAddressConverter;
 import hearsay.cli.option.TlsOptions;
 import hearsay.cli.support.CommandTexts;
@@ -96,7 +97,7 @@ public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--token-file", paramLabel = "FILE")
   private @Nullable Path tokenFile;
 
-  @Option(names = "--data-dir", paramLabel = "DIR")
+  @Option(names = "--data-dir", paramLabel = "DIR", converter = OutputPath.ToFolder.class)
   private @Nullable Path dataDirectory;
 
   @Option(names = "--repair")
@@ -206,7 +207,6 @@ public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
     check(bug != InjectedBug.EARLY_ACK || dataDirectory != null, "mistake.haste");
     check(bug.appliesTo(rule, dataDirectory != null), "mistake.unlogged", bug.keyword());
     check(!isRepairing || dataDirectory != null, "repair.log");
-    check(dataDirectory == null || !dataDirectory.toString().isEmpty(), "directory.empty");
     check(dataDirectory == null || name != null || listen.port() != 0, "directory.name");
     if (!replicas.isEmpty()) {
       validateReplicas();

@@ -1,6 +1,7 @@
 package hearsay.cli.server;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
 import hearsay.engine.net.tls.CertificateAuthority;
@@ -32,7 +33,10 @@ public final class TlsCommand {
 
     @Spec private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", descriptionKey = "directory")
+    @Parameters(
+        paramLabel = "DIR",
+        descriptionKey = "directory",
+        converter = OutputPath.ToFolder.class)
     private Path directory;
 
     @Option(names = "--names", required = true, split = ",", paramLabel = "NAME")

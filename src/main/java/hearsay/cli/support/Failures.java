@@ -1,14 +1,12 @@
 package hearsay.cli.support;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -16,7 +14,8 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/// Error handlers that print one line to standard error and log the stack trace at DEBUG level.
+/// Error handlers that print one line for each problem to standard error and log the stack trace at
+/// DEBUG level.
 public final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
@@ -25,14 +24,20 @@ public final class Failures {
   public static int badUsage(ParameterException failure, String[] args) {
     var command = failure.getCommandLine();
     var name = nameOf(command);
+    if (failure instanceof Usage.Lines) {
+      var lines = String.valueOf(failure.getMessage()).lines().toList();
+      for (var line :
+          lines.size() == 1 ? List.of(CommandTexts.get("see", lines.getFirst(), name)) : lines) {
+        printError(name, line, command.getErr());
+      }
+      return ExitCode.USAGE;
+    }
     var reason = firstLine(failure).replaceFirst("^Error: ", ""); // a prefix that picocli adds
     var message = CommandTexts.translated(withTypedNames(reason, command, args));
     var hinted =
         reason.contains("'" + LanguageArgument.NAME)
             ? CommandTexts.get("lang.misplaced", message)
-            : suggestion(command, args)
-                .map(word -> CommandTexts.get("meant", message, word))
-                .orElse(message);
+            : UsageHints.addTo(message, failure, List.of(args));
     printError(name, CommandTexts.get("see", hinted, name), command.getErr());
     return ExitCode.USAGE;
   }
@@ -49,27 +54,6 @@ public final class Failures {
       }
     }
     return result;
-  }
-
-  private static Optional<String> suggestion(CommandLine command, String[] args) {
-    var options = command.getCommandSpec().optionsMap().keySet();
-    var commands =
-        command.getSubcommands().values().stream()
-            .filter(sub -> !sub.getCommandSpec().usageMessage().hidden())
-            .map(CommandLine::getCommandName)
-            .toList();
-    var own = Stream.of(args).skip(nameOf(command).split(" ").length - 1L).toList();
-    return Stream.concat(
-            own.stream()
-                .limit(1)
-                .filter(word -> !word.startsWith("-") && !commands.contains(word))
-                .map(word -> NearestWord.of(word, commands)),
-            own.stream()
-                .map(word -> word.split("=", 2)[0])
-                .filter(word -> word.matches("--.+") && !options.contains(word))
-                .map(word -> NearestWord.of(word, options)))
-        .flatMap(Optional::stream)
-        .findFirst();
   }
 
   public static int failed(Exception failure, CommandLine command, ParseResult parsed) {

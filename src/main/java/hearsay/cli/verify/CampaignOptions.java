@@ -6,6 +6,7 @@ import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberRange;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.cli.support.LogConfiguration;
@@ -76,7 +77,7 @@ final class CampaignOptions implements CommandFiles.User {
   @Option(names = "--minimal", descriptionKey = "least")
   private boolean isMinimal;
 
-  @Option(names = "--save", paramLabel = "FILE.hearsay")
+  @Option(names = "--save", paramLabel = "FILE.hearsay", converter = OutputPath.ToFile.class)
   private @Nullable Path save;
 
   @Option(names = "--open")

@@ -3,6 +3,7 @@ package hearsay.cli.verify;
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.NumberRange;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ProgressLine;
 import hearsay.cli.support.Usage;
@@ -42,7 +43,7 @@ final class DisseminationOptions implements CommandFiles.User {
 
   private long seed;
 
-  @Option(names = "--csv", paramLabel = "FILE")
+  @Option(names = "--csv", paramLabel = "FILE", converter = OutputPath.ToFile.class)
   private @Nullable Path csv;
 
   boolean isWanted() {

@@ -1,6 +1,7 @@
 package hearsay.cli.verify;
 
 import hearsay.cli.option.DurationConverter;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.net.transport.SystemClock;
 import hearsay.engine.wal.WriteAheadLog;
@@ -44,7 +45,7 @@ public final class MaelstromCommand implements Callable<Integer> {
       converter = DurationConverter.class)
   private Duration gather;
 
-  @Option(names = "--data-dir", paramLabel = "DIR")
+  @Option(names = "--data-dir", paramLabel = "DIR", converter = OutputPath.ToFolder.class)
   private @Nullable Path dataDirectory;
 
   private MaelstromCommand() {}

@@ -1,8 +1,10 @@
 package hearsay.cli.window;
 
 import hearsay.base.text.NearestWord;
+import hearsay.cli.option.InputFile;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.support.Usage;
+import hearsay.story.FileKind;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.Presets;
 import hearsay.ui.model.settings.SettingsFile;
@@ -33,6 +35,7 @@ final class AppearanceOptions {
   }
 
   private static WindowPreset read(CommandSpec spec, Path file) throws IOException {
+    InputFile.require(spec, file, FileKind.PRESET);
     try {
       return WindowPreset.read(file);
     } catch (IOException e) {

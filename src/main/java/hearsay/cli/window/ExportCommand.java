@@ -2,6 +2,10 @@ package hearsay.cli.window;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.CommandFiles;
+import hearsay.cli.option.EnumConverters;
+import hearsay.cli.option.InputFile;
+import hearsay.cli.option.OutputExtension;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.option.PointInTimeConverter;
 import hearsay.cli.option.SceneOption;
 import hearsay.cli.option.StoryArgument;
@@ -16,12 +20,12 @@ import hearsay.journal.Journal;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
 import hearsay.journal.importer.SessionLoader;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.run.RecordedScene;
 import hearsay.run.StoryRecorder;
 import hearsay.story.Cue;
+import hearsay.story.FileKind;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -32,6 +36,7 @@ import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import hearsay.ui.spacetime.layout.Labelling;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -40,18 +45,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /// `hearsay export`: converts a recording or a story to an image, a web page or a text format.
 @Command(name = "export")
 public final class ExportCommand implements Callable<Integer>, CommandFiles.User {
-  private static final String STANDARD_OUTPUT = "-";
-
   private static final int MAX_SCALE = 8;
 
   @Spec private CommandSpec spec;
@@ -59,7 +64,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   @Parameters(paramLabel = "FILE", descriptionKey = "session")
   private Path file;
 
-  @Option(names = "--as", required = true, paramLabel = "FORMAT")
+  @Option(names = "--as", required = true, paramLabel = "FORMAT", converter = FormatConverter.class)
   private ExportFormat format;
 
   @Option(names = "--rule", paramLabel = "RULE")
@@ -67,8 +72,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
 
   @Mixin private SceneOption scene;
 
-  @Option(names = "--out", paramLabel = "F")
-  private @Nullable Path out;
+  @Option(names = "--out", paramLabel = "FILE|DIR/", converter = OutputPath.ToAny.class)
+  private @Nullable OutputPath out;
 
   @Option(names = "--view", paramLabel = "VIEW")
   private Cue.@Nullable Stage view;
@@ -103,6 +108,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   @Option(names = "--scale", paramLabel = "FACTOR")
   private double scale = 1;
 
+  private @Nullable FileKind kind;
+
   @Override
   public void declare(CommandFiles files) {
     files.reads(file);
@@ -123,7 +130,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     var isToOutput = isToOutput();
     check(isToOutput);
     var target = target();
-    if (!isToOutput) {
+    if (!isToOutput && !isToFolder()) {
       AtomicFile.checkDestination(target);
     }
     if (format == ExportFormat.HTML && isStory() && at == null && from == null && to == null) {
@@ -145,6 +152,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     var lecture = StoryArgument.read(spec, file);
     try {
       var scenes = RecordedScene.of(lecture, scene.scenes(lecture), this::settings);
+      createFolder();
       PageExport.write(
           lecture, scenes, baseName(), new PageOptions(view, labels, isBlank), target, _ -> {});
     } catch (StoryException wrong) {
@@ -170,12 +178,12 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
         .flatMap(point -> point.compactedMessage(journal).stream())
         .findFirst()
         .ifPresent(this::note);
+    createFolder();
     if (target == null || format.isText()) {
       write(session, target);
     } else if (format.isPicture()) {
       draw(session, target);
     } else {
-
       var range = new PageExport.Range(first(journal), positionOr(to, journal, journal.end()), at);
       PageExport.write(
           session, baseName(), range, new PageOptions(view, labels, isBlank), target, _ -> {});
@@ -188,9 +196,6 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     }
     if (at != null && format.isText() && !format.text().isSnapshot()) {
       throw Usage.error(spec, "position.stretch");
-    }
-    if (out != null && out.toString().isEmpty()) {
-      throw Usage.error(spec, "out.file");
     }
     if (!isStory()) {
       scene.refuse();
@@ -225,7 +230,18 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   }
 
   private boolean isToOutput() {
-    return out != null && out.toString().equals(STANDARD_OUTPUT);
+    return out != null && out.isStandardOutput();
+  }
+
+  private boolean isToFolder() {
+    return out != null && out.isFolder();
+  }
+
+  /// Call this once the input has been read, so that a refusal leaves no folder behind.
+  private void createFolder() throws IOException {
+    if (out != null && out.isFolder()) {
+      Files.createDirectories(out.path());
+    }
   }
 
   /// Returns the first journal position to export. The `--from` time is inclusive.
@@ -237,8 +253,16 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     return given == null ? fallback : given.positionIn(journal);
   }
 
+  private FileKind kind() {
+    if (kind == null) {
+      kind = FileKind.of(file);
+    }
+    return kind;
+  }
+
+  /// Whether to read the file as a story, which also refuses the kinds that cannot be exported.
   private boolean isStory() {
-    return StoryFile.isStory(file.toString());
+    return !kind().isReplayed();
   }
 
   private Session read() throws IOException {
@@ -251,6 +275,10 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
             ? new Session(played.journal(), List.of(), played.layout(), played.savedMillis())
             : played;
       }
+      var nearMiss = InputFile.nearMiss(file);
+      if (nearMiss.isPresent()) {
+        throw new IOException(nearMiss.get());
+      }
       return SessionLoader.read(file, part -> {});
     } catch (StoryException wrong) {
       throw StoryArgument.error(spec, file, wrong);
@@ -260,16 +288,13 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   }
 
   private Path target() {
-    return out != null ? out : file.resolveSibling(baseName() + format.extension());
+    var name = baseName() + format.extension();
+    return out == null ? file.resolveSibling(name) : out.file(name);
   }
 
   private String baseName() {
     var name = String.valueOf(file.getFileName());
-    var extension = isStory() ? StoryFile.EXTENSION : SessionFile.EXTENSION;
-    var base =
-        name.toLowerCase(Locale.ROOT).endsWith(extension)
-            ? name.substring(0, name.length() - extension.length())
-            : name;
+    var base = isStory() ? StoryFile.baseName(file) : name.replaceFirst("(?i)\\.hearsay$", "");
     return scene.number().isPresent() ? base + "-" + scene.number().getAsInt() : base;
   }
 
@@ -323,6 +348,18 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
 
   private void note(String text) {
     spec.commandLine().getErr().println(spec.qualifiedName() + ": " + text);
+  }
+
+  /// The converter for `--as`, which names the nearest format for one that does not exist.
+  static final class FormatConverter implements ITypeConverter<ExportFormat> {
+    @Override
+    public ExportFormat convert(String text) {
+      var advice = OutputExtension.advice(text);
+      if (advice.isPresent()) {
+        throw new TypeConversionException(CommandTexts.get("format.none", text, advice.get()));
+      }
+      return EnumConverters.constant(ExportFormat.class, text);
+    }
   }
 
   /// The output formats. This enum does not load JavaFX, so text can be exported without a display.

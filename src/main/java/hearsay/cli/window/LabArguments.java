@@ -5,6 +5,7 @@ import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.EngineOptions;
 import hearsay.cli.option.HostConverter;
 import hearsay.cli.option.HttpUrlConverter;
+import hearsay.cli.option.InputFile;
 import hearsay.cli.option.LessonArgument;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.option.StoryArgument;
@@ -21,15 +22,14 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
+import hearsay.story.FileKind;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
-import hearsay.story.StoryFile;
 import hearsay.teach.classroom.Classroom;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.vote.LocalAddresses;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.message.AddressWarning;
-import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.shell.LabWindow;
 import hearsay.ui.shell.SpokenFeedback;
@@ -191,10 +191,10 @@ public final class LabArguments {
     if (discoveryPort != null && discovery != null) {
       throw Usage.error(spec, "discovery.port");
     }
-    if (session != null && RuleFiles.isRuleFile(session.toString())) {
-      throw Usage.error(spec, "rule.misplaced", session);
+    if (ruleFile != null && program.command() == null) {
+      InputFile.require(spec, ruleFile, FileKind.RULE);
     }
-    if (session != null && StoryFile.isStory(session.toString())) {
+    if (session != null && !FileKind.of(session).isReplayed()) {
       try {
         readStory(spec, session);
       } catch (ParameterException wrong) {
@@ -220,6 +220,7 @@ public final class LabArguments {
       throw Usage.error(spec, "mistake.lesson");
     }
     if (session != null && !Files.isRegularFile(session)) {
+      InputFile.refuseNearMiss(spec, session);
       throw Usage.error(spec, "unknown", session);
     }
     var home = engine.find(spec);
@@ -251,12 +252,12 @@ public final class LabArguments {
 
   /// Reads the story to present. It has its own setup, but a rule on the command line wins.
   private void readStory(CommandSpec spec, Path file) throws IOException {
+    var read = StoryArgument.read(spec, file);
     for (var option : SETUP_OPTIONS) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw Usage.error(spec, "story.option", option);
       }
     }
-    var read = StoryArgument.read(spec, file);
     if (delivery.isGiven() && rule == null) {
       rule = Rule.OPERATIONS_CAUSAL;
     }

@@ -2,7 +2,7 @@ package hearsay.cli.window;
 
 import hearsay.base.text.Printable;
 import hearsay.cli.option.CommandFiles;
-import hearsay.cli.option.PathConverter;
+import hearsay.cli.option.OutputPath;
 import hearsay.cli.option.SceneOption;
 import hearsay.cli.option.StoryArgument;
 import hearsay.cli.support.CommandTexts;
@@ -13,7 +13,6 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.net.http.Json;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.StoryException;
-import hearsay.story.StoryFile;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
@@ -23,6 +22,7 @@ import hearsay.teach.practice.Topic;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.lesson.Practice;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +55,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
 
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..1", paramLabel = "TOPIC|FILE.story", descriptionKey = "topic")
+  @Parameters(arity = "0..1", paramLabel = "TOPIC|FILE", descriptionKey = "topic")
   private @Nullable String subject;
 
   @Option(names = "--seed", paramLabel = "TEXT")
@@ -75,14 +75,12 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   @Option(names = "--json")
   private boolean isJson;
 
-  @Option(names = "--out", paramLabel = "FILE.html")
+  @Option(names = "--out", paramLabel = "FILE.html", converter = OutputPath.ToFile.class)
   private @Nullable Path out;
 
   @Override
   public void declare(CommandFiles files) {
-    if (subject != null && StoryFile.isStory(subject)) {
-      files.reads(CommandFiles.path(subject));
-    }
+    files.reads(file());
     files.writes(out, ".html");
     files.writes(out == null ? null : PracticeSheets.solutions(out), ".html");
   }
@@ -90,9 +88,17 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   @Override
   public Integer call() throws IOException, InterruptedException {
     var sheets = out == null ? null : new PracticeSheets(spec, out);
-    return subject != null && StoryFile.isStory(subject)
-        ? story(PathConverter.of(spec, subject), sheets)
-        : problems(sheets);
+    var file = file();
+    return file == null ? problems(sheets) : story(file, sheets);
+  }
+
+  /// Returns the story's file, or null if the subject is a topic or a mistyped one.
+  private @Nullable Path file() {
+    if (subject == null || Topic.parse(subject.strip()).isPresent()) {
+      return null;
+    }
+    var file = CommandFiles.path(subject);
+    return file != null && (Files.isRegularFile(file) || subject.contains(".")) ? file : null;
   }
 
   private int problems(@Nullable PracticeSheets sheets) throws IOException, InterruptedException {

@@ -25,14 +25,13 @@ final class PracticeSheets {
 
   /// Checks that both files can be written.
   PracticeSheets(CommandSpec spec, Path problems) throws IOException {
-    var name = Objects.toString(problems.getFileName(), "");
-    if (name.isEmpty() || name.equals("-") || AtomicFile.isStream(problems)) {
+    AtomicFile.checkDestination(problems);
+    if (AtomicFile.isStream(problems)) {
       throw Usage.error(spec, "out.file");
     }
     this.spec = spec;
     this.problems = problems;
     solutions = solutions(problems);
-    AtomicFile.checkDestination(problems);
     AtomicFile.checkDestination(solutions);
   }
 

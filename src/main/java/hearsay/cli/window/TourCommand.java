@@ -1,7 +1,10 @@
 package hearsay.cli.window;
 
+import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
+import hearsay.cli.option.OutputPath;
+import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.Rule;
@@ -10,6 +13,7 @@ import hearsay.ui.tour.LessonTour;
 import hearsay.ui.tour.Tour;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,7 +28,11 @@ import picocli.CommandLine.Spec;
 public final class TourCommand implements Callable<Integer>, CommandFiles.User {
   @Spec private CommandSpec spec;
 
-  @Option(names = "--out", required = true, paramLabel = "DIR")
+  @Option(
+      names = "--out",
+      required = true,
+      paramLabel = "DIR",
+      converter = OutputPath.ToFolder.class)
   private Path out;
 
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "5")
@@ -33,7 +41,7 @@ public final class TourCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private @Nullable Rule rule;
 
-  @Option(names = "--save", paramLabel = "FILE.hearsay")
+  @Option(names = "--save", paramLabel = "FILE.hearsay", converter = OutputPath.ToFile.class)
   private @Nullable Path save;
 
   @Option(names = "--lessons")
@@ -51,8 +59,14 @@ public final class TourCommand implements Callable<Integer>, CommandFiles.User {
   @Override
   public Integer call() throws IOException {
     Usage.checkRange(spec, "--nodes", Tour.MIN_NODES, Tour.MAX_NODES, nodes);
-    if (out.toString().isEmpty()) {
-      throw Usage.error(spec, "out.directory");
+    if (Files.isRegularFile(out)) {
+      throw new IOException(CommandTexts.get("out.taken", out));
+    }
+    if (save != null
+        && !out.toAbsolutePath()
+            .normalize()
+            .startsWith(save.toAbsolutePath().resolve("..").normalize())) {
+      AtomicFile.checkDestination(save); // unless its folder is created with the screenshots' own
     }
     if (isOfLooks) {
       if (isOfLessons || rule != null) {

@@ -62,7 +62,8 @@ public final class SessionFile {
     }
   }
 
-  static InputStream decompressed(InputStream file) throws IOException, SessionException {
+  /// Returns a buffered stream of the content, which is unzipped if necessary.
+  public static InputStream decompressed(InputStream file) throws IOException, SessionException {
     var bytes = new BufferedInputStream(file, BUFFER_BYTES);
     bytes.mark(2);
     int magic = bytes.read() | bytes.read() << Byte.SIZE;

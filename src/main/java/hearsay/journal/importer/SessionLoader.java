@@ -5,6 +5,7 @@ import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.file.SessionFile;
 import hearsay.journal.file.SessionReader;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleConsumer;
 import java.util.regex.Pattern;
@@ -34,10 +36,26 @@ public final class SessionLoader {
   /// @throws IOException if the file cannot be read
   public static Session read(Path file, DoubleConsumer progress)
       throws IOException, SessionException {
-    if (file.toString().toLowerCase(Locale.ROOT).matches("(?s).*\\.(py|java)")) {
-      throw new SessionException(TEXTS.get("rule_file"));
-    }
     return SessionFile.read(file, progress, text -> parse(file, text));
+  }
+
+  /// Returns the start of a file's decompressed content, as far as formats are detected in it.
+  public static byte[] head(Path file) throws IOException, SessionException {
+    try (var raw = Files.newInputStream(file);
+        var text = new BufferedInputStream(SessionFile.decompressed(raw))) {
+      var signature = peek(text, SIGNATURE_BYTES);
+      return isRecording(signature) ? signature : peek(text, TraceReader.HEAD_BYTES);
+    }
+  }
+
+  /// Whether content that starts with these bytes is a recording.
+  public static boolean isRecording(byte[] head) {
+    return RECORDING.matcher(new String(head, StandardCharsets.UTF_8)).lookingAt();
+  }
+
+  /// Whether these lines have events in the format of a trace.
+  public static boolean isTrace(List<String> lines) {
+    return TraceReader.formatOfEvents(lines.stream().map(TraceReader::plain).toList()) != null;
   }
 
   private static Session parse(Path file, InputStream text) throws IOException, SessionException {

@@ -52,6 +52,13 @@ final class TraceReader {
     var lines =
         lines(
             new ByteArrayInputStream(head), new MemoryBudget(Long.MAX_VALUE), new TraceCollector());
+    var format = formatOfEvents(lines);
+    return format == null && lines.stream().anyMatch(MaelstromLog::isJepsenLine)
+        ? Format.MAELSTROM
+        : format;
+  }
+
+  static @Nullable Format formatOfEvents(List<String> lines) {
     if (ShivizTrace.expressionIndex(lines) >= 0) {
       return Format.SHIVIZ;
     }
@@ -65,7 +72,7 @@ final class TraceReader {
             .count();
     long most = Math.max(json, Math.max(shiviz, maelstrom));
     if (most == 0) {
-      return lines.stream().anyMatch(MaelstromLog::isJepsenLine) ? Format.MAELSTROM : null;
+      return null;
     }
     return most == shiviz ? Format.SHIVIZ : most == maelstrom ? Format.MAELSTROM : Format.JSON;
   }
@@ -107,6 +114,11 @@ final class TraceReader {
     }
   }
 
+  /// Removes a terminal's colour codes.
+  static String plain(String line) {
+    return ANSI_COLOUR.matcher(line).replaceAll("");
+  }
+
   private static List<String> lines(InputStream text, MemoryBudget budget, TraceCollector found)
       throws IOException {
     var lines = new ArrayList<String>();
@@ -122,7 +134,7 @@ final class TraceReader {
         }
         budget.charge(line.text());
         budget.charge(LINE_BYTES);
-        lines.add(ANSI_COLOUR.matcher(line.text()).replaceAll(""));
+        lines.add(plain(line.text()));
       }
     } catch (EOFException | ZipException e) {
       found.warn(TEXTS.get("trace.damaged", Integer.toString(lines.size())));

@@ -133,13 +133,13 @@ class ExportCommandTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "--as pdf | expected one of [PNG, SVG, GIF, APNG, CSV, JSONL, SHIVIZ, DOT, GRAPHML, HTML]",
+        "--as pdf | @CLI format.slides",
         "--as png --out - | @CLI export.output",
         "--as csv --from -1 | @LAB point.unreadable -1",
         "--as svg --width 7 | 100 to 8,000 pixels",
-        "--as svg --view list | expected one of [GRAPH, BOTH, DIAGRAM]",
+        "--as svg --view list | graph, both, diagram",
         "--as svg --view both | needs --as html",
-        "--as csv --out= | @CLI out.file",
+        "--as csv --out= | @CLI out.empty",
         "--out x | Missing required option: '--as=FORMAT'",
       })
   void whatCanNotBeDoneIsBadUsage(String options, String complaint) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
+import hearsay.story.FileKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -54,7 +55,7 @@ class RuleFileOptionsTest {
   @Test
   void ruleFileInTheWrongPlaceIsNotRun() {
     assertThat(refusal("--rule", "mine.py")).contains(CommandTexts.get("rule.file", "mine.py"));
-    assertThat(refusal("Mine.PY")).contains(CommandTexts.get("rule.misplaced", "Mine.PY"));
+    assertThat(refusal("Mine.PY")).contains(FileKind.RULE.advice(Path.of("Mine.PY")));
   }
 
   @Test

@@ -5,6 +5,7 @@ import hearsay.journal.file.Session;
 import hearsay.run.RecordedScene;
 import hearsay.run.Scene;
 import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
 import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.session.Sessions;
 import java.io.IOException;
@@ -17,7 +18,7 @@ public record WindowPage(StoryFiles stories, Sessions sessions) {
 
   /// The file name to suggest.
   public String fileName() {
-    var name = stories.file().map(it -> withoutExtension(it.getFileName())).orElse("lecture");
+    var name = stories.file().map(StoryFile::baseName).orElse("lecture");
     return (isStory() ? name : "session") + PageExport.EXTENSION;
   }
 

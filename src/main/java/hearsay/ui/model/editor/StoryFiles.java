@@ -59,18 +59,18 @@ public record StoryFiles(
 
   /// Reads a story in the background, and plays it. A wrong one is offered for editing.
   public void open(Path file) {
-    sessions.activity().addRecentFile(file);
-    sessions.open(
-        file,
-        _ -> {
-          try {
-            var story = StoryFile.read(file);
-            return () -> play(story, file);
-          } catch (StoryException wrong) {
-            var text = read(file);
-            return () -> offerRepair(file, text, wrong);
-          }
-        });
+    sessions.open(file, _ -> load(file));
+  }
+
+  /// Reads a story on a background thread, and returns the action that plays it.
+  public Runnable load(Path file) throws IOException {
+    try {
+      var story = StoryFile.read(file);
+      return () -> play(story, file);
+    } catch (StoryException wrong) {
+      var text = read(file);
+      return () -> offerRepair(file, text, wrong);
+    }
   }
 
   /// Plays a story that was read from `file`, where [#save] then writes it.
@@ -84,6 +84,7 @@ public record StoryFiles(
   }
 
   private void offerRepair(Path file, String text, StoryException wrong) {
+    sessions.activity().addRecentFile(file);
     var notice = Sessions.unopened(file, wrong.summary());
     notices.add(
         editor.isAvailable()
@@ -141,9 +142,7 @@ public record StoryFiles(
       StoryDocument document, SaveDialogs dialogs, Runnable then, Consumer<Request> write) {
     var own = Optional.ofNullable(document.file);
     own.ifPresent(sessions.activity()::useDirectoryOf);
-    var name =
-        own.map(it -> String.valueOf(it.getFileName()).replaceFirst("\\.[^.]*$", ""))
-            .orElse("demo");
+    var name = own.map(StoryFile::baseName).orElse("demo");
     dialogs.chooseFile(
         name + StoryFile.EXTENSION,
         file ->

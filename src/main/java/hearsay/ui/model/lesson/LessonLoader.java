@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import hearsay.base.text.Texts;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
+import hearsay.story.FileKind;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.Lesson;
@@ -94,18 +95,18 @@ final class LessonLoader {
   /// Reads the `title:` of those files that are lectures and have one, and passes them to `found`
   /// on a later frame.
   void loadTitles(List<Path> files, Consumer<Map<Path, String>> found) {
-    var stories =
-        files.stream().filter(it -> StoryFile.isStory(String.valueOf(it.getFileName()))).toList();
-    if (stories.isEmpty()) {
+    if (files.isEmpty()) {
       return;
     }
     reading.add(
         TEXTS.get("lessons.reading"),
         _ -> {
           var titles = new HashMap<Path, String>();
-          for (var file : stories) {
+          for (var file : files) {
             try {
-              titles.put(file, StoryFile.read(file).title());
+              if (FileKind.of(file) == FileKind.STORY) {
+                titles.put(file, StoryFile.read(file).title());
+              }
             } catch (IOException | StoryException _) {
               // Opening the file will report this.
             }

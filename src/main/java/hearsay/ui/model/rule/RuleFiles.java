@@ -20,7 +20,6 @@ import hearsay.ui.model.task.BackgroundWork;
 import hearsay.verify.rule.ModelStory;
 import hearsay.verify.rule.program.RuleSource;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 /// except for [#close].
 public final class RuleFiles implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(RuleFiles.class);
-
-  public static final List<String> EXTENSIONS = RuleSource.EXTENSIONS;
 
   /// The fewest nodes for a story, so that healing the links afterwards shows some merges.
   private static final int MIN_STORY_NODES = 3;

@@ -46,8 +46,6 @@ import org.jspecify.annotations.Nullable;
 public final class Sessions {
   private static final Texts TEXTS = Texts.of(Sessions.class);
 
-  public static final String FILE_PATTERN = "*" + SessionFile.EXTENSION;
-
   private final Timeline timeline;
   private final RunController controller;
   private final ModeSwitch modes;
@@ -209,12 +207,13 @@ public final class Sessions {
 
   /// Opens a recording while the cluster keeps running.
   public void open(Path file) {
-    open(
-        file,
-        progress -> {
-          var session = SessionLoader.read(file, progress);
-          return () -> show(session, file);
-        });
+    open(file, progress -> load(file, progress));
+  }
+
+  /// Reads a recording or trace on a background thread, and returns the action that shows it.
+  public Runnable load(Path file, DoubleConsumer progress) throws IOException, SessionException {
+    var session = SessionLoader.read(file, progress);
+    return () -> show(session, file);
   }
 
   /// Reads a file in the background. A failure becomes a notice.

@@ -4,6 +4,7 @@ import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.file.SessionFile;
+import hearsay.story.FileKind;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.ui.control.Clipboards;
@@ -15,7 +16,6 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.ShownPresentation;
-import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.shell.action.Action;
@@ -25,10 +25,11 @@ import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.help.CommandPalette;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -50,10 +51,6 @@ import org.jspecify.annotations.Nullable;
 /// The File menu, its dialogs and the handling of dropped files. JavaFX thread only.
 public final class FileMenu {
   private static final Texts TEXTS = Texts.of(FileMenu.class);
-  private static final String STORIES = "*" + StoryFile.EXTENSION;
-  private static final String LESSONS = "*" + LessonFile.EXTENSION;
-
-  private static final List<String> TRACE_EXTENSIONS = List.of(".jsonl", ".json", ".log");
 
   private final Sessions sessions;
   private final StoryFiles stories;
@@ -149,36 +146,41 @@ public final class FileMenu {
   }
 
   public void open(@Nullable Window owner) {
-    var traces = TRACE_EXTENSIONS.stream().map("*"::concat).toList();
-    var all =
-        Stream.concat(Stream.of(Sessions.FILE_PATTERN, STORIES, LESSONS), traces.stream()).toList();
     var dialog =
         dialog(
             TEXTS.get("open.title"),
-            new ExtensionFilter(TEXTS.get("files.all"), all),
+            new ExtensionFilter(TEXTS.get("files.all"), "*"), // a story may have any name
             sessionFiles(),
             storyFiles(),
             lessonFiles(),
-            new ExtensionFilter(TEXTS.get("files.traces"), traces));
+            filter(TEXTS.get("files.traces"), FileKind.TRACE));
     rememberDirectory(dialog.showOpenDialog(owner)).ifPresent(this::open);
   }
 
   Optional<Path> chooseRule(Window owner) {
-    var patterns = RuleFiles.EXTENSIONS.stream().map("*"::concat).toList();
-    var filter = new ExtensionFilter(TEXTS.get("files.rules"), patterns);
+    var filter = filter(TEXTS.get("files.rules"), FileKind.RULE);
     return rememberDirectory(dialog(TEXTS.get("rule.title"), filter).showOpenDialog(owner));
   }
 
+  /// Opens a file according to its content. A rule is never run, but the user is told how to run
+  /// it.
   public void open(Path file) {
-    var name = file.toString().toLowerCase(Locale.ROOT);
-    if (name.endsWith(LessonFile.EXTENSION)) {
-      lessons.open(file);
-      sessions.activity().addRecentFile(file);
-    } else if (StoryFile.isStory(name)) {
-      stories.open(file);
-    } else {
-      sessions.open(file);
-    }
+    sessions.open(
+        file,
+        progress -> {
+          var kind = FileKind.of(file);
+          return switch (kind) {
+            case STORY -> stories.load(file);
+            case RECORDING, TRACE, UNKNOWN -> sessions.load(file, progress);
+            case LESSON -> () -> openLesson(file);
+            case PRESET, RULE, DOCUMENT, PAGE -> throw new IOException(kind.advice(file));
+          };
+        });
+  }
+
+  private void openLesson(Path file) {
+    lessons.open(file);
+    sessions.activity().addRecentFile(file);
   }
 
   public void save(@Nullable Window owner) {
@@ -293,15 +295,19 @@ public final class FileMenu {
   }
 
   private static ExtensionFilter sessionFiles() {
-    return new ExtensionFilter(TEXTS.get("files.sessions"), Sessions.FILE_PATTERN);
+    return filter(TEXTS.get("files.sessions"), FileKind.RECORDING);
   }
 
   private static ExtensionFilter storyFiles() {
-    return new ExtensionFilter(TEXTS.get("files.stories"), STORIES);
+    return filter(TEXTS.get("files.stories"), FileKind.STORY);
   }
 
   private static ExtensionFilter lessonFiles() {
-    return new ExtensionFilter(TEXTS.get("files.lessons"), LESSONS);
+    return filter(TEXTS.get("files.lessons"), FileKind.LESSON);
+  }
+
+  private static ExtensionFilter filter(String label, FileKind kind) {
+    return new ExtensionFilter(label, kind.extensions().stream().map("*"::concat).toList());
   }
 
   private FileChooser dialog(String title, ExtensionFilter... filters) {
@@ -329,7 +335,7 @@ public final class FileMenu {
     scene.setOnDragEntered(event -> isInside.set(true));
     scene.setOnDragOver(
         event -> {
-          if (firstSupported(event.getDragboard().getFiles()).isPresent()) {
+          if (fileToOpen(event.getDragboard().getFiles()).isPresent()) {
             event.acceptTransferModes(TransferMode.COPY);
             // GTK keeps dispatching events while it fetches the files, so the drag may have ended.
             isHovered.set(isInside.get());
@@ -343,29 +349,19 @@ public final class FileMenu {
         });
     scene.setOnDragDropped(
         event -> {
-          var file = firstSupported(event.getDragboard().getFiles());
+          var file = fileToOpen(event.getDragboard().getFiles());
           file.ifPresent(this::open);
           event.setDropCompleted(file.isPresent());
           event.consume();
         });
   }
 
-  /// Returns the first file with a supported extension. `files` is null if the dragged content
-  /// contains no files. A dropped rule is never run, but the user is told how to run it.
-  static Optional<Path> firstSupported(@Nullable List<File> files) {
-    return files == null
-        ? Optional.empty()
-        : files.stream()
-            .map(File::toPath)
-            .filter(
-                file ->
-                    Stream.of(
-                            List.of(
-                                SessionFile.EXTENSION, StoryFile.EXTENSION, LessonFile.EXTENSION),
-                            RuleFiles.EXTENSIONS,
-                            TRACE_EXTENSIONS)
-                        .flatMap(List::stream)
-                        .anyMatch(file.toString().toLowerCase(Locale.ROOT)::endsWith))
-            .findFirst();
+  /// Returns the first file with a known extension, or else the first file. `files` is null if the
+  /// dragged content contains no files.
+  static Optional<Path> fileToOpen(@Nullable List<File> files) {
+    return Stream.ofNullable(files)
+        .flatMap(List::stream)
+        .map(File::toPath)
+        .min(Comparator.comparing(file -> FileKind.ofName(file) == FileKind.UNKNOWN));
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.ui.shell.menu;
 
 import hearsay.base.text.Texts;
+import hearsay.story.StoryFile;
 import hearsay.ui.model.session.Sessions;
 import java.io.File;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
 import javafx.stage.Window;
@@ -31,7 +33,15 @@ public final class SaveDialog {
   /// Implements [#show]. `answer` must display the dialog and return null if the user cancels.
   static Optional<Path> ask(FileChooser dialog, String name, Supplier<@Nullable File> answer) {
     var extension = name.substring(name.lastIndexOf('.'));
-    return askForFile(dialog, name, _ -> extension, answer);
+    return askForFile(dialog, name, typed -> extension(typed, extension), answer);
+  }
+
+  /// A story keeps the extension of a text file.
+  private static String extension(Path typed, String usual) {
+    return Stream.of(".txt", ".md")
+        .filter(it -> usual.equals(StoryFile.EXTENSION) && typed.toString().endsWith(it))
+        .findFirst()
+        .orElse(usual);
   }
 
   /// Offers the formats as filters, writes the chosen one, and returns its file. The suggested name

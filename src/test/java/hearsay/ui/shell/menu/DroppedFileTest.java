@@ -13,6 +13,6 @@ class DroppedFileTest {
   void theCaseOfTheExtensionIsIgnored(String name) {
     var file = new File(name);
 
-    assertThat(FileMenu.firstSupported(List.of(file))).contains(file.toPath());
+    assertThat(FileMenu.fileToOpen(List.of(new File("photo.png"), file))).contains(file.toPath());
   }
 }

@@ -259,10 +259,10 @@ class PastOnScreenTest {
     var notes = directory.resolve("notes.txt").toFile();
     var session = directory.resolve("lesson.hearsay").toFile();
 
-    assertThat(FileMenu.firstSupported(List.of(notes, session))).contains(session.toPath());
-    assertThat(FileMenu.firstSupported(List.of(notes))).isEmpty();
-    assertThat(FileMenu.firstSupported(List.of(new File("of-others.jsonl")))).isPresent();
-    assertThat(FileMenu.firstSupported(null)).isEmpty();
+    assertThat(FileMenu.fileToOpen(List.of(notes, session))).contains(session.toPath());
+    assertThat(FileMenu.fileToOpen(List.of(notes))).contains(notes.toPath());
+    assertThat(FileMenu.fileToOpen(List.of(new File("of-others.jsonl")))).isPresent();
+    assertThat(FileMenu.fileToOpen(null)).isEmpty();
   }
 
   @Test

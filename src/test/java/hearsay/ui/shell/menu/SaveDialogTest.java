@@ -44,6 +44,14 @@ class SaveDialogTest {
     assertThat(typing("monday")).isEmpty();
   }
 
+  @Test
+  void onlyAStoryKeepsTheExtensionOfATextFile() {
+    var file = directory.resolve("talk.txt");
+
+    assertThat(SaveDialog.ask(dialog, "demo.story", file::toFile)).contains(file);
+    assertThat(typing("talk.txt")).contains(directory.resolve("talk.txt.hearsay"));
+  }
+
   /// After the last name the dialog is cancelled.
   private Optional<Path> typing(String... names) {
     var left = new ArrayDeque<>(List.of(names));
