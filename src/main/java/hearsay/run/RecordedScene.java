@@ -12,6 +12,7 @@ import hearsay.story.StoryException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -40,6 +41,8 @@ public record RecordedScene(
       Lecture lecture, List<Lecture.Part> scenes, Function<Story, ClusterSettings> base)
       throws IOException, StoryException {
     var recorded = new ArrayList<RecordedScene>();
+    var wanted = scenes.stream().map(it -> lecture.stories().get(it.story())).distinct().toList();
+    new Lecture(wanted).check(story -> Optional.of(base.apply(story).rule()));
 
     var byStory =
         scenes.stream()

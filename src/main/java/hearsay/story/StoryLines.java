@@ -26,9 +26,6 @@ final class StoryLines {
           "(?i)%s(?:(?:%s|n\\d++)\\b|%s%s)"
               .formatted(MARKS, String.join("|", StoryParser.VERBS), SHORT_STEP, STEP_END));
 
-  /// A comment, a ruler or a code fence.
-  private static final Pattern DECORATION = Pattern.compile("\\h*+(?:#|```|[-=*_~\\h]{3,}+$)");
-
   /// What may follow the commands of a line.
   private static final Pattern FREE_TEXT = Pattern.compile("#|;\\h*+" + Keyword.ANY + COLON);
 
@@ -48,7 +45,7 @@ final class StoryLines {
       boolean isTypical =
           WORDS.matcher(line).lookingAt()
               || (COMMAND.matcher(line).lookingAt() && !commands.contains("{"));
-      boolean isDecoration = DECORATION.matcher(line).lookingAt();
+      boolean isDecoration = line.stripLeading().startsWith("#") || LineSlips.isDecoration(line);
       size += isDecoration ? 0 : 1;
       if (!isTypical && !isDecoration) {
         others.add(line);

@@ -84,9 +84,23 @@ class TeachersFilesTest {
     assertThat(folder.resolve(written)).content().contains("41");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "export $/quiz.yaml --as csv, 1",
+    "lesson run $/talk.txt, 1",
+    "$/quiz.yaml, 1",
+    "--preset $/talk.txt, 1",
+    "simulate --schedules 1 --save $, 1",
+    "rule check $/talk.txt, 2",
+    "rule play $/talk.txt --save $, 2"
+  })
+  void refusalsHaveTheirReleasedExitCodes(String line, int code) {
+    assertThat(run(line)).as(err::toString).isEqualTo(code);
+  }
+
   @Test
   void aRefusedExportCreatesNoFolder() {
-    assertThat(run("export $/talk.rtf --as csv --out $/new/")).isEqualTo(2);
+    assertThat(run("export $/talk.rtf --as csv --out $/new/")).isEqualTo(1);
     assertThat(folder.resolve("new")).doesNotExist();
   }
 

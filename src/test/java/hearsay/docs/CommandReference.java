@@ -18,7 +18,7 @@ final class CommandReference {
       """
       # Command-line reference
 
-      This page is [generated](contributing.md#wording-and-approval-files) from the help texts. Every command accepts `--help` and `--version`.
+      This page is [generated](developers/testing.md#wording-and-approval-files) from the help texts. Every command accepts `--help` and `--version`.
       """;
 
   private final CommandLine root;

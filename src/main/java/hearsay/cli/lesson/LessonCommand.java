@@ -150,7 +150,7 @@ public final class LessonCommand {
         throw new IOException(CommandTexts.get("taken", file));
       }
       if (!FileKind.of(session).isReplayed()) {
-        InputFile.require(spec, session, FileKind.RECORDING);
+        InputFile.require(session, FileKind.RECORDING);
       }
       try {
         var problems = LessonRecorder.record(SessionLoader.read(session, part -> {}), file);

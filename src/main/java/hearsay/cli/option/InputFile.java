@@ -4,6 +4,7 @@ import hearsay.base.text.NearestWord;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
 import hearsay.story.FileKind;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -16,9 +17,17 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class InputFile {
   private InputFile() {}
 
-  /// Throws a usage error that names the right command if the file is of another kind.
-  public static void require(CommandSpec spec, Path file, FileKind wanted) {
-    refuse(spec, wanted.refusal(file));
+  /// Fails as for a file that cannot be read, naming the right command, if it is of another kind.
+  public static void require(Path file, FileKind wanted) throws IOException {
+    var refusal = wanted.refusal(file);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
+  }
+
+  /// Like [#require], but a wrong rule is a usage error.
+  public static void requireRule(CommandSpec spec, Path file) {
+    refuse(spec, FileKind.RULE.refusal(file));
   }
 
   /// Returns a message that suggests a similar file if this one is missing. Explorer and the Finder

@@ -12,7 +12,6 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.ui.model.LabOptions;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -73,17 +72,16 @@ public final class LessonArgument implements CommandFiles.User {
     return result.lesson().get();
   }
 
-  private static LessonFile.Result readFile(CommandSpec spec, Path file, long seed) {
-    InputFile.require(spec, file, FileKind.LESSON);
-    return LessonFile.read(file, seed);
-  }
-
-  private static LessonFile.Result result(CommandSpec spec, String lesson, long seed) {
+  private static LessonFile.Result result(CommandSpec spec, String lesson, long seed)
+      throws IOException {
     var library = LessonLibrary.open();
     var file = PathConverter.of(spec, lesson);
+    if (!library.ids().contains(lesson) && Files.exists(file)) {
+      InputFile.require(file, FileKind.LESSON);
+    }
     return library
         .find(lesson, seed)
-        .or(() -> Files.exists(file) ? Optional.of(readFile(spec, file, seed)) : Optional.empty())
+        .or(() -> Files.exists(file) ? Optional.of(LessonFile.read(file, seed)) : Optional.empty())
         .orElseThrow(
             () ->
                 NearestWord.of(lesson, library.ids())

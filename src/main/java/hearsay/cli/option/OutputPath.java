@@ -28,7 +28,8 @@ public record OutputPath(Path path, boolean isFolder) {
     @Override
     public Path convert(String text) {
       var output = withoutStandardOutput(text);
-      if (output.isFolder) {
+      // The command refuses a folder that exists, when it checks that it can write the file.
+      if (output.isFolder && !Files.isDirectory(output.path)) {
         throw refusal("out.folder", text);
       }
       return output.path;

@@ -8,7 +8,6 @@ import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
-import hearsay.story.FileKind;
 import hearsay.verify.rule.check.CheckOutcome;
 import hearsay.verify.rule.check.RuleCheck;
 import hearsay.verify.rule.program.ChosenClass;
@@ -86,7 +85,7 @@ sealed interface NamedRule extends MarkedWork {
         throw RuleTexts.usage(spec, "rule.folder", word);
       }
       if (options.command() == null) {
-        InputFile.require(spec, file, FileKind.RULE);
+        InputFile.requireRule(spec, file);
       }
     }
     return of(spec, word, options);

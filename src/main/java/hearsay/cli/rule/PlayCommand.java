@@ -161,15 +161,9 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
 
   /// Gives each story its rule, and refuses one that does not suit it before anything is printed.
   private Lecture withRules(@Nullable NamedRule named, List<Story> stories) throws StoryException {
-    var checked = new ArrayList<Story>();
-    for (var story : stories) {
-      var rule = withOrder(named, story).builtIn();
-      if (rule != null) {
-        story.check(rule);
-      }
-      checked.add(story.withRule(rule));
-    }
-    return new Lecture(checked);
+    new Lecture(stories).check(story -> Optional.ofNullable(withOrder(named, story).builtIn()));
+    return new Lecture(
+        stories.stream().map(it -> it.withRule(withOrder(named, it).builtIn())).toList());
   }
 
   private ObjectNode json(List<Lecture.Part> listed) {

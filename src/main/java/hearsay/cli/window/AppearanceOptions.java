@@ -35,7 +35,7 @@ final class AppearanceOptions {
   }
 
   private static WindowPreset read(CommandSpec spec, Path file) throws IOException {
-    InputFile.require(spec, file, FileKind.PRESET);
+    InputFile.require(file, FileKind.PRESET);
     try {
       return WindowPreset.read(file);
     } catch (IOException e) {

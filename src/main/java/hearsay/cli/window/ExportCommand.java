@@ -260,9 +260,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     return kind;
   }
 
-  /// Whether to read the file as a story, which also refuses the kinds that cannot be exported.
   private boolean isStory() {
-    return !kind().isReplayed();
+    return kind() == FileKind.STORY;
   }
 
   private Session read() throws IOException {
@@ -274,6 +273,9 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
         return format.isPicture()
             ? new Session(played.journal(), List.of(), played.layout(), played.savedMillis())
             : played;
+      }
+      if (!kind().isReplayed()) {
+        throw new IOException(kind().advice(file));
       }
       var nearMiss = InputFile.nearMiss(file);
       if (nearMiss.isPresent()) {

@@ -42,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -192,9 +193,12 @@ public final class LabArguments {
       throw Usage.error(spec, "discovery.port");
     }
     if (ruleFile != null && program.command() == null) {
-      InputFile.require(spec, ruleFile, FileKind.RULE);
+      InputFile.requireRule(spec, ruleFile);
     }
     if (session != null && !FileKind.of(session).isReplayed()) {
+      if (!Display.isOnlyOutput() && FileKind.ofName(session) != FileKind.RULE) {
+        InputFile.require(session, FileKind.STORY);
+      }
       try {
         readStory(spec, session);
       } catch (ParameterException wrong) {
@@ -267,12 +271,12 @@ public final class LabArguments {
       read = read.withRule(delivery.applyTo(spec, rule));
     }
     try {
-      for (var scene : read.stories()) {
-        boolean isCustom = ruleFile != null || program.command() != null;
-        if (scene.rule() != null || (scene.prose().title() != null && !isCustom)) {
-          scene.check(scene.ruleAfter(Rule.PN));
-        }
-      }
+      boolean isCustom = ruleFile != null || program.command() != null;
+      read.check(
+          scene ->
+              Optional.of(scene.ruleAfter(Rule.PN))
+                  .filter(
+                      _ -> scene.rule() != null || (scene.prose().title() != null && !isCustom)));
     } catch (StoryException unsuited) {
       throw StoryArgument.error(spec, file, unsuited);
     }
