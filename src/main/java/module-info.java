@@ -58,6 +58,7 @@ module hearsay {
   opens hearsay.ui.faults to
       javafx.fxml;
   opens hearsay.ui.control to
+      javafx.controls,
       javafx.fxml;
   opens hearsay.ui.shell to
       javafx.fxml,

@@ -181,8 +181,8 @@ class ArchitectureTest {
             "base engine.crdt engine.rule engine.protocol engine.node journal cluster story"
                 + " run teach.lesson"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
-        Room.of("ui.draw", "base.contract ui.model"),
-        Room.of("ui.control", "base.contract base.text ui.model"),
+        Room.of("ui.draw", "base.contract base.text ui.model"),
+        Room.of("ui.control", "base.contract base.text ui.model ui.draw"),
         Room.of("ui.graph", VIEW),
         Room.of("ui.spacetime", VIEW),
         Room.of("ui.chart", VIEW),

@@ -62,6 +62,11 @@ public final class Language {
     return ScopedValue.where(OF_THREAD, language).call(action);
   }
 
+  /// Whether this thread is running an action of [#inEnglish].
+  static boolean isInEnglish() {
+    return IN_ENGLISH.isBound();
+  }
+
   /// Sets the display language. Untranslated texts fall back to English.
   public static void set(Locale language) {
     current = language;

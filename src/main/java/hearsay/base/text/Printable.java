@@ -19,9 +19,16 @@ public final class Printable {
     return isVisibleAscii(text) || !UNSAFE.matcher(text).find();
   }
 
-  /// Replaces each unsafe character with a question mark.
+  /// Replaces each unsafe character with a question mark. The marks around a text that a sentence
+  /// quotes stay for a window, and are dropped otherwise.
   public static String line(String text) {
-    return UNSAFE.matcher(text).replaceAll("?");
+    return UNSAFE
+        .matcher(text)
+        .replaceAll(
+            match ->
+                Direction.withoutIsolates(match.group()).isEmpty()
+                    ? (Direction.isolatesQuotes() ? match.group() : "")
+                    : "?");
   }
 
   /// Truncates long text and replaces unprintable characters with question marks.

@@ -1,6 +1,5 @@
 package hearsay.base.text;
 
-import java.text.Bidi;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
@@ -30,9 +29,6 @@ public record ProcessNames(List<String> list) {
 
   /// The start of an ID that must stay. The word joiner is invisible, and hides it from [#ID].
   private static final String KEPT = "n\u2060";
-
-  /// The invisible mark around a right-to-left [#name].
-  public static final String LEFT_TO_RIGHT = "\u200e";
 
   private static final ScopedValue<Boolean> DRAFTING = ScopedValue.newInstance();
 
@@ -65,8 +61,8 @@ public record ProcessNames(List<String> list) {
   /// Prepares the name of a node or a side for a sentence. A Hebrew or Arabic name gets direction
   /// marks, or the two names in "n1→n2" would change places on the screen.
   public static String displayed(String name) {
-    return Bidi.requiresBidi(name.toCharArray(), 0, name.length())
-        ? LEFT_TO_RIGHT + name + LEFT_TO_RIGHT
+    return Direction.hasRightToLeft(name)
+        ? Direction.LEFT_TO_RIGHT + name + Direction.LEFT_TO_RIGHT
         : name;
   }
 
@@ -95,9 +91,10 @@ public record ProcessNames(List<String> list) {
     return isEmpty() ? writer.get() : ScopedValue.where(DRAFTING, true).call(writer::get);
   }
 
-  /// Protects the user's own words in the text that this thread is drafting, if any.
+  /// Protects the user's own words from the names of the text that this thread is drafting, if any,
+  /// and from the direction of their sentence.
   public static String verbatim(String text) {
-    return DRAFTING.isBound() ? ID.matcher(text).replaceAll(KEPT + "$1") : text;
+    return Direction.quoted(DRAFTING.isBound() ? ID.matcher(text).replaceAll(KEPT + "$1") : text);
   }
 
   private Optional<String> only(String word, UnaryOperator<String> fold) {

@@ -2,6 +2,7 @@ package hearsay.base.text;
 
 import java.text.ChoiceFormat;
 import java.text.MessageFormat;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,9 +71,17 @@ public final class Texts {
       return text(present, key);
     }
     var sentence = present.formats().computeIfAbsent(key, _ -> format(present, key));
+    var quoted = Stream.of(arguments).map(Texts::quoted).toArray();
     synchronized (sentence) { // MessageFormat is not thread-safe
-      return sentence.format(arguments);
+      return sentence.format(quoted);
     }
+  }
+
+  /// Keeps a right-to-left argument from changing the order of its sentence.
+  private static Object quoted(Object argument) {
+    return argument instanceof Number || argument instanceof Date
+        ? argument
+        : Direction.quoted(String.valueOf(argument));
   }
 
   /// A choice that begins with the singular takes its plural for 0. Otherwise, no updates would

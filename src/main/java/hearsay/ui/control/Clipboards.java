@@ -1,5 +1,6 @@
 package hearsay.ui.control;
 
+import hearsay.base.text.Direction;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 
@@ -9,7 +10,7 @@ public final class Clipboards {
 
   public static void copy(String text) {
     var content = new ClipboardContent();
-    content.putString(text);
+    content.putString(Direction.withoutIsolates(text));
     Clipboard.getSystemClipboard().setContent(content);
   }
 }

@@ -1,9 +1,13 @@
 package hearsay.ui.control;
 
+import hearsay.ui.draw.TextLines;
 import java.util.function.Supplier;
+import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextFormatter;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -39,6 +43,33 @@ public final class FormControls {
     button.setId(id);
     button.setOnAction(event -> action.run());
     return button;
+  }
+
+  /// Creates an area for at most `maxLength` characters. It wraps only the text that JavaFX can
+  /// wrap; see [TextLines].
+  public static TextArea textArea(int maxLength) {
+    var area = new TextArea();
+    area.setWrapText(true);
+    // In a filter, because the area lays out a change before it notifies its listeners.
+    area.setTextFormatter(
+        new TextFormatter<>(
+            change -> {
+              if (TextLines.isComplex(change.getText())) {
+                area.setWrapText(false);
+              }
+              return change.getControlNewText().length() <= maxLength ? change : null;
+            }));
+    // Undo bypasses the filter, so wrapping resumes only when no such text can come back.
+    area.textProperty()
+        .subscribe(
+            (_, _) ->
+                Platform.runLater(
+                    () -> {
+                      if (!area.isUndoable() && !area.isRedoable()) {
+                        area.setWrapText(!TextLines.isComplex(area.getText()));
+                      }
+                    }));
+    return area;
   }
 
   /// Creates an icon whose shape is defined by a style class.

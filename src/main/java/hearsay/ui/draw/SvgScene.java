@@ -1,5 +1,6 @@
 package hearsay.ui.draw;
 
+import hearsay.base.text.Direction;
 import hearsay.ui.draw.Surface.Anchor;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,7 @@ public final class SvgScene {
     var at = node.localToScene(0, 0);
     switch (node) {
       case PixelLayer layer -> svg.translated(at.getX(), at.getY(), () -> layer.drawOn(svg));
+      case ShapedText text when !text.shapedLines().isEmpty() -> lines(text, at.getX(), at.getY());
       case Text text -> text(text, at.getX(), at.getY());
       case Arc arc -> {
         var to = (90 - arc.getStartAngle()) / 360;
@@ -216,6 +218,25 @@ public final class SvgScene {
           text.getFont().getSize(),
           weight(text.getFont()),
           Argb.of(text.getFill()));
+    }
+  }
+
+  /// Writes whole lines, which the SVG viewer orders itself.
+  private void lines(ShapedText text, double x, double y) {
+    var face = text.face();
+    double baseline = y + face.getLayoutBounds().getMinY() + face.getBaselineOffset();
+    for (var line : text.shapedLines()) {
+      var words = line.text().strip();
+      var mark = line.isRightToLeft() ? Direction.RIGHT_TO_LEFT : Direction.LEFT_TO_RIGHT;
+      svg.text(
+          Direction.isRightToLeft(words) == line.isRightToLeft() ? words : mark + words,
+          x + text.left(line) + line.width() / 2,
+          baseline,
+          Anchor.MIDDLE,
+          face.getFont().getSize(),
+          weight(face.getFont()),
+          Argb.of(face.getFill()));
+      baseline += text.pitch();
     }
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.draw;
 
+import hearsay.base.text.Direction;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -181,7 +182,9 @@ public final class SvgSurface implements Surface {
       attribute("text-anchor", anchor.name().toLowerCase(Locale.ROOT));
     }
     paint("fill", argb);
-    out.append('>').append(escaped(line)).append("</text>\n");
+    // An SVG viewer reads every text from the left, unless it is isolated.
+    var shown = Direction.isRightToLeft(line) ? Direction.isolated(line) : line;
+    out.append('>').append(escaped(shown)).append("</text>\n");
     if (!isSafe) {
       path(TextOutline.path(line, x, y, anchor, size, weight > REGULAR)).paint("fill", argb).end();
       out.append("</switch>\n");

@@ -1,5 +1,6 @@
 package hearsay.ui.draw;
 
+import java.util.stream.Collectors;
 import javafx.scene.shape.CubicCurveTo;
 import javafx.scene.shape.LineTo;
 import javafx.scene.shape.MoveTo;
@@ -16,14 +17,21 @@ final class TextOutline {
 
   static String path(
       String line, double x, double y, Surface.Anchor anchor, double size, boolean isBold) {
-    var text = new Text(x, y, line);
-    text.setFont(Font.font("Inter", isBold ? FontWeight.BOLD : FontWeight.NORMAL, size));
-    var width = text.getLayoutBounds().getWidth();
-    text.setX(
+    var font = Font.font("Inter", isBold ? FontWeight.BOLD : FontWeight.NORMAL, size);
+    var text = new ShapedText();
+    text.face().setFont(font);
+    text.show(line);
+    var width = text.width();
+    text.setLayoutX(
         x
             - (anchor == Surface.Anchor.START
                 ? 0
                 : anchor == Surface.Anchor.END ? width : width / 2));
+    text.setLayoutY(y);
+    return text.getChildren().stream().map(it -> path((Text) it)).collect(Collectors.joining());
+  }
+
+  private static String path(Text text) {
     var data = new StringBuilder();
     for (var element : ((Path) Shape.union(text, new Path())).getElements()) {
       data.append(

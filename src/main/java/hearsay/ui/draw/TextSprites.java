@@ -3,13 +3,11 @@ package hearsay.ui.draw;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import javafx.geometry.Rectangle2D;
-import javafx.geometry.VPos;
 import javafx.scene.SnapshotParameters;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.paint.Color;
 import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
-import javafx.scene.text.Text;
 import javafx.scene.transform.Scale;
 
 /// An LRU cache of rasterised text. It is needed because JavaFX is slow to redraw many moving
@@ -40,12 +38,13 @@ final class TextSprites {
   }
 
   private static Sprite rasterize(Key key) {
-    var text = new Text(key.text());
-    text.setTextOrigin(VPos.BASELINE);
-    text.setFont(Font.font(FONT, key.isBold() ? FontWeight.BOLD : FontWeight.NORMAL, key.size()));
-    text.setFill(Argb.color(key.argb()));
+    var text = new ShapedText();
+    var face = text.face();
+    face.setFont(Font.font(FONT, key.isBold() ? FontWeight.BOLD : FontWeight.NORMAL, key.size()));
+    face.setFill(Argb.color(key.argb()));
+    text.show(key.text());
     var scale = key.scale();
-    var bounds = text.getLayoutBounds();
+    var bounds = text.box();
     var left = (int) Math.floor(bounds.getMinX() * scale) - 1;
     var top = (int) Math.floor(bounds.getMinY() * scale) - 1;
     var width = (int) Math.ceil(bounds.getMaxX() * scale) + 1 - left;

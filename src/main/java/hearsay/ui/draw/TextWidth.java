@@ -26,6 +26,7 @@ public final class TextWidth {
   private static double ems(char character) {
     return switch (character) {
       case ' ', ',', '.', ':' -> 0.3;
+      case '\u200c', '\u200e', '\u200f', '\u2068', '\u2069' -> 0; // invisible marks
       case '(', ')' -> 0.42;
       case 'm', 'w', 'M', 'W' -> 0.9;
       case '0', '1', '2', '3', '4', '5', '6', '7', '8', '9', '+', '−' -> 0.66;

@@ -1,5 +1,6 @@
 package hearsay.ui.lesson;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.journal.event.CartNames;
@@ -240,7 +241,9 @@ record AnswerForm(
   private HBox line(VBox column, List<Integer> options, int index) {
     var option = options.get(index) - 1;
     var name =
-        new Label((char) ('A' + option) + "  " + optionText.apply(question.options().get(option)));
+        new Label(
+            Direction.labelled(
+                (char) ('A' + option) + "  ", optionText.apply(question.options().get(option))));
     name.setWrapText(true);
     name.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(name, Priority.ALWAYS);

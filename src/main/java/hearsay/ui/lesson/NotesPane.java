@@ -8,7 +8,6 @@ import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.play.ValueText;
 import hearsay.teach.lesson.vote.VoteTable;
 import hearsay.ui.control.FormControls;
-import hearsay.ui.control.LineBreaks;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
@@ -29,10 +28,8 @@ public final class NotesPane extends ScrollPane {
 
   private static final int MINUTE_SECONDS = 60;
 
-  /// The pixels that the padding and the scroll bar take at most.
-  private static final double MARGINS = 80;
-
   private final Lessons lessons;
+
   private final TeacherNotes notes;
   private final ObservableValue<String> words;
   private final Label time = label("", "notes-time");
@@ -121,7 +118,7 @@ public final class NotesPane extends ScrollPane {
 
   /// The note comes last, because a long one would push the next press out of view.
   private void fill(VBox column, TeacherNotes.StoryPage page) {
-    column.getChildren().addAll(asWritten(page.scene(), "lesson-idea"), time);
+    column.getChildren().addAll(FormControls.label(page.scene(), "lesson-idea"), time);
     addAsWritten(column, "notes.words", words.getValue());
     addIfRevealed(
         column,
@@ -136,12 +133,9 @@ public final class NotesPane extends ScrollPane {
     if (!text.isEmpty()) {
       column
           .getChildren()
-          .addAll(label(TEXTS.get(heading), "notes-heading"), asWritten(text, "lesson-say"));
+          .addAll(
+              label(TEXTS.get(heading), "notes-heading"), FormControls.label(text, "lesson-say"));
     }
-  }
-
-  private Label asWritten(String text, String style) {
-    return LineBreaks.label(text, style, widthProperty().subtract(MARGINS));
   }
 
   private Optional<String> answer(View.Playing playing) {

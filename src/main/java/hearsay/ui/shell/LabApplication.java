@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.platform.OperatingSystem;
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.message.Notice;
@@ -58,6 +59,7 @@ public final class LabApplication extends Application {
   /// @throws UnsupportedOperationException if there is no display
   /// @throws IOException if the nodes cannot open their ports
   public static void show(LabOptions options, Consumer<LabWindow> onShown) throws IOException {
+    Direction.setIsolatesQuotes(true);
     // macOS also reports command-line arguments as opened files, which would open them twice.
     var isFromFinder =
         OperatingSystem.MAC.isCurrent()

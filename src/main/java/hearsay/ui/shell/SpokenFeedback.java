@@ -1,5 +1,6 @@
 package hearsay.ui.shell;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -21,8 +22,9 @@ public final class SpokenFeedback {
 
   private SpokenFeedback() {}
 
-  /// Sends announcements to `voice` while the window is open. JavaFX thread only.
-  public static void install(LabWindow window, Consumer<String> voice) {
+  /// Sends announcements to `speaker` while the window is open. JavaFX thread only.
+  public static void install(LabWindow window, Consumer<String> speaker) {
+    Consumer<String> voice = text -> speaker.accept(Direction.withoutIsolates(text));
     // Suppress repeats: the focus can leave and return when cards are rebuilt.
     var focused = new SimpleStringProperty("");
     focused.subscribe((before, announcement) -> voice.accept(announcement));

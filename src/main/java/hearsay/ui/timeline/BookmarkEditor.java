@@ -12,7 +12,6 @@ import javafx.beans.binding.BooleanBinding;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
-import javafx.scene.control.TextFormatter;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -33,7 +32,7 @@ public final class BookmarkEditor extends Region {
   private final Timeline timeline;
   private final Label label = new Label();
   private final HBox card;
-  private final TextArea field = new TextArea();
+  private final TextArea field = FormControls.textArea(Bookmark.MAX_NOTE);
 
   public BookmarkEditor(Timeline timeline) {
     this.timeline = timeline;
@@ -65,13 +64,9 @@ public final class BookmarkEditor extends Region {
   private void configureField() {
     field.setId("bookmarkName");
     field.getStyleClass().add("bookmark-name");
-    field.setWrapText(true);
     field.setPrefRowCount(ROWS);
     LocalizedBindings.bind(field.promptTextProperty(), () -> TEXTS.get("bookmark.name"));
     LocalizedBindings.bind(field.accessibleTextProperty(), () -> TEXTS.get("bookmark.field"));
-    field.setTextFormatter(
-        new TextFormatter<>(
-            change -> change.getControlNewText().length() <= Bookmark.MAX_NOTE ? change : null));
     field.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     field
         .focusedProperty()

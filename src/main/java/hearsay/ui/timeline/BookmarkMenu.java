@@ -2,6 +2,7 @@ package hearsay.ui.timeline;
 
 import static hearsay.ui.control.MenuItems.item;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.ui.control.LocalizedBindings;
@@ -55,7 +56,7 @@ final class BookmarkMenu {
 
   private Menu menu(Bookmark mark) {
     return new Menu(
-        timeline.timeTextAt(mark.position()) + " · " + mark.name(),
+        timeline.timeTextAt(mark.position()) + " · " + Direction.isolated(mark.name()),
         null,
         item(TEXTS.get("bookmark.go"), () -> timeline.seek(mark.position())),
         item(

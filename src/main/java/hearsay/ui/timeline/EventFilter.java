@@ -1,5 +1,6 @@
 package hearsay.ui.timeline;
 
+import hearsay.base.text.Direction;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -48,6 +49,10 @@ record EventFilter(Set<EventText.Kind> kinds, String node, String text) {
   }
 
   private static String normalize(String text) {
-    return text.toLowerCase(Locale.ROOT).replace('’', '\'').replace('−', '-');
+    return Direction.withoutIsolates(text)
+        .replace(Direction.LEFT_TO_RIGHT, "")
+        .toLowerCase(Locale.ROOT)
+        .replace('’', '\'')
+        .replace('−', '-');
   }
 }

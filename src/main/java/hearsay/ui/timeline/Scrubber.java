@@ -2,6 +2,7 @@ package hearsay.ui.timeline;
 
 import static hearsay.ui.control.MenuItems.item;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.text.EventText;
@@ -247,7 +248,7 @@ final class Scrubber extends Region {
       var entry = entries.getFirst();
       var words =
           bookmarkAt(event.getX())
-              .map(Bookmark::text)
+              .map(mark -> Direction.isolated(mark.text()))
               .orElseGet(() -> EventText.line(entry, timeline.journal()::latest));
       hint.setText(
           timeline.timeText(at) + " · " + timeline.times().compactedMessage(at).orElse(words));

@@ -4,6 +4,7 @@ import static hearsay.ui.draw.Argb.color;
 
 import hearsay.journal.Bookmark;
 import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.TextLines;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -16,7 +17,6 @@ import javafx.scene.paint.LinearGradient;
 import javafx.scene.paint.Paint;
 import javafx.scene.paint.Stop;
 import javafx.scene.text.Font;
-import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
 
 /// The drawing routines for the layers of the scrubber. `em` is the font size in pixels.
@@ -163,7 +163,10 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
         pen.setFill(color(colors.diagramBackground()).deriveColor(0, 1, 1, 0.85));
         pen.fillRect(begin - 0.1 * em, 0, width(text) + 0.2 * em, 0.98 * em);
         pen.setFill(color(colors.ink()));
-        pen.fillText(text, begin, -0.1 * em);
+        var lines = TextLines.of(text, pen.getFont());
+        for (var line : lines.lines()) {
+          lines.draw(line, (piece, offset) -> pen.fillText(piece, begin + offset, -0.1 * em));
+        }
         taken = Math.max(x, begin + width(text));
       } else {
         taken = x;
@@ -172,9 +175,7 @@ record ScrubberPainter(GraphicsContext pen, Palette colors, ScrubberAxis axis, d
   }
 
   private double width(String text) {
-    var words = new Text(text);
-    words.setFont(pen.getFont());
-    return words.getLayoutBounds().getWidth();
+    return TextLines.width(text, pen.getFont());
   }
 
   /// Draws the time labels. `origin` is the epoch time in milliseconds that is shown as 0:00.

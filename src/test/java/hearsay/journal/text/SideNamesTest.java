@@ -2,7 +2,7 @@ package hearsay.journal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.ProcessNames;
+import hearsay.base.text.Direction;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
@@ -103,6 +103,6 @@ class SideNamesTest {
     story.happens(new JournalEvent.SidesNamed(Map.of("n4", "מזרח", "n5", "מזרח")));
 
     assertThat(names("n4"))
-        .containsExactly(ProcessNames.LEFT_TO_RIGHT + "מזרח" + ProcessNames.LEFT_TO_RIGHT);
+        .containsExactly(Direction.LEFT_TO_RIGHT + "מזרח" + Direction.LEFT_TO_RIGHT);
   }
 }

@@ -5,11 +5,11 @@ import static javafx.scene.input.KeyCode.PAGE_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.ui.control.Visibility;
+import hearsay.ui.draw.ShapedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javafx.geometry.Bounds;
-import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -93,10 +93,12 @@ class ChoicesOnScreenTest {
                   .toList();
           assertThat(cards).hasSize(5).allMatch(hall.bounds("#choices")::contains);
           assertThat(hall.root().lookupAll("#choices .story-words"))
-              .filteredOn(it -> !((Text) it).getText().isEmpty())
+              .map(it -> (ShapedText) it.getParent())
+              .filteredOn(it -> !it.text().isEmpty())
               .hasSize(10)
               .allMatch(text -> cards.stream().anyMatch(it -> it.contains(inScene(text))));
           assertThat(hall.root().lookupAll(".board-line"))
+              .map(it -> (ShapedText) it.getParent())
               .hasSize(10)
               .allMatch(
                   it -> Visibility.isShowing(it) && hall.bounds("#board").contains(inScene(it)));
@@ -105,7 +107,7 @@ class ChoicesOnScreenTest {
         });
   }
 
-  private static Bounds inScene(Node node) {
-    return node.localToScene(node.getLayoutBounds());
+  private static Bounds inScene(ShapedText text) {
+    return text.localToScene(text.box());
   }
 }

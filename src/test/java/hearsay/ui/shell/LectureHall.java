@@ -10,6 +10,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.OnFx;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.draw.ShapedText;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.settings.DetailLevel;
@@ -139,8 +140,8 @@ final class LectureHall implements BeforeEachCallback, AfterEachCallback {
 
   /// The text in the message bar's place; empty while the status is shown.
   String words() {
-    var text = (Text) root().lookup("#storyWords");
-    return Visibility.isShowing(text) ? text.getText().replace("\n", "") : "";
+    var text = (ShapedText) root().lookup("#storyWords");
+    return Visibility.isShowing(text) ? text.text().replace("\n", "") : "";
   }
 
   Bounds bounds(String selector) {

@@ -70,8 +70,8 @@ final class BasisRows extends Pane {
       var x = box.width() - size * vectorWidth(row, detail);
       var font = row.cells().isEmpty() ? preferred : size;
       lines.get(i).show(text(row, detail), false, 0, (i + 0.5) * line, font, x);
-      Styles.toggle(lines.get(i), "basis-warning", row.kind() == Kind.WARNING);
-      Styles.toggle(lines.get(i), "basis-text", row.kind() != Kind.WARNING);
+      Styles.toggle(lines.get(i).face(), "basis-warning", row.kind() == Kind.WARNING);
+      Styles.toggle(lines.get(i).face(), "basis-text", row.kind() != Kind.WARNING);
       for (var cell : cells(row, detail)) {
         var bounds =
             new Box(x + GAP * size, (i + 0.05) * line, size * width(cell, detail), 0.9 * line);

@@ -51,11 +51,7 @@ final class BufferBox extends Pane {
     var wordWidth = (FittedText.ems(word, false) * 0.9 + 2 * PADDING) * em;
     var hasWord = wordWidth + 0.8 * em * FittedText.ems(vector.content(), true) <= width;
     if (hasWord) {
-      getChildren()
-          .add(
-              Styles.styled(
-                  new FittedText(word, false, PADDING * em, line / 2, 0.9 * em, width),
-                  "buffer-note"));
+      addNote(new FittedText(word, false, PADDING * em, line / 2, 0.9 * em, width));
     }
     getChildren()
         .add(
@@ -81,8 +77,13 @@ final class BufferBox extends Pane {
       var note = content.rows(Kind.TEXT).getLast().label();
       var text = new FittedText(note, false, 0, middle, 0.95 * em, width - 2 * PADDING * em);
       text.setLayoutX(Math.rint((width - text.width()) / 2));
-      getChildren().add(Styles.styled(text, "buffer-note"));
+      addNote(text);
     }
+  }
+
+  private void addNote(FittedText note) {
+    note.face().getStyleClass().add("buffer-note");
+    getChildren().add(note);
   }
 
   /// @param more replaces the vector, unless it is empty

@@ -1,16 +1,17 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.draw.ShapedText;
+import hearsay.ui.draw.TextLines;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
-import javafx.scene.text.Text;
 
 /// One line of text whose font shrinks until it fits a width. JavaFX thread only.
-final class FittedText extends Text {
+final class FittedText extends ShapedText {
   private static final double RULER_SIZE = 100;
-  private static final Text REGULAR = ruler(false);
-  private static final Text BOLD = ruler(true);
+  private static final Font REGULAR = font(false, RULER_SIZE);
+  private static final Font BOLD = font(true, RULER_SIZE);
 
   /// The distance from the middle of a line to its baseline, in em.
   private static final double BASELINE = 0.36;
@@ -18,10 +19,10 @@ final class FittedText extends Text {
   private final ObjectProperty<Font> fitted = new SimpleObjectProperty<>(Font.getDefault());
 
   FittedText() {
-    getStyleClass().add("cart-text");
+    face().getStyleClass().add("cart-text");
     setManaged(false);
     // CSS leaves a bound property alone. An inline style would match all selectors again.
-    fontProperty().bind(fitted);
+    face().fontProperty().bind(fitted);
   }
 
   FittedText(String text, boolean isBold, double x, double middle, double size, double maxWidth) {
@@ -35,32 +36,20 @@ final class FittedText extends Text {
     // Whole sizes limit the number of fonts that JavaFX has to cache.
     var pixels = Math.max(1, Math.min(Math.rint(size), Math.floor(maxWidth / ems(text, isBold))));
     var font = font(isBold, pixels);
-    if (!font.equals(getFont())) {
+    if (!font.equals(fitted.get())) {
       fitted.set(font);
     }
-    setText(text);
+    show(text);
     setLayoutX(Math.rint(x));
     setLayoutY(Math.rint(middle + BASELINE * pixels));
-  }
-
-  double width() {
-    return getLayoutBounds().getWidth();
   }
 
   private static Font font(boolean isBold, double size) {
     return Font.font("Inter", isBold ? FontWeight.BOLD : FontWeight.NORMAL, size);
   }
 
-  private static Text ruler(boolean isBold) {
-    var ruler = new Text();
-    ruler.setFont(font(isBold, RULER_SIZE));
-    return ruler;
-  }
-
   /// Measures a text's width, in em. Unlike a styled node, this needs no CSS pass.
   static double ems(String text, boolean isBold) {
-    var ruler = isBold ? BOLD : REGULAR;
-    ruler.setText(text);
-    return Math.max(0.01, ruler.getLayoutBounds().getWidth() / RULER_SIZE);
+    return Math.max(0.01, TextLines.width(text, isBold ? BOLD : REGULAR) / RULER_SIZE);
   }
 }

@@ -140,8 +140,8 @@ final class ItemTile extends Pane {
       FittedText line, String text, boolean isBold, Box box, @Nullable Cell dot) {
     var x = box.x() + Math.max(0, box.width() - box.height() * FittedText.ems(text, isBold)) / 2;
     line.show(text, isBold, x, box.center().y(), box.height(), box.width());
-    StateCell.colour(line, dot == null ? -1 : dot.colour());
-    Styles.toggle(line, "item-name", dot == null);
-    Styles.toggle(line, "item-dot", dot != null);
+    StateCell.colour(line.face(), dot == null ? -1 : dot.colour());
+    Styles.toggle(line.face(), "item-name", dot == null);
+    Styles.toggle(line.face(), "item-dot", dot != null);
   }
 }

@@ -3,11 +3,11 @@ package hearsay.ui.graph.card;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Replicas;
+import hearsay.ui.draw.ShapedText;
 import hearsay.ui.graph.style.Styles;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.layout.Region;
-import javafx.scene.text.Text;
 
 /// One cell of a [StateRow]: a label above a figure. All sizes are fractions of the cell's height.
 final class StateCell extends Region {
@@ -17,14 +17,16 @@ final class StateCell extends Region {
   private static final double FIGURE_FONT = 0.54;
   private static final double POINTER = 0.36;
 
-  private final Text label = Styles.styled(new Text(), "entry-label");
-  private final Text figure = Styles.styled(new Text(), "entry-figure");
+  private final ShapedText label = new ShapedText();
+  private final ShapedText figure = new ShapedText();
   private final Region plus = Styles.styled(new Region(), "entry-plus");
   private final Region pointer = Styles.styled(new Region(), "entry-pointer");
 
   StateCell() {
     getStyleClass().add("entry");
     setManaged(false);
+    label.face().getStyleClass().add("entry-label");
+    figure.face().getStyleClass().add("entry-figure");
     getChildren().addAll(label, figure, plus, pointer);
   }
 
@@ -61,11 +63,11 @@ final class StateCell extends Region {
     requestLayout();
   }
 
-  private void show(Text text, String content, double font) {
+  private void show(ShapedText text, String content, double font) {
     text.setVisible(font > 0);
-    text.setText(content);
+    text.show(content);
     // Whole sizes limit the number of fonts that JavaFX has to cache.
-    text.setStyle(Styles.fontSize(Math.max(1, Math.rint(font * getHeight()))));
+    text.face().setStyle(Styles.fontSize(Math.max(1, Math.rint(font * getHeight()))));
   }
 
   /// Draws a plus sign in the gap to the left of the cell, unless the gap is 0 pixels wide.
@@ -84,8 +86,9 @@ final class StateCell extends Region {
     pointer.resizeRelocate(Math.rint((getWidth() - size) / 2), getHeight() + 3, size, size);
   }
 
-  private void centre(Text text, double baseline) {
-    text.setLayoutX(Math.rint((getWidth() - text.getLayoutBounds().getWidth()) / 2));
+  private void centre(ShapedText text, double baseline) {
+    text.show(text.text()); // in the font that CSS has given it
+    text.setLayoutX(Math.rint((getWidth() - text.width()) / 2));
     text.setLayoutY(Math.rint(baseline * getHeight()));
   }
 }

@@ -1,6 +1,6 @@
 package hearsay.ui.graph.card;
 
-import hearsay.base.text.ProcessNames;
+import hearsay.base.text.Direction;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.description.Description.Cell;
@@ -124,7 +124,7 @@ final class StateRow extends Pane {
   /// Returns the longest labels that leave the figures legible in a row of this aspect ratio.
   private static List<String> fittingLabels(List<Cell> cells, double aspect) {
     var whole =
-        cells.stream().map(cell -> cell.label().replace(ProcessNames.LEFT_TO_RIGHT, "")).toList();
+        cells.stream().map(cell -> cell.label().replace(Direction.LEFT_TO_RIGHT, "")).toList();
     if (whole.stream().allMatch(label -> label.length() <= MIN_LABEL)) {
       return whole;
     }

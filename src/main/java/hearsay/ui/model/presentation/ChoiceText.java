@@ -1,5 +1,6 @@
 package hearsay.ui.model.presentation;
 
+import hearsay.base.text.Direction;
 import hearsay.story.Cue;
 import hearsay.story.Press;
 import java.util.List;
@@ -16,7 +17,7 @@ public final class ChoiceText {
         .mapToObj(
             index -> {
               var choice = question.choices().get(index);
-              var why = choice.why().isEmpty() ? "" : " – " + choice.why();
+              var why = choice.why().isEmpty() ? "" : " – " + Direction.isolated(choice.why());
               return (choice.isRight() ? "✓ " : "✗ ") + lettered(question, index) + why;
             })
         .collect(Collectors.joining("\n"));
@@ -36,6 +37,7 @@ public final class ChoiceText {
   }
 
   private static String lettered(Press.Question question, int index) {
-    return Cue.Choice.letter(index) + ": " + question.choices().get(index).text();
+    return Direction.labelled(
+        Cue.Choice.letter(index) + ": ", question.choices().get(index).text());
   }
 }

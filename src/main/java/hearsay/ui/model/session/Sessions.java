@@ -1,5 +1,6 @@
 package hearsay.ui.model.session;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
@@ -116,7 +117,7 @@ public final class Sessions {
   public String pictureTitle() {
     var recording = recordingProperty().get();
     var name = recording.isEmpty() ? "Hearsay" : recording;
-    return twin.snapshot().isPresent() ? name + " · " + twin.mainTitle() : name;
+    return twin.snapshot().isPresent() ? Direction.isolated(name) + " · " + twin.mainTitle() : name;
   }
 
   /// Progress text of the current file task; empty when idle.

@@ -1,5 +1,6 @@
 package hearsay.ui.model.setup;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
@@ -422,6 +423,6 @@ public final class ClusterChoice {
   /// Appends the rule to an export's title, because the rule can explain lost updates. Nothing is
   /// appended for the PN-counter.
   public static String titled(String title, ClusterSnapshot cluster) {
-    return cluster.rule().isDefault() ? title : title + " · " + name(cluster);
+    return cluster.rule().isDefault() ? title : Direction.isolated(title) + " · " + name(cluster);
   }
 }

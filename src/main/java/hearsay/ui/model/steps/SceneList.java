@@ -1,5 +1,6 @@
 package hearsay.ui.model.steps;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.run.Outline;
 import hearsay.run.Scene;
@@ -62,7 +63,7 @@ public record SceneList(List<Scene> scenes, int index, boolean isAside, boolean 
 
   /// Returns the current scene's name and position.
   public String heading() {
-    return name(index) + " · " + position();
+    return Direction.isolated(name(index)) + " · " + position();
   }
 
   boolean hasWords() {

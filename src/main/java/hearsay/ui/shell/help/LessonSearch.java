@@ -1,6 +1,7 @@
 package hearsay.ui.shell.help;
 
 import hearsay.base.concurrent.SerialExecutor;
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -51,7 +52,7 @@ final class LessonSearch {
     return new Result(
         Action.named(title, () -> lessons.startBuiltIn(id)).enabledIf(lessons::areOffered),
         TEXTS.get("menu.course"),
-        Course.number(id).orElseThrow() + " " + title,
+        Course.number(id).orElseThrow() + " " + Direction.isolated(title),
         Course.summary(id));
   }
 }

@@ -1,17 +1,16 @@
 package hearsay.ui.shell.pane;
 
 import hearsay.story.Cue;
+import hearsay.ui.draw.ShapedText;
+import hearsay.ui.draw.TextLines;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.SceneRoom;
-import java.text.Bidi;
 import java.util.List;
-import javafx.geometry.NodeOrientation;
 import javafx.geometry.VPos;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Font;
-import javafx.scene.text.Text;
 
 /// The stage and, beside it or in its place, a story's board. A comparison hides the board, because
 /// both of its stages must have the same size. JavaFX thread only.
@@ -22,7 +21,7 @@ public final class BoardPane extends Region {
   private final LabViewModel model;
   private final Region stage;
   private final Pane board = new Pane();
-  private List<Text> lines = List.of();
+  private List<ShapedText> lines = List.of();
   private Cue.Board shown = Cue.Board.NONE;
   private SceneRoom room;
 
@@ -49,28 +48,23 @@ public final class BoardPane extends Region {
     }
     shown = wanted;
     room = now.scene();
-    lines = shown.lines().stream().map(BoardPane::line).toList();
+    lines = shown.lines().stream().map(_ -> line()).toList();
     board.getChildren().setAll(lines);
     board.setVisible(!lines.isEmpty());
     stage.setVisible(!shown.isAlone());
     requestLayout();
   }
 
-  private static Text line(String words) {
-    var text = new Text(words);
-    text.getStyleClass().add("board-line");
+  private static ShapedText line() {
+    var text = new ShapedText();
+    text.face().getStyleClass().add("board-line");
+    text.face().setTextOrigin(VPos.CENTER);
     text.setManaged(false);
-    text.setTextOrigin(VPos.CENTER);
-    if (!new Bidi(words, Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT).baseIsLeftToRight()) {
-      text.setNodeOrientation(NodeOrientation.RIGHT_TO_LEFT);
-    }
     return text;
   }
 
   private static double widthInFontSizes(String words) {
-    var ruler = new Text(words);
-    ruler.setFont(Font.font(TYPEFACE, MEASURED_SIZE));
-    return ruler.getLayoutBounds().getWidth() / MEASURED_SIZE;
+    return TextLines.width(words, Font.font(TYPEFACE, MEASURED_SIZE)) / MEASURED_SIZE;
   }
 
   @Override
@@ -92,12 +86,12 @@ public final class BoardPane extends Region {
     double padding = BoardLayout.PADDING * size;
     for (int row = 0; row < lines.size(); row++) {
       var text = lines.get(row);
-      text.setStyle("-fx-font-family: \"" + TYPEFACE + "\"; -fx-font-size: " + size + "px;");
+      text.face().setStyle("-fx-font-family: \"" + TYPEFACE + "\"; -fx-font-size: " + size + "px;");
       text.applyCss();
-      text.setLayoutX(
-          text.getNodeOrientation() == NodeOrientation.RIGHT_TO_LEFT
-              ? board.getWidth() - padding - text.getLayoutBounds().getWidth()
-              : padding);
+      text.show(
+          TextLines.of(shown.lines().get(row), text.face().getFont()),
+          board.getWidth() - 2 * padding);
+      text.setLayoutX(padding);
       text.setLayoutY(Math.rint(padding + (row + 0.5) * BoardLayout.LINE * size));
     }
   }

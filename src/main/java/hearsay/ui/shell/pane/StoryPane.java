@@ -2,7 +2,6 @@ package hearsay.ui.shell.pane;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
-import hearsay.ui.control.LineBreaks;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.editor.DraftMerge;
 import hearsay.ui.model.editor.StoryEditor;
@@ -13,7 +12,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
-import javafx.beans.property.SimpleStringProperty;
 import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
@@ -21,7 +19,6 @@ import javafx.scene.TraversalDirection;
 import javafx.scene.control.IndexRange;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
-import javafx.scene.control.TextFormatter;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
@@ -43,7 +40,7 @@ public final class StoryPane extends VBox {
 
   private final StoryEditor editor;
   private final Node home;
-  private final TextArea area = new TextArea();
+  private final TextArea area = FormControls.textArea(Integer.MAX_VALUE);
 
   /// Whether the area is taking the model's text. It drops control characters, which is no edit.
   private boolean isFollowing;
@@ -57,13 +54,6 @@ public final class StoryPane extends VBox {
         .add(Objects.requireNonNull(StoryPane.class.getResource(SHEET)).toExternalForm());
     setMinSize(0, 0);
     area.setId("storyText");
-    // In a filter, because the area lays out a change before it notifies its listeners.
-    area.setTextFormatter(
-        new TextFormatter<>(
-            change -> {
-              area.setWrapText(!LineBreaks.areNeeded(area.getText() + change.getText()));
-              return change;
-            }));
     area.setPrefHeight(0);
     setVgrow(area, Priority.ALWAYS);
     LocalizedBindings.bind(area.accessibleTextProperty(), () -> TEXTS.get("editor.title"));
@@ -145,13 +135,12 @@ public final class StoryPane extends VBox {
   }
 
   private Node status() {
-    var text = new SimpleStringProperty("");
-    var status = LineBreaks.label(text, "story-status", area.widthProperty());
+    var status = FormControls.label("", "story-status");
     status.setId("storyStatus");
 
     status.setMinHeight(USE_PREF_SIZE);
     LocalizedBindings.bind(
-        text,
+        status.textProperty(),
         () -> {
           var mistake = editor.mistakeProperty().get();
           return mistake == null

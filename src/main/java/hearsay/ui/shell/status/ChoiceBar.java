@@ -68,15 +68,15 @@ public final class ChoiceBar extends Region {
   private void add(Cue.Choice choice, boolean isRevealed) {
     var card = new Card(new Region(), new FittedText(), new FittedText(), new FittedText());
     card.back.getStyleClass().add("story-choice");
-    card.letter.getStyleClass().add("choice-letter");
+    card.letter.face().getStyleClass().add("choice-letter");
     card.letter.setWords(Cue.Choice.letter(cards.size()));
     card.text.setWords(choice.text());
     card.mark.setWords(isRevealed && choice.isRight() ? "✓" : "");
-    for (var part : List.of(card.back, card.letter, card.text, card.mark)) {
+    for (var part : List.of(card.back, card.letter.face(), card.text.face(), card.mark.face())) {
       part.pseudoClassStateChanged(RIGHT, isRevealed && choice.isRight());
       part.pseudoClassStateChanged(WRONG, isRevealed && !choice.isRight());
-      getChildren().add(part);
     }
+    getChildren().addAll(card.back, card.letter, card.text, card.mark);
     cards.add(card);
   }
 

@@ -1,5 +1,6 @@
 package hearsay.ui.shell.status;
 
+import hearsay.ui.draw.TextLines;
 import hearsay.ui.model.narration.Headline;
 import hearsay.ui.model.narration.Status;
 import hearsay.ui.model.narration.VerdictViewModel;
@@ -103,11 +104,18 @@ final class HeadlineRow {
   }
 
   private boolean fits(Label label, String text, double width) {
-    var ruler = new Text(text);
+    var ruler = new Text();
     ruler.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER); // as in a label
     ruler.setFont(label.getFont());
     ruler.setLineSpacing(label.getLineSpacing());
-    ruler.setWrappingWidth(Math.max(1, Math.floor(width)));
+    double room = Math.max(1, Math.floor(width));
+    if (TextLines.isComplex(text)) {
+      int lines = TextLines.wrapped(text, label.getFont(), room, Integer.MAX_VALUE).lines().size();
+      ruler.setText("\n".repeat(lines - 1));
+    } else {
+      ruler.setText(text);
+      ruler.setWrappingWidth(room);
+    }
     return ruler.getLayoutBounds().getHeight() <= row.getHeight();
   }
 }

@@ -1,7 +1,7 @@
 package hearsay.ui.shell.steps;
 
-import hearsay.base.text.ProcessNames;
-import hearsay.ui.control.LineBreaks;
+import hearsay.base.text.Direction;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.MenuItems;
 import hearsay.ui.control.Visibility;
@@ -72,10 +72,7 @@ final class SceneMenu extends MenuButton {
   /// The title is a graphic, because an item's own text cannot wrap.
   private MenuItem item(SceneList list, int index) {
     var name =
-        LineBreaks.label(
-            ProcessNames.LEFT_TO_RIGHT + (index + 1) + ". " + list.name(index),
-            "scene-name",
-            getScene().widthProperty().multiply(LIST_SHARE));
+        FormControls.label((index + 1) + ". " + Direction.isolated(list.name(index)), "scene-name");
     name.setMaxWidth(LIST_SHARE * getScene().getWidth());
     var item = MenuItems.choice("", index == list.index(), () -> steps.goToScene(index));
     item.setGraphic(new Group(name));

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.base.text.Direction;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.LabelText;
@@ -180,7 +181,9 @@ final class LabelSlots {
       text = "";
     }
     var colon = labelling.medium() == Medium.CROWDED_SHEET ? ":\n" : ": ";
-    return String.join(colon, Stream.of(event.name(), text).filter(it -> !it.isEmpty()).toList());
+    return event.name().isEmpty() || text.isEmpty()
+        ? event.name() + text
+        : Direction.isolated(event.name()) + colon + text;
   }
 
   /// Messages arrive from the left and leave to the right, so a slot leans the other way.
