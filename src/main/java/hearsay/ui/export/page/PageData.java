@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.Direction;
 import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -221,7 +222,10 @@ final class PageData {
 
   private void addBookmarks() {
     while (!unreadMarks.isEmpty() && unreadMarks.element().position() <= shown.position()) {
-      bookmarks.addObject().put("at", time.millis()).put("text", unreadMarks.remove().text());
+      bookmarks
+          .addObject()
+          .put("at", time.millis())
+          .put("text", Direction.marked(unreadMarks.remove().text()));
     }
   }
 

@@ -1,6 +1,7 @@
 package hearsay.ui.export.page;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.text.Direction;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.JournalCopy;
@@ -115,7 +116,7 @@ public final class PageExport {
   }
 
   private PageExport(String title, boolean isStory) {
-    page.put("title", title)
+    page.put("title", Direction.marked(title))
         .put("isStory", isStory)
         .put("language", Language.current().toLanguageTag());
     page.put("travel", PageWaits.TRAVEL_MILLIS).put("diagramEm", PageDiagram.EM);
@@ -182,7 +183,7 @@ public final class PageExport {
               PageRounds.Curves.of(scene, done),
               export.pictures);
       var json = data.read(null, part -> progress.accept((done.size() + part) / scenes.size()));
-      json.put("title", scene.presses().getFirst().text());
+      json.put("title", Direction.marked(scene.presses().getFirst().text()));
       // An author who captions the steps also chooses what to call the rule.
       if (presses.stream().anyMatch(PagePress::hasCards)
           && presses.stream().noneMatch(PagePress::hasCaption)) {

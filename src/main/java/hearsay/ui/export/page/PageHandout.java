@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.ui.draw.SvgSurface;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ final class PageHandout {
     add(
         "p",
         press.has("words") ? "" : "status",
-        step.isEmpty() || text.isEmpty() ? step + text : step + " – " + text);
+        step.isEmpty() || text.isEmpty() ? step + text : step + " – " + Direction.isolated(text));
   }
 
   private void addWords(JsonNode scene, JsonNode press) {
@@ -127,7 +128,8 @@ final class PageHandout {
   }
 
   private static String lettered(JsonNode choice) {
-    return choice.path("letter").asString() + ": " + choice.path("text").asString();
+    return Direction.labelled(
+        choice.path("letter").asString() + ": ", choice.path("text").asString());
   }
 
   /// Adds an element, unless it would be empty.

@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.Direction;
 import hearsay.story.Cue;
 import hearsay.story.Press;
 import java.util.List;
@@ -17,10 +18,13 @@ final class PageWords {
   void add(PagePress press, ObjectNode json) {
     var words = press.words();
     words.ifPresent(
-        it -> json.put("words", it.text()).put("kind", it.kind().name().toLowerCase(Locale.ROOT)));
+        it ->
+            json.put("words", Direction.marked(it.text()))
+                .put("kind", it.kind().name().toLowerCase(Locale.ROOT)));
     isBoardOnly |= press.board().isAlone();
     if (!press.board().lines().isEmpty()) {
-      json.put("board", boards.indexOf(press.board().lines()));
+      json.put(
+          "board", boards.indexOf(press.board().lines().stream().map(Direction::marked).toList()));
     }
     if (press.question().isPresent()) {
       var question = press.question().get();
@@ -32,15 +36,16 @@ final class PageWords {
   }
 
   private void add(Press.Question question) {
-    var choices = questions.addObject().put("text", question.text()).putArray("choices");
+    var choices =
+        questions.addObject().put("text", Direction.marked(question.text())).putArray("choices");
     for (var choice : question.choices()) {
       var letter = Cue.Choice.letter(choices.size());
       choices
           .addObject()
           .put("letter", letter)
-          .put("text", choice.text())
+          .put("text", Direction.marked(choice.text()))
           .put("isRight", choice.isRight())
-          .put("why", choice.why());
+          .put("why", Direction.marked(choice.why()));
     }
   }
 

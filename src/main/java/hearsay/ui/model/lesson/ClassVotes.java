@@ -1,5 +1,6 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.LocalizedText;
@@ -112,7 +113,11 @@ public final class ClassVotes {
       wasEmpty = false;
       var texts =
           options.computeIfAbsent(shown, any -> VoteOptions.of(question, cluster)).texts(language);
-      paper = new Ballot(language, asked.question().in(language), texts);
+      paper =
+          new Ballot(
+              language,
+              Direction.marked(asked.question().in(language)),
+              texts.stream().map(Direction::marked).toList());
       hands = VoteCount.none(texts.size());
       if (isByPhone) {
         phonePage.open(null, paper);

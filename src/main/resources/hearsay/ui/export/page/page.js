@@ -241,7 +241,9 @@ Object.assign(byId('scenes'), {
   hidden: data.scenes.length < 2,
   onchange: event => goTo(data.scenes[event.target.selectedIndex].presses[0].index),
 }).append(
-  ...data.scenes.map(it => html('option', `${it.index + 1}. ${it.title || it.rule || data.title}`)),
+  ...data.scenes.map(it =>
+    html('option', `${it.index + 1}. ${isolated(it.title || it.rule || data.title)}`),
+  ),
 );
 byId('view').append(
   ...['graph', 'both', 'diagram'].map(stage => new Option(say['view.' + stage], stage)),

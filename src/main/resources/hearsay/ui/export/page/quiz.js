@@ -20,7 +20,7 @@ function fixPicks() {
   for (const question of questions.filter(pickedIn)) answerTo(question).isFixed = true;
 }
 
-const lettered = choice => `${choice.letter}: ${choice.text}`;
+const lettered = choice => `${choice.letter}: ${isolated(choice.text)}`;
 const explained = (question, pick) =>
   question.choices
     .filter((it, at) => at === pick || it.isRight)
