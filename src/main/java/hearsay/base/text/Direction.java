@@ -65,7 +65,7 @@ public final class Direction {
 
   /// Whether text is being written for a window. Exports and stored text never are.
   static boolean isolatesQuotes() {
-    return isolatesQuotes && !Language.isInEnglish();
+    return isolatesQuotes && !Language.isFixed();
   }
 
   /// Prepares a text that one of Hearsay's sentences quotes.

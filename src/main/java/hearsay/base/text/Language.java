@@ -62,9 +62,9 @@ public final class Language {
     return ScopedValue.where(OF_THREAD, language).call(action);
   }
 
-  /// Whether this thread is running an action of [#inEnglish].
-  static boolean isInEnglish() {
-    return IN_ENGLISH.isBound();
+  /// Whether this thread is running an action of [#in], whose text is not for the window.
+  static boolean isFixed() {
+    return OF_THREAD.isBound();
   }
 
   /// Sets the display language. Untranslated texts fall back to English.

@@ -36,7 +36,7 @@ public final class StoryEditor {
 
   /// Why the text cannot be applied.
   ///
-  /// @param line counted from 1, or 0 if no single line is wrong
+  /// @param line the first wrong one, counted from 1, or 0 if no single line is wrong
   public record Mistake(int line, String message) {}
 
   private final RunController run;
@@ -212,7 +212,7 @@ public final class StoryEditor {
         run.script().story(), story -> new StoryDocument(story.text()));
   }
 
-  /// Plays the text up to the place shown, or marks its first mistake. Asks first if the run has a
+  /// Plays the text up to the place shown, or lists its mistakes. Asks first if the run has a
   /// part that a story cannot hold.
   public void apply() {
     apply(() -> {});
@@ -267,7 +267,7 @@ public final class StoryEditor {
         : Optional.empty();
   }
 
-  /// Reads the text, or marks its first mistake.
+  /// Reads the text, or lists its mistakes.
   Optional<Lecture> parse() {
     mistake.set(null);
     try {

@@ -12,12 +12,14 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.TraversalDirection;
 import javafx.scene.control.IndexRange;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -37,6 +39,8 @@ public final class StoryPane extends VBox {
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
   private static final double MAX_WIDTH_FRACTION = 0.36;
   private static final int CONTEXT_CHARS = 120;
+
+  private static final double MAX_STATUS_FRACTION = 0.25;
 
   private final StoryEditor editor;
   private final Node home;
@@ -150,7 +154,17 @@ public final class StoryPane extends VBox {
         editor.mistakeProperty(),
         editor.statusProperty());
     area.accessibleHelpProperty().bind(status.textProperty());
-    return status;
+    // A long list of wrong lines must leave room for the text.
+    var list = new ScrollPane(status);
+    list.getStyleClass().add("story-mistakes");
+    list.setFitToWidth(true);
+    list.setFocusTraversable(false);
+    list.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    list.setMinHeight(USE_PREF_SIZE);
+    list.prefHeightProperty()
+        .bind(
+            Bindings.min(status.heightProperty(), heightProperty().multiply(MAX_STATUS_FRACTION)));
+    return list;
   }
 
   private Node buttons(Consumer<Window> save) {
