@@ -534,15 +534,16 @@ public final class Cluster implements Engine {
   }
 
   /// Deregisters the nodes and stops the embedded discovery server. A replacement cluster can then
-  /// use the server's port and will not discover the old nodes. If few file descriptors remain,
-  /// this method also freezes the cluster clock and closes all connections.
+  /// use the server's port and will not discover the old nodes. A large cluster also freezes its
+  /// clock and closes all connections; see [OpenFiles#mustCloseFirst].
   @Override
   public void retire() {
-    retire(OpenFiles.isNearLimit());
+    var files = OpenFiles.needed(settings, members.size(), links());
+    retire(OpenFiles.mustCloseFirst(files, OpenFiles.allowed()));
   }
 
-  void retire(boolean isShortOfFiles) {
-    commands.run(() -> retirement.begin(isShortOfFiles));
+  void retire(boolean closesConnections) {
+    commands.run(() -> retirement.begin(closesConnections));
   }
 
   @Override

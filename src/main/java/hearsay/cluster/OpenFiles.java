@@ -1,5 +1,8 @@
 package hearsay.cluster;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.net.transport.TcpTransport;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Checks that a cluster will stay within the process's file descriptor limit.
 ///
@@ -21,7 +25,6 @@ import java.util.stream.IntStream;
 public final class OpenFiles {
   private static final Texts TEXTS = Texts.of(OpenFiles.class);
   private static final Path LIMITS = Path.of("/proc/self/limits");
-  private static final Path OPEN = Path.of("/proc/self/fd");
   private static final String LIMIT = "Max open files";
 
   /// Descriptors reserved for the JVM, the window and logging.
@@ -29,6 +32,10 @@ public final class OpenFiles {
 
   /// Number of neighbours per node assumed for a cluster of maximum size.
   private static final int LARGE_CLUSTER_DEGREE = 8;
+
+  /// The descriptors of 4,000 connections, which take a quarter of the ephemeral ports of macOS and
+  /// Windows.
+  private static final int LARGE_CLUSTER_FILES = 8_000;
 
   /// File descriptors per durable node: a listening socket, a log file and a lock file.
   private static final int LOGGED_NODE_FILES = 3;
@@ -50,19 +57,29 @@ public final class OpenFiles {
 
   /// Parses the soft open-file limit in `/proc/self/limits`. Returns [Long#MAX_VALUE] for no limit.
   static long allowed(String limits) {
+    return lowest(
+        limits
+            .lines()
+            .filter(line -> line.startsWith(LIMIT))
+            .map(line -> line.substring(LIMIT.length()).strip().split("\\s+", 2)[0]));
+  }
+
+  /// Returns the lowest limit that is a number, or [Long#MAX_VALUE] if none is.
+  static long lowest(Stream<String> limits) {
     return limits
-        .lines()
-        .filter(line -> line.startsWith(LIMIT))
-        .map(line -> line.substring(LIMIT.length()).strip().split("\\s+", 2)[0])
-        .filter(soft -> soft.matches("\\d{1,18}"))
+        .filter(limit -> limit.matches("\\d{1,18}"))
         .mapToLong(Long::parseLong)
-        .findFirst()
+        .min()
         .orElse(Long.MAX_VALUE);
   }
 
   static void check(long needed, long allowed) throws IOException {
     if (needed > allowed) {
-      throw new IOException(TEXTS.get("refused.files", needed, allowed, Long.toString(needed)));
+      // ulimit cannot raise the limit of the macOS kernel.
+      throw new IOException(
+          OperatingSystem.MAC.isCurrent()
+              ? TEXTS.get("refused.files.mac", needed, allowed)
+              : TEXTS.get("refused.files", needed, allowed, Long.toString(needed)));
     }
   }
 
@@ -95,27 +112,42 @@ public final class OpenFiles {
             .sum());
   }
 
-  /// Returns whether too few file descriptors remain to start another cluster of maximum size.
-  static boolean isNearLimit() {
-    return isNearLimit(open(), allowed());
-  }
-
-  static boolean isNearLimit(long open, long allowed) {
+  /// Returns whether a cluster must close its connections before another one starts in its place,
+  /// because the two together might run out of ports or file descriptors.
+  ///
+  /// @param files the descriptors that the old cluster needs
+  /// @param allowed the process's limit
+  static boolean mustCloseFirst(long files, long allowed) {
     var largest = (long) ClusterSettings.MAX_NODES * (1 + 2 * LARGE_CLUSTER_DEGREE);
-    return open > 2 * RESERVED_FILES && open + largest > allowed;
+    return files > LARGE_CLUSTER_FILES
+        || (files > RESERVED_FILES && RESERVED_FILES + files + largest > allowed);
   }
 
-  /// Counts the open descriptors, or returns 0 if the system does not list them.
-  private static long open() {
-    var names = OPEN.toFile().list();
-    return names == null ? 0 : names.length;
-  }
-
-  private static long allowed() {
+  /// Returns the process's limit, or [Long#MAX_VALUE] if the system reports none.
+  static long allowed() {
+    if (OperatingSystem.MAC.isCurrent()) {
+      return MacLimit.VALUE;
+    }
     try {
       return allowed(Files.readString(LIMITS));
     } catch (IOException unavailable) {
       return Long.MAX_VALUE;
+    }
+  }
+
+  /// The limit on macOS, which is read once. The kernel has one of its own, whatever `ulimit` says.
+  private static final class MacLimit {
+    static final long VALUE = read();
+
+    private static long read() {
+      var shell =
+          new ProcessBuilder(
+              "/bin/sh", "-c", "ulimit -n; /usr/sbin/sysctl -n kern.maxfilesperproc");
+      try (var output = shell.redirectErrorStream(true).start().getInputStream()) {
+        return lowest(new String(output.readAllBytes(), US_ASCII).lines());
+      } catch (IOException unavailable) {
+        return Long.MAX_VALUE;
+      }
     }
   }
 }

@@ -35,12 +35,12 @@ final class Retirement {
     this.discovery = discovery;
   }
 
-  /// Deregisters the nodes from discovery. If file descriptors are scarce, also freezes the clock
+  /// Deregisters the nodes from discovery. If `closesConnections` is set, also freezes the clock
   /// and closes all connections. Nodes keep their ports and state. A timeout is only logged,
   /// because the replacement may still fit, and otherwise fails with its own message.
-  void begin(boolean isShortOfFiles) {
+  void begin(boolean closesConnections) {
     discovery.retire();
-    if (isShortOfFiles && !isFrozen) {
+    if (closesConnections && !isFrozen) {
       isFrozen = true;
       clock.freeze();
       var busy = waits.drain(waits.forCluster());
