@@ -12,11 +12,21 @@ import javafx.scene.input.KeyEvent;
 /// Converts actions to JavaFX menus. A menu is filled each time it opens, so it is always current
 /// and costs little at startup.
 public final class ActionMenus {
+  /// About a screenful. A menu that lists a thousand nodes gets the rest when it opens.
+  private static final int MAX_INITIAL_ITEMS = 40;
+
   private ActionMenus() {}
 
   public static Menu menu(ActionGroup group) {
-    // JavaFX does not open an empty menu, so it starts with a placeholder.
-    var menu = new Menu(group.text().get(), null, new MenuItem());
+    var menu = new Menu(group.text().get());
+    if (OperatingSystem.MAC.isCurrent()) {
+      // Cocoa does not promise to show items that are added while a menu opens.
+      menu.getItems()
+          .setAll(items(group.entries().get().stream().limit(MAX_INITIAL_ITEMS).toList()));
+    }
+    if (menu.getItems().isEmpty()) {
+      menu.getItems().add(new MenuItem()); // JavaFX does not open an empty menu
+    }
     menu.setOnShowing(event -> menu.getItems().setAll(items(group.entries().get())));
     return menu;
   }
