@@ -17,8 +17,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import hearsay.base.contract.Contract;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -75,9 +73,9 @@ class ArchitectureTest {
   private static JavaClasses main;
 
   @BeforeAll
-  static void readMainClasses() throws URISyntaxException {
+  static void readMainClasses() {
     var classes = Contract.class.getProtectionDomain().getCodeSource().getLocation();
-    main = new ClassFileImporter().importPath(Path.of(classes.toURI()));
+    main = new ClassFileImporter().importUrl(classes);
 
     assertThat(main.contain(Contract.class)).as("the main classes are read").isTrue();
   }

@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.CLI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.cli.support.Failures;
 import java.io.PrintWriter;
@@ -32,6 +33,7 @@ class RootCommandTest {
 
   @Test
   void versionIsTheVersionOfTheModule() {
+    assumeTrue(Main.class.getModule().isNamed(), "the tests run on the class path");
     var exitCode = run("--version");
 
     assertThat(exitCode).isZero();
