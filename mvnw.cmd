@@ -32,7 +32,10 @@
 @SET __MVNW_ERROR__=
 @SET __MVNW_PSMODULEP_SAVE=%PSModulePath%
 @SET PSModulePath=
-@REM Changed for Hearsay: paths may contain an apostrophe, and .m2 may be hidden.
+@REM Changed for Hearsay: paths may contain an apostrophe, and .m2 may be hidden. PowerShell prints
+@REM Maven's path relative to .m2, because the console's code page may lack a letter of the user's name.
+@SET "__MVNW_M2__=%MAVEN_USER_HOME%"
+@IF NOT DEFINED __MVNW_M2__ SET "__MVNW_M2__=%USERPROFILE%\.m2"
 @SET "__MVNW_DIR__=%~dp0"
 @SET "__MVNW_FILE__=%~f0"
 @FOR /F "usebackq tokens=1* delims==" %%A IN (`powershell -noprofile "& {$scriptDir=$env:__MVNW_DIR__; $script=$env:__MVNW_ARG0_NAME__; icm -ScriptBlock ([Scriptblock]::Create((Get-Content -Raw -LiteralPath $env:__MVNW_FILE__))) -NoNewScope}"`) DO @(
@@ -45,7 +48,7 @@
 @SET __MVNW_FILE__=
 @SET MVNW_USERNAME=
 @SET MVNW_PASSWORD=
-@IF NOT "%__MVNW_CMD__%"=="" ("%__MVNW_CMD__%" %*)
+@IF NOT "%__MVNW_CMD__%"=="" ("%__MVNW_M2__%\%__MVNW_CMD__%" %*)
 @echo Cannot start maven from wrapper >&2 && exit /b 1
 @GOTO :EOF
 : end batch / begin powershell #>
@@ -84,10 +87,7 @@ if ($env:MVNW_REPOURL) {
 $distributionUrlName = $distributionUrl -replace '^.*/',''
 $distributionUrlNameMain = $distributionUrlName -replace '\.[^.]*$','' -replace '-bin$',''
 
-$MAVEN_M2_PATH = "$HOME/.m2"
-if ($env:MAVEN_USER_HOME) {
-  $MAVEN_M2_PATH = "$env:MAVEN_USER_HOME"
-}
+$MAVEN_M2_PATH = $env:__MVNW_M2__
 
 if (-not (Test-Path -Path $MAVEN_M2_PATH)) {
     New-Item -Path $MAVEN_M2_PATH -ItemType Directory | Out-Null
@@ -103,10 +103,11 @@ if (-not (Get-Item -Force $MAVEN_M2_PATH).Target) {
 $MAVEN_HOME_PARENT = "$MAVEN_WRAPPER_DISTS/$distributionUrlNameMain"
 $MAVEN_HOME_NAME = ([System.Security.Cryptography.SHA256]::Create().ComputeHash([byte[]][char[]]$distributionUrl) | ForEach-Object {$_.ToString("x2")}) -join ''
 $MAVEN_HOME = "$MAVEN_HOME_PARENT/$MAVEN_HOME_NAME"
+$MVN_CMD_IN_M2 = "wrapper/dists/$distributionUrlNameMain/$MAVEN_HOME_NAME/bin/$MVN_CMD"
 
 if (Test-Path -Path "$MAVEN_HOME" -PathType Container) {
   Write-Verbose "found existing MAVEN_HOME at $MAVEN_HOME"
-  Write-Output "MVN_CMD=$MAVEN_HOME/bin/$MVN_CMD"
+  Write-Output "MVN_CMD=$MVN_CMD_IN_M2"
   exit $?
 }
 
@@ -191,4 +192,4 @@ try {
   catch { Write-Warning "Cannot remove $TMP_DOWNLOAD_DIR" }
 }
 
-Write-Output "MVN_CMD=$MAVEN_HOME/bin/$MVN_CMD"
+Write-Output "MVN_CMD=$MVN_CMD_IN_M2"

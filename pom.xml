@@ -32,7 +32,16 @@
     <!-- Lets the application set its window class and open files on macOS. The launcher passes the same option. -->
     <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 
-    <!-- The Eclipse Temurin that require-jdk.bsh downloads if no installed JDK is new enough. -->
+    <!-- Where select-jdk.bsh looks for an installed JDK if Maven's own is too old. -->
+    <hearsay.jdk.search>
+      /usr/lib/jvm/*, /usr/lib64/jvm/*, /usr/java/*, /usr/jdk/*, /usr/local/java/*, /opt/java/*,
+      /Library/Java/JavaVirtualMachines/*, ~/Library/Java/JavaVirtualMachines/*,
+      C:/Program Files/Eclipse Adoptium/*, C:/Program Files/Java/*, C:/Program Files/Microsoft/*,
+      C:/Program Files/Amazon Corretto/*, C:/Program Files/BellSoft/*, C:/Program Files/Zulu/*, ~/scoop/apps/*/current,
+      ~/.m2/jdks/*, ~/.jdks/*, ~/.gradle/jdks/*, ~/.sdkman/candidates/java/*, ~/.jenv/versions/*, ~/.jabba/jdk/*,
+      ~/.jbang/cache/jdks/*, ~/.asdf/installs/java/*, ~/.local/share/mise/installs/java/*
+    </hearsay.jdk.search>
+    <!-- The Eclipse Temurin that select-jdk.bsh downloads if no installed JDK is new enough. -->
     <hearsay.jdk.download>true</hearsay.jdk.download>
     <hearsay.jdk.url>https://github.com/adoptium/temurin25-binaries/releases/download</hearsay.jdk.url>
     <hearsay.jdk.version>25.0.3+9</hearsay.jdk.version>
@@ -41,7 +50,6 @@
     <hearsay.jdk.sha256.x64_mac>4c539a18b4d656960ff6766727e9ca546fc17f7a29714dba9e7b47bdcb37c447</hearsay.jdk.sha256.x64_mac>
     <hearsay.jdk.sha256.aarch64_mac>7baab4d69a15554e119b86ff78d40e3fdc28819b5b322955c913cebfe3f6a37c</hearsay.jdk.sha256.aarch64_mac>
     <hearsay.jdk.sha256.x64_windows>709312cd0420296d9b9de917fe6e28a5b979e875ee5ab91783fb79bcd5857235</hearsay.jdk.sha256.x64_windows>
-    <toolchains.version>3.3.0</toolchains.version>
 
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
@@ -137,35 +145,15 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>
-        <dependencies>
-          <!-- Lets require-jdk.bsh search for JDKs exactly as the toolchains plugin does. -->
-          <dependency><groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>${toolchains.version}</version>
-            <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-        </dependencies>
         <executions>
           <execution>
-            <id>require-jdk</id><phase>validate</phase><goals><goal>bsh-property</goal></goals>
-            <configuration><source>source(project.getBasedir() + "/src/build/require-jdk.bsh");</source></configuration>
-          </execution>
-          <execution>
-            <!-- Sets javafx.executable and the other properties that this file uses but does not define. -->
-            <id>configure</id><phase>initialize</phase><goals><goal>bsh-property</goal></goals>
+            <!-- Selects the JDK, and sets the properties that this file uses but does not define. -->
+            <id>configure</id><phase>validate</phase><goals><goal>bsh-property</goal></goals>
             <configuration><source>source(project.getBasedir() + "/src/build/configure.bsh");</source></configuration>
           </execution>
           <execution>
             <id>test-sources</id><phase>generate-test-sources</phase><goals><goal>add-test-source</goal></goals>
             <configuration><sources><source>src/bench/java</source><source>${profile.sources}</source></sources></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${toolchains.version}</version>
-        <executions>
-          <execution>
-            <!-- Maven itself may run on an older Java. -->
-            <id>select-jdk</id><phase>validate</phase><goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[${maven.compiler.release},)</version></configuration>
           </execution>
         </executions>
       </plugin>
@@ -176,6 +164,8 @@
           <fork>true</fork>
           <compilerArgs>
             <arg>${hearsay.windowClass}</arg>
+            <!-- The charset of the argument file; see configure.bsh. -->
+            <arg>-J-Dfile.encoding=${maven.charset}</arg>
             <!-- The compiler is too short-lived to profit from the optimizing JIT. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
@@ -191,6 +181,8 @@
                directives limit the optimising JIT to hot code; their notice would corrupt Surefire's channel. -->
           <forkCount>3</forkCount>
           <runOrder>alphabetical</runOrder>
+          <!-- Linux would translate messages such as "Address already in use". -->
+          <environmentVariables><LANGUAGE>C</LANGUAGE></environmentVariables>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
             -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0 -Dpicocli.ansi=false
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.txt
@@ -241,6 +233,7 @@
         <artifactId>javafx-maven-plugin</artifactId>
         <version>0.0.8</version>
         <configuration>
+          <executable>${javafx.launcher}</executable>
           <mainClass>hearsay/hearsay.cli.Main</mainClass>
           <options>
             <option>--enable-native-access=javafx.graphics,hearsay</option>
@@ -735,7 +728,7 @@
     </profile>
 
     <profile>
-      <!-- JavaFX has no libraries for this platform. Looking for them would fail before require-jdk.bsh gives its advice. -->
+      <!-- JavaFX has no libraries for this platform. Looking for them would fail before select-jdk.bsh gives its advice. -->
       <id>windows-on-arm</id>
       <activation><os><family>windows</family><arch>aarch64</arch></os></activation>
       <dependencies>

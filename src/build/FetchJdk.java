@@ -1,4 +1,6 @@
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.math.BigInteger;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -13,11 +15,15 @@ import java.util.Comparator;
 import java.util.zip.ZipFile;
 
 /// Downloads a JDK, checks it and unpacks it. The arguments are the archive's address, its SHA-256
-/// and the folder to create, which appears either complete or not at all.
+/// and the folder to create, which appears either complete or not at all. Progress goes to standard
+/// output, and the reason for a failure to standard error.
 ///
 /// This runs on the old Java that started Maven, so it uses nothing newer than Java 11.
 final class FetchJdk {
   private static final int TIMEOUT_MILLIS = 30_000;
+  private static final int RENAME_ATTEMPTS = 60;
+  private static final int RENAME_PAUSE_MILLIS = 500;
+  private static final int PROGRESS_STEP_PERCENT = 5;
 
   public static void main(String[] args) throws InterruptedException, NoSuchAlgorithmException {
     try {
@@ -44,19 +50,30 @@ final class FetchJdk {
       throw new IOException("the archive's SHA-256 is " + actual + " instead of " + sha256);
     }
 
+    System.out.println("Unpacking the JDK.");
     var jdk = Files.createDirectory(scratch.resolve("jdk"));
     if (address.getPath().endsWith(".zip")) {
       unzip(archive, jdk);
     } else {
       untar(archive, jdk);
     }
+    rename(jdk, target);
+  }
 
-    try {
-      Files.move(jdk, target, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      // Another build may have installed the same JDK meanwhile.
-      if (!Files.isDirectory(target)) {
-        throw e;
+  /// Renames a folder patiently, because Windows refuses while a virus scanner reads a file in it.
+  private static void rename(Path jdk, Path target) throws IOException, InterruptedException {
+    // Another build may install the same JDK meanwhile.
+    for (int attempt = 1; !Files.isDirectory(target); attempt++) {
+      try {
+        Files.move(jdk, target, StandardCopyOption.ATOMIC_MOVE);
+      } catch (IOException e) {
+        if (attempt == RENAME_ATTEMPTS) {
+          throw e;
+        }
+        if (attempt == 1) {
+          System.out.println("Waiting for another program to release the folder.");
+        }
+        Thread.sleep(RENAME_PAUSE_MILLIS);
       }
     }
   }
@@ -74,12 +91,35 @@ final class FetchJdk {
       }
     }
     var digest = MessageDigest.getInstance("SHA-256");
-    try (var body = new DigestInputStream(connection.getInputStream(), digest)) {
-      if (Files.copy(body, archive) < connection.getContentLengthLong()) {
-        throw new IOException("the transfer ended prematurely");
-      }
+    try (var body = new DigestInputStream(connection.getInputStream(), digest);
+        var file = Files.newOutputStream(archive)) {
+      copy(body, file, connection.getContentLengthLong());
     }
     return String.format("%064x", new BigInteger(1, digest.digest()));
+  }
+
+  /// Copies `length` bytes and prints the percentage, or copies all if `length` is negative.
+  private static void copy(InputStream from, OutputStream to, long length) throws IOException {
+    var buffer = new byte[1 << 16];
+    long copied = 0;
+    long shown = 0;
+    System.out.print("Downloading:");
+    try {
+      for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
+        to.write(buffer, 0, count);
+        copied += count;
+        long percent = length > 0 ? 100 * copied / length : 0;
+        if (percent / PROGRESS_STEP_PERCENT > shown / PROGRESS_STEP_PERCENT) {
+          shown = percent;
+          System.out.print(" " + percent + "%");
+        }
+      }
+    } finally {
+      System.out.println();
+    }
+    if (copied < length) {
+      throw new IOException("the transfer ended prematurely");
+    }
   }
 
   /// Unpacks the content of the archive's top folder.
@@ -98,8 +138,8 @@ final class FetchJdk {
     }
   }
 
-  /// Unpacks the content of the archive's top folder, and checks that its Java starts. One JDK that
-  /// does not, for example for lack of glibc, would make Maven overlook all others.
+  /// Unpacks the content of the archive's top folder, and checks that its Java starts, which it
+  /// does not on a Linux without glibc.
   private static void untar(Path archive, Path jdk) throws IOException, InterruptedException {
     run("tar", "-xzof", archive.toString(), "--strip-components=1", "-C", jdk.toString());
     var macHome = jdk.resolve("Contents/Home");
