@@ -16,11 +16,13 @@ jobs:
       matrix:
         include:
           - {runner: ubuntu-24.04, platform: linux-x86_64}
-          - {runner: ubuntu-24.04-arm, platform: linux-aarch_64}
+          # Some releases of JavaFX have no libraries for this platform.
+          - {runner: ubuntu-24.04-arm, platform: linux-aarch_64, optional: true}
           - {runner: windows-2025, platform: windows-x86_64}
           - {runner: macos-15-intel, platform: osx-x86_64}
           - {runner: macos-15, platform: osx-aarch_64}
     runs-on: ${{ matrix.runner }}
+    continue-on-error: ${{ matrix.optional == true }}
     timeout-minutes: 30
     defaults:
       run:
