@@ -1,4 +1,4 @@
-# Runs the README's test command on Linux, Windows and macOS, and on newer JDKs.
+# Runs the README's two commands and its demo on Linux, Windows and macOS, and the tests on newer JDKs.
 name: test
 on:
   push:
@@ -33,3 +33,44 @@ jobs:
       - run: ./mvnw -B -Plint
         if: matrix.java == '25'
       - run: ./mvnw -B verify
+
+  # A teacher's first start: an accent in the folder's name, only JDK 21, and the real JDK download.
+  demo:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, windows-2025, macos-15]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 25
+    env:
+      FOLDER: Jürgen Öz
+      # Hides the runner's other JDKs from the build.
+      MAVEN_ARGS: -B -ntp -Dhearsay.jdk.search=none
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          path: ${{ env.FOLDER }}
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: '21'
+      - name: play the demo on a virtual screen
+        if: runner.os == 'Linux'
+        working-directory: ${{ env.FOLDER }}
+        run: |
+          sudo apt-get update -qq
+          sudo apt-get install -y -qq --no-install-recommends xvfb openbox libgtk-3-0t64 libgl1 libxtst6 libxxf86vm1
+          xvfb-run --server-args='-screen 0 1366x768x24' sh -c 'openbox & java .ci/FirstDemo.java'
+      - name: play the demo
+        if: runner.os != 'Linux'
+        working-directory: ${{ env.FOLDER }}
+        run: java .ci/FirstDemo.java
+      - name: check that the JDK was downloaded
+        shell: bash
+        run: ls -d ~/.m2/jdks/temurin-*
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        if: ${{ !cancelled() }}
+        with:
+          name: demo-${{ matrix.runner }}
+          path: ${{ env.FOLDER }}/target/demo

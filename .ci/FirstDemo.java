@@ -1,0 +1,354 @@
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.awt.Point;
+import java.awt.Rectangle;
+import java.awt.Robot;
+import java.awt.Toolkit;
+import java.awt.event.InputEvent;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import javax.imageio.ImageIO;
+
+/// Runs the README's first command, and clicks through "A first demo" with the real mouse pointer.
+/// Run `java .ci/FirstDemo.java` in the project's folder, with JDK 17 or newer and Hearsay's
+/// default settings. The screenshots and the log go to `target/demo`, also after a failure.
+///
+/// A Java agent, [Probe], tells where the controls are and what they show. So the demo depends on
+/// no font, scale or language, and Hearsay needs no code for it.
+public final class FirstDemo {
+  private static final Path OUT = Path.of("target/demo");
+  private static final Path LOG = OUT.resolve("output.log");
+  private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
+  private static final Duration BUILD_LIMIT = Duration.ofMinutes(15);
+  private static final Duration STEP_LIMIT = Duration.ofMinutes(1);
+  private static final int POLL_MILLIS = 300;
+
+  /// A visible control, with its bounds on the screen and its text or accessible help.
+  private record Control(Rectangle bounds, boolean isDisabled, String text) {}
+
+  private final Robot robot;
+  private final BufferedReader answers;
+  private final PrintStream questions;
+
+  private FirstDemo(Robot robot, Socket probe) throws IOException {
+    this.robot = robot;
+    probe.setSoTimeout((int) STEP_LIMIT.toMillis());
+    answers = new BufferedReader(new InputStreamReader(probe.getInputStream(), UTF_8));
+    questions = new PrintStream(probe.getOutputStream(), true, UTF_8);
+  }
+
+  public static void main(String[] args) throws Exception {
+    System.setProperty("apple.awt.UIElement", "true"); // leaves the focus to Hearsay
+    Files.createDirectories(OUT);
+    var robot = new Robot();
+    robot.setAutoDelay(100);
+    try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      var build = startBuild(server.getLocalPort());
+      try {
+        new FirstDemo(robot, awaitProbe(server, build)).play();
+      } catch (Exception e) {
+        screenshot(robot, "failure");
+        throw e;
+      } finally {
+        build.descendants().forEach(ProcessHandle::destroyForcibly);
+        build.destroyForcibly();
+        System.out.write(Files.readAllBytes(LOG));
+        System.out.flush();
+      }
+    }
+    if (Files.readString(LOG, ISO_8859_1).contains("\tat ")) {
+      throw new IllegalStateException("The output above has a stack trace.");
+    }
+    System.out.println("The demo passed. Its screenshots are in " + OUT + ".");
+  }
+
+  private void play() throws Exception {
+    awaitValues(0);
+    screenshot(robot, "0-start");
+
+    var zero = pixels("value-n1");
+    click(centre("plus-n1"));
+    awaitValues(1);
+    await("the screen to show n1's new value", () -> !Arrays.equals(pixels("value-n1"), zero));
+    screenshot(robot, "1-increment");
+
+    var linked = texts("node-");
+    clickLink("n1", "n2");
+    await("only n1 and n2 to lose a link", () -> changedSince(linked).equals(List.of("n1", "n2")));
+    click(centre("plus-n1"));
+    awaitValues(2);
+    screenshot(robot, "2-cut-a-link");
+    clickLink("n1", "n2");
+    await("the link to heal", () -> changedSince(linked).isEmpty() && isDisabled("healAll"));
+
+    click(centre("partition"));
+    click(centre("halves"));
+    await("every node to lose links", () -> changedSince(linked).equals(NODES));
+    var across = new HashMap<String, Integer>();
+    for (var node : NODES) {
+      across.put(node, centre("node-" + node).x);
+    }
+    var leftToRight = NODES.stream().sorted(Comparator.comparing(across::get)).toList();
+    click(centre("plus-" + leftToRight.get(0)));
+    click(centre("plus-" + leftToRight.get(4)));
+    click(centre("plus-" + leftToRight.get(4)));
+    await("the sides to show 3 and 4", () -> sortedValues().matches("33[34]44"));
+    screenshot(robot, "3-partition");
+
+    click(centre("healAll"));
+    awaitValues(5);
+    screenshot(robot, "4-heal");
+  }
+
+  private void awaitValues(int value) throws Exception {
+    var expected = Collections.nCopies(NODES.size(), Integer.toString(value));
+    await("all nodes to show " + value, () -> texts("value-").equals(expected));
+  }
+
+  private String sortedValues() throws IOException {
+    return String.join("", texts("value-").stream().sorted().toList());
+  }
+
+  /// Returns the nodes whose cards describe other links than they did.
+  private List<String> changedSince(List<String> before) throws IOException {
+    var now = texts("node-");
+    return NODES.stream()
+        .filter(node -> !now.get(NODES.indexOf(node)).equals(before.get(NODES.indexOf(node))))
+        .toList();
+  }
+
+  /// Returns a text for each node, which is empty if its control is not visible.
+  private List<String> texts(String idPrefix) throws IOException {
+    var controls = controls();
+    return NODES.stream()
+        .map(node -> controls.get(idPrefix + node))
+        .map(control -> control == null ? "" : control.text())
+        .toList();
+  }
+
+  private boolean isDisabled(String id) throws Exception {
+    return resting(id).isDisabled();
+  }
+
+  private int[] pixels(String id) throws Exception {
+    var image = robot.createScreenCapture(resting(id).bounds());
+    return image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());
+  }
+
+  private void clickLink(String from, String to) throws Exception {
+    var one = centre("node-" + from);
+    var other = centre("node-" + to);
+    click(new Point((one.x + other.x) / 2, (one.y + other.y) / 2));
+  }
+
+  private void click(Point point) {
+    // Some systems report the pointer to a window only once it moves inside it.
+    robot.mouseMove(point.x - 1, point.y);
+    robot.mouseMove(point.x, point.y);
+    robot.mousePress(InputEvent.BUTTON1_DOWN_MASK);
+    robot.mouseRelease(InputEvent.BUTTON1_DOWN_MASK);
+  }
+
+  private Point centre(String id) throws Exception {
+    var bounds = resting(id).bounds();
+    return new Point((int) bounds.getCenterX(), (int) bounds.getCenterY());
+  }
+
+  /// Returns a control once it is visible and has stopped moving.
+  private Control resting(String id) throws Exception {
+    var last = new Control[1];
+    await(
+        "#" + id + " to appear and rest",
+        () -> {
+          var before = last[0];
+          last[0] = controls().get(id);
+          return before != null && before.equals(last[0]);
+        });
+    return last[0];
+  }
+
+  private void await(String result, Callable<Boolean> isReached) throws Exception {
+    var deadline = Instant.now().plus(STEP_LIMIT);
+    while (!isReached.call()) {
+      if (Instant.now().isAfter(deadline)) {
+        throw new IllegalStateException(
+            "Waited in vain for " + result + ". The nodes show " + texts("value-") + ".");
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  private Map<String, Control> controls() throws IOException {
+    questions.println();
+    var controls = new HashMap<String, Control>();
+    for (var line = answers.readLine(); !"".equals(line); line = answers.readLine()) {
+      if (line == null) {
+        throw new IOException("Hearsay has stopped answering.");
+      }
+      var fields = line.split("\t", 7);
+      var box = Arrays.stream(fields, 1, 5).mapToInt(Integer::parseInt).toArray();
+      var bounds = new Rectangle(box[0], box[1], box[2], box[3]);
+      controls.put(fields[0], new Control(bounds, Boolean.parseBoolean(fields[5]), fields[6]));
+    }
+    return controls;
+  }
+
+  private static void screenshot(Robot robot, String name) throws IOException {
+    robot.delay(POLL_MILLIS); // the screen lags behind the controls
+    var screen = new Rectangle(Toolkit.getDefaultToolkit().getScreenSize());
+    ImageIO.write(robot.createScreenCapture(screen), "png", OUT.resolve(name + ".png").toFile());
+  }
+
+  private static Process startBuild(int port) throws IOException {
+    var agent = OUT.resolve("probe.jar");
+    var manifest = new Manifest();
+    manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+    manifest.getMainAttributes().putValue("Premain-Class", Probe.class.getName());
+    var file = Probe.class.getName() + ".class";
+    try (var jar = new JarOutputStream(Files.newOutputStream(agent), manifest);
+        var code = Probe.class.getClassLoader().getResourceAsStream(file)) {
+      jar.putNextEntry(new JarEntry(file));
+      code.transferTo(jar);
+    }
+
+    var build =
+        System.getProperty("os.name").startsWith("Windows")
+            ? new ProcessBuilder("cmd", "/c", ".\\mvnw", "javafx:run")
+            : new ProcessBuilder("./mvnw", "javafx:run");
+    var option = "-javaagent:" + agent + "=" + port;
+    build.environment().merge("JAVA_TOOL_OPTIONS", option, (old, added) -> old + " " + added);
+    return build.redirectErrorStream(true).redirectOutput(LOG.toFile()).start();
+  }
+
+  private static Socket awaitProbe(ServerSocket server, Process build) throws IOException {
+    var deadline = Instant.now().plus(BUILD_LIMIT);
+    server.setSoTimeout(POLL_MILLIS);
+    while (true) {
+      try {
+        return server.accept();
+      } catch (SocketTimeoutException e) {
+        if (!build.isAlive() || Instant.now().isAfter(deadline)) {
+          throw new IOException("The first command opened no window.");
+        }
+      }
+    }
+  }
+
+  /// Runs inside Hearsay, and answers each line with a list of the visible controls that have an
+  /// ID. It calls JavaFX by reflection, because the JDK that compiles this file has none.
+  public static final class Probe {
+    private static boolean isRaised;
+
+    public static void premain(String port) {
+      // Maven and the compiler load the agent too.
+      if ("hearsay".equals(System.getProperty("jdk.module.main"))) {
+        var thread = new Thread(() -> serve(Integer.parseInt(port)));
+        thread.setDaemon(true);
+        thread.start();
+      }
+    }
+
+    private static void serve(int port) {
+      try {
+        while (Thread.getAllStackTraces().keySet().stream()
+            .noneMatch(thread -> thread.getName().equals("JavaFX Application Thread"))) {
+          Thread.sleep(POLL_MILLIS);
+        }
+        var runLater =
+            Class.forName("javafx.application.Platform").getMethod("runLater", Runnable.class);
+        try (var demo = new Socket("127.0.0.1", port)) {
+          var questions = new BufferedReader(new InputStreamReader(demo.getInputStream(), UTF_8));
+          while (questions.readLine() != null) {
+            var answer = new FutureTask<>(Probe::describeWindows);
+            runLater.invoke(null, answer);
+            demo.getOutputStream().write((answer.get() + "\n").getBytes(UTF_8));
+          }
+        }
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    private static String describeWindows() throws ReflectiveOperationException {
+      var lines = new StringBuilder();
+      for (var window : (List<?>) call(null, "stage.Window", "getWindows")) {
+        if (!isRaised && type("stage.Stage").isInstance(window)) {
+          // A window that a background job opens may start behind others.
+          var onTop = type("stage.Stage").getMethod("setAlwaysOnTop", boolean.class);
+          onTop.invoke(window, true);
+          onTop.invoke(window, false);
+          isRaised = true;
+        }
+        describe(call(call(window, "stage.Window", "getScene"), "scene.Scene", "getRoot"), lines);
+      }
+      return lines.toString();
+    }
+
+    private static void describe(Object node, StringBuilder lines)
+        throws ReflectiveOperationException {
+      if (!(Boolean) call(node, "scene.Node", "isVisible")) {
+        return;
+      }
+      if (call(node, "scene.Node", "getId") instanceof String id) {
+        var bounds =
+            type("scene.Node")
+                .getMethod("localToScreen", type("geometry.Bounds"))
+                .invoke(node, call(node, "scene.Node", "getLayoutBounds"));
+        lines.append(id);
+        for (var getter : List.of("getMinX", "getMinY", "getWidth", "getHeight")) {
+          var value = bounds == null ? 0 : (Double) call(bounds, "geometry.Bounds", getter);
+          lines.append('\t').append(Math.round(value));
+        }
+        lines.append('\t').append(call(node, "scene.Node", "isDisabled"));
+        lines.append('\t').append(text(node).replaceAll("\\s", " ")).append('\n');
+      }
+      if (type("scene.Parent").isInstance(node)) {
+        for (var child : (List<?>) call(node, "scene.Parent", "getChildrenUnmodifiable")) {
+          describe(child, lines);
+        }
+      }
+    }
+
+    private static String text(Object node) throws ReflectiveOperationException {
+      if (type("scene.control.Labeled").isInstance(node)) {
+        return String.valueOf(call(node, "scene.control.Labeled", "getText"));
+      }
+      var attribute = type("scene.AccessibleAttribute");
+      return String.valueOf(
+          type("scene.Node")
+              .getMethod("queryAccessibleAttribute", attribute, Object[].class)
+              .invoke(node, attribute.getField("HELP").get(null), new Object[0]));
+    }
+
+    private static Object call(Object target, String type, String getter)
+        throws ReflectiveOperationException {
+      return type(type).getMethod(getter).invoke(target);
+    }
+
+    private static Class<?> type(String name) throws ClassNotFoundException {
+      return Class.forName("javafx." + name);
+    }
+  }
+}
