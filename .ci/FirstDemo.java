@@ -44,6 +44,7 @@ public final class FirstDemo {
   private static final Duration BUILD_LIMIT = Duration.ofMinutes(15);
   private static final Duration STEP_LIMIT = Duration.ofMinutes(1);
   private static final int POLL_MILLIS = 300;
+  private static final int SCREEN_LAG_MILLIS = 1_000;
 
   /// A visible control, with its bounds on the screen and its text or accessible help.
   private record Control(Rectangle bounds, boolean isDisabled, String text) {}
@@ -61,13 +62,18 @@ public final class FirstDemo {
 
   public static void main(String[] args) throws Exception {
     System.setProperty("apple.awt.UIElement", "true"); // leaves the focus to Hearsay
-    Files.createDirectories(OUT);
+    for (var old : Files.createDirectories(OUT).toFile().listFiles()) {
+      Files.delete(old.toPath());
+    }
     var robot = new Robot();
     robot.setAutoDelay(100);
     try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       var build = startBuild(server.getLocalPort());
       try {
         new FirstDemo(robot, awaitProbe(server, build)).play();
+        if (Files.readString(LOG, ISO_8859_1).contains("\tat ")) {
+          throw new IllegalStateException("The output above has a stack trace.");
+        }
       } catch (Exception e) {
         screenshot(robot, "failure");
         throw e;
@@ -78,14 +84,12 @@ public final class FirstDemo {
         System.out.flush();
       }
     }
-    if (Files.readString(LOG, ISO_8859_1).contains("\tat ")) {
-      throw new IllegalStateException("The output above has a stack trace.");
-    }
     System.out.println("The demo passed. Its screenshots are in " + OUT + ".");
   }
 
   private void play() throws Exception {
     awaitValues(0);
+    await("the screen to show n1", () -> Arrays.stream(pixels("value-n1")).distinct().count() > 1);
     screenshot(robot, "0-start");
 
     var zero = pixels("value-n1");
@@ -216,7 +220,7 @@ public final class FirstDemo {
   }
 
   private static void screenshot(Robot robot, String name) throws IOException {
-    robot.delay(POLL_MILLIS); // the screen lags behind the controls
+    robot.delay(SCREEN_LAG_MILLIS);
     var screen = new Rectangle(Toolkit.getDefaultToolkit().getScreenSize());
     ImageIO.write(robot.createScreenCapture(screen), "png", OUT.resolve(name + ".png").toFile());
   }
