@@ -26,6 +26,16 @@ class ChoicesOnScreenTest {
   @RegisterExtension private final LectureHall hall = new LectureHall();
 
   @Test
+  void aLectureThatChoosesItsStageStillNamesTheWindow() {
+    hall.run(
+        () -> {
+          hall.open("title: Clocks\nscene: One\nshow both\nn1+1");
+
+          assertThat(((Stage) hall.root().getScene().getWindow()).getTitle()).startsWith("Clocks");
+        });
+  }
+
+  @Test
   void theTitlePageShowsItsBoardAndNoClusterUntilTheUserActs() throws IOException {
     var story = Files.readString(SAMPLE);
     hall.run(

@@ -212,8 +212,8 @@ public final class StoryEditor {
         run.script().story(), story -> new StoryDocument(story.text()));
   }
 
-  /// Plays the text up to the place shown, or lists its mistakes. Asks first if the run has a
-  /// part that a story cannot hold.
+  /// Plays the text up to the place shown, or lists its mistakes. Asks first if the run has a part
+  /// that a story cannot hold.
   public void apply() {
     apply(() -> {});
   }

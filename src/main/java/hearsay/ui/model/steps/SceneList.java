@@ -30,7 +30,7 @@ public record SceneList(List<Scene> scenes, int index, boolean isAside, boolean 
   /// The title of the whole lecture; empty if it has none.
   public String lectureTitle() {
     return scenes.stream()
-        .flatMap(it -> it.cues().stream().limit(1))
+        .flatMap(it -> it.cues().stream())
         .flatMap(
             it -> it.content() instanceof Cue.Title(var text) ? Stream.of(text) : Stream.empty())
         .findFirst()
