@@ -44,7 +44,8 @@ final class ShortSteps {
     }
     var joined = ShortNotation.words(step + " " + text).getFirst();
     boolean isSign = joined.equals(step + ">") || joined.equals(step + "@");
-    return !joined.equals(step) && (isUnfinished() || isSign ? mayBeStep(joined) : isStep(joined));
+    return !joined.equals(step)
+        && ((isUnfinished() || isSign) ? mayBeStep(joined) : isStep(joined));
   }
 
   /// Whether each word of a text is a step, or the start of one.
