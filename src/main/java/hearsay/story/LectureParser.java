@@ -143,7 +143,10 @@ final class LectureParser {
       return line;
     }
     mistakes.add(
-        StoryException.of("slip.markdown", Printable.shortened(line.strip()), mark.get().strip())
+        StoryException.of(
+                "slip.markdown",
+                Printable.shortened(line.strip().replace('\t', ' ')),
+                mark.get().strip())
             .orAtLine(number(index)));
     return plain.substring(mark.get().length()).replace("*", "");
   }

@@ -26,9 +26,11 @@ final class LineSlips {
   private static final Pattern DECORATION =
       Pattern.compile("\\h*+(?:(?:[-*_=–—]\\h*+){3,}+|—|(?:```|~~~)\\w*+)\\h*+");
 
-  /// Bullets, a list's number, a quotation, emphasis, a table's row or a link.
+  /// Bullets, a list's number, a quotation, emphasis, a table's row, a link, or a heading that
+  /// would turn a scene into a comment. Word copies its bullet as a private character.
   private static final Pattern MARK =
-      Pattern.compile("\\h*+((?:(?:[-+•‣◦▪·]\\h|\\d{1,3}[.)]\\h|[>*_|]|!?\\[[^]]*+]\\()\\h*+)++)");
+      Pattern.compile(
+          "\\h*+((?:(?:[-+•‣◦▪·\\uf0b7]\\h|#{2,6}\\h(?=(?i:scene|title):)|\\d{1,3}[.)]\\h|[>*_|]|!?\\[[^]]*+]\\()\\h*+)++)");
 
   private static final Pattern LETTERED = Pattern.compile("(?i)\\(?[a-e][.)]\\h");
   private static final Pattern FOREIGN_COMMENT = Pattern.compile("//|/\\*|<!-|%|--\\h");
@@ -46,6 +48,11 @@ final class LineSlips {
   private static final Pattern OPEN_SENTENCE = Pattern.compile(".*[\\p{L}\\p{N},]\\h*+");
   private static final Pattern SENTENCE_END = Pattern.compile("\\p{Ll}[^;]*[.?!]");
 
+  /// Words that cannot end a sentence.
+  private static final Pattern DANGLING =
+      Pattern.compile(
+          "(?:,|\\h(?:and|or|but|until|unless|because|the|we|und|oder|aber|bis|weil|wenn|wir))\\h*+$");
+
   private LineSlips() {}
 
   static boolean isDecoration(String line) {
@@ -62,9 +69,10 @@ final class LineSlips {
   /// the next".
   static boolean endsSentence(String line, String above) {
     var text = StoryParser.withoutComment(line);
-    return SENTENCE_END.matcher(text).matches()
+    return !text.isEmpty()
         && !STEP.matcher(text).find()
-        && OPEN_SENTENCE.matcher(above).matches();
+        && (DANGLING.matcher(above).find()
+            || (SENTENCE_END.matcher(text).matches() && OPEN_SENTENCE.matcher(above).matches()));
   }
 
   /// Returns what a refused command may have been meant to set up.
@@ -135,6 +143,11 @@ final class LineSlips {
     var embedded = EMBEDDED.matcher(text.split(";", 2)[0]);
     if (embedded.find() && names.node(embedded.group(1)).isEmpty()) {
       return slip("slip.embedded", embedded.group(1));
+    }
+    var synonym = Usage.synonym(text).filter(_ -> !isSentence(text, verb) && !text.contains(";"));
+    if (synonym.isPresent()) {
+      return Optional.of(
+          StoryException.of("story.synonym", Printable.shortened(typed), names.in(synonym.get())));
     }
     if (above != null && (isSentence(text, verb) || endsSentence(line, above))) {
       return slip("slip.wrapped", typed);

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,7 +71,7 @@ final class StepPhrases {
       gossip tree; gossip push stop after 13; gossip push fanout 11 stop after 13\
       """;
 
-  /// The words of menus and buttons, in English.
+  /// The words of menus and buttons, where they differ from those of [StepText].
   private static final Map<String, String> CONTROLS =
       Map.ofEntries(
           Map.entry("Increment n1", "n1+1"),
@@ -92,7 +93,20 @@ final class StepPhrases {
           Map.entry("Rule: last writer wins", "rule lww"),
           Map.entry("Rule: operations, arrival order", "rule operations arrival"),
           Map.entry("Rule: operations, FIFO order", "rule operations fifo"),
-          Map.entry("Rule: operations, causal order", "rule operations causal"));
+          Map.entry("Rule: operations, causal order", "rule operations causal"),
+          Map.entry("Alle verbinden", "heal everything"),
+          Map.entry("Knoten hinzufügen", "join"),
+          Map.entry("n4-n5 wieder verbinden", "heal n4-n5"),
+          Map.entry("Nur n1→n2 trennen", "cut n1->n2"),
+          Map.entry("Nur n1→n2 wieder verbinden", "heal n1->n2"),
+          Map.entry("Neu beginnen", "start over"),
+          Map.entry("Düğüm ekle", "join"),
+          Map.entry("n1 düğümünü yalıt", "isolate n1"),
+          Map.entry("Yeniden başlat: n1", "restart n1"),
+          Map.entry("n3 düğümünü çıkar", "leave n3"),
+          Map.entry("Yalnızca n1→n2 yönünü kes", "cut n1->n2"),
+          Map.entry("Yalnızca n1→n2 yönünü onar", "heal n1->n2"),
+          Map.entry("Baştan başla", "start over"));
 
   /// @param slots the sample value of each group of `words`
   private record Form(Pattern words, List<String> slots, String notation) {
@@ -123,7 +137,7 @@ final class StepPhrases {
 
   private static List<Form> forms() {
     var steps = samples();
-    var phrases = new LinkedHashMap<>(CONTROLS);
+    var phrases = new LinkedHashMap<String, String>(new TreeMap<>(CONTROLS));
     for (var language : Language.ALL) {
       phrases.put(Language.in(language, () -> GossipText.round(0)), "round");
       steps.forEach(

@@ -332,7 +332,7 @@ final class StoryParser {
       var names =
           NODE.matcher(ShortNotation.lowerCase(shown)).find() ? ProcessNames.NONE : opening.names();
       throw Usage.refusal(
-          shown, notation, verb(notation), names.in(String.valueOf(wrong.getMessage())));
+          shown, notation, verb(notation), String.valueOf(wrong.getMessage()), names);
     }
   }
 

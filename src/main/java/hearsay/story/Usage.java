@@ -1,6 +1,7 @@
 package hearsay.story;
 
 import hearsay.base.text.NearestWord;
+import hearsay.base.text.ProcessNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,14 +36,17 @@ final class Usage {
           new Synonym("add\\h++(?:nodes?\\h++)?n\\d++", "join"),
           new Synonym("mute|block|disconnect", "cut n1->n2, n1->n3"),
           new Synonym("deafen", "cut n2->n1, n3->n1"),
-          new Synonym("partition|halves", "split n1 n2 | n3"),
+          new Synonym("concurrent|nebenläufig|eşzamanlı", "together n1 +1, n2 +1"),
+          new Synonym(
+              "partition|halves|random\\h++split|hälften|zufällig|ikiye|rastgele",
+              "split n1 n2 | n3"),
           new Synonym("slow|delay|latency|set\\h++faults", "faults n1-n2 latency 200 ms"),
           new Synonym("set\\h++clock", "clock n1 30 s fast"),
-          new Synonym("kill|stop", "crash n1"),
+          new Synonym("kill|stop|\\w++\\h++crashes", "crash n1"),
           new Synonym("reconnect|connect|repair", "heal all"),
           new Synonym("increment|decrement|apply|update", "n1+1"),
           new Synonym("send|merge|sync|deliver", "n1>n2"),
-          new Synonym("servers|replicas", "nodes 5"),
+          new Synonym("servers|replicas|\\d++\\h++(?:nodes|servers|replicas)", "nodes 5"),
           new Synonym("reset", "start over"));
 
   private Usage() {}
@@ -59,8 +63,10 @@ final class Usage {
   /// @param shown the command as it was typed
   /// @param word its first word
   /// @param reason what the parser expected
-  static StoryException refusal(String shown, String command, String word, String reason) {
-    var synonym = synonym(command);
+  /// @param names those to use in the reason and the examples
+  static StoryException refusal(
+      String shown, String command, String word, String reason, ProcessNames names) {
+    var synonym = synonym(command).map(names::in);
     if (synonym.isPresent()) {
       return StoryException.of("story.synonym", shown, synonym.get());
     }
@@ -68,13 +74,13 @@ final class Usage {
       return StoryException.of("slip.compare", shown);
     }
     var verb = verb(word).orElse("");
-    var examples = examples(verb);
+    var examples = examples(verb).map(names::in);
     if (examples.isEmpty()) {
       return StoryException.of(
           CommandParser.VERBS.contains(word) ? "story.lesson" : "slip.unknown", shown);
     }
     return verb.equals(word)
-        ? StoryException.of("story.usage", shown, reason, examples.get())
+        ? StoryException.of("story.usage", shown, names.in(reason), examples.get())
         : StoryException.of("story.verb", shown, word, examples.get());
   }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Language;
+import hearsay.base.text.Texts;
 import hearsay.journal.event.Step;
 import hearsay.journal.text.StepText;
+import hearsay.ui.graph.GraphView;
+import hearsay.ui.shell.LabWindow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -98,6 +101,30 @@ class StepPhrasesTest {
         .isEqualTo(Story.parse(notation));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "shell, name.healAll, , heal everything",
+    "shell, nodes.more, , join",
+    "shell, name.startOver, , start over",
+    "graph, menu.crash, n2, crash n2",
+    "graph, menu.restart, n2, restart n2",
+    "graph, menu.isolate, n2, isolate n2",
+    "graph, menu.remove, n2, leave n2",
+    "graph, link.cut, n1–n3, cut n1-n3",
+    "graph, link.heal, n1–n3, heal n1-n3",
+    "graph, link.cut.one_way, n3→n1, cut n3->n1",
+    "graph, link.heal.one_way, n3→n1, heal n3->n1"
+  })
+  void labelOfAControlIsItsStepInEveryLanguage(String area, String key, String subject, String step)
+      throws StoryException {
+    var texts = Texts.of(area.equals("shell") ? LabWindow.class : GraphView.class);
+    for (var language : Language.ALL) {
+      var label = Language.in(language, () -> texts.get(key, String.valueOf(subject)));
+
+      assertThat(story(label, true).entries()).as(label).isEqualTo(story(step, true).entries());
+    }
+  }
+
   @Test
   void lessonsTakeTheSameWords() {
     assertThat(CommandParser.parse("heal all")).isEqualTo(CommandParser.parse("heal everything"));
@@ -116,6 +143,10 @@ class StepPhrasesTest {
           Set faults of n1–n2 ! ‘faults n1-n2
           Mute n2 ! ‘cut n1->n2
           Partition halves ! ‘split n1 n2 | n3’
+          Partition → Halves ! ‘split n1 n2 | n3’
+          Concurrent + ! ‘together
+          3 nodes ! ‘nodes 5’
+          n1 crashes ! ‘crash n1’
           Receive m7 at n2 ! ‘Receive m7 at n2’
           """)
   void refusalShowsTheWayThatWorks(String typed, String hint) {

@@ -70,6 +70,7 @@ class WrongLinesTest {
           manual off¶n1+1¶say: a¶n2+x¶meanwhile n3+1 ! 4 step.item
           Some words first.¶nodes 3¶manual off¶n1+1 ! 1 slip.unknown
           rule or-sett¶n1+milk¶scene:¶n9+1¶nodes 2 ! 1 story.usage, 5 story.opening
+          ## scene: A¶nodes 3¶n1+1¶---¶## Scene: B¶nodes 4 ! 1 slip.markdown, 5 slip.markdown
           - nodes 3¶- n1+1>m1¶m1>n2¶n4+1 ! 1 slip.markdown, 2 slip.markdown, 4 step.missing
           """)
   void noLineIsBlamedForAnEarlierMistake(String text, String expected) {
@@ -120,6 +121,7 @@ class WrongLinesTest {
           say: Watch the next¶round. ! 2 slip.sentence
           note: Then we¶heal all. ! 2 slip.sentence
           ask: What if we¶crash n2? ! 2 slip.wrapped
+          say: Nothing is lost until¶n1 restarts ! 2 slip.sentence
           """)
   void wrappedSentenceIsNotRunAsAStep(String text, String expected) {
     assertThat(mistakes(text)).isEqualTo(expected);
@@ -133,6 +135,7 @@ class WrongLinesTest {
           ---¶title: A¶---¶n1+1¶¶* * *¶n2+1¶=====¶___¶—¶ ! n1+1 n2+1
           ```story¶n1+1¶```¶~~~ ! n1+1
           n1+1¶> m1¶m1 >¶n2 ! n1+1>m1 m1>n2
+          ## Part one¶n1+1¶# scene: B¶## Scene 2: C¶n2+1 ! n1+1 n2+1
           n1¶- 1¶n2¶+¶2¶n1¶> n2 ! n1-1 n2+2 n1>n2
           say: Watch.¶round.¶scene: A¶join.¶say: Now¶n1+1. ! round everywhere join n1+1
           """)

@@ -9,8 +9,8 @@ import hearsay.engine.protocol.Message;
 import hearsay.journal.CustomJournal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.importer.SessionLoader;
 import hearsay.journal.verdict.Verdict;
+import hearsay.story.FileKind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -141,8 +141,6 @@ class CustomRuleRecordingTest {
   void ruleFileIsNotOpenedAsARecording(@TempDir Path directory) throws IOException {
     var file = Files.writeString(directory.resolve("Cart.PY"), "TYPE = 'cart'\n");
 
-    assertThatThrownBy(() -> SessionLoader.read(file, _ -> {}))
-        .isInstanceOf(SessionException.class)
-        .hasMessageContaining("--rule-file");
+    assertThat(FileKind.RECORDING.refusal(file).orElseThrow()).contains("--rule-file");
   }
 }
