@@ -329,7 +329,11 @@ class PastOnScreenTest {
 
   private int firstRow() {
     var flow = (VirtualFlow<?>) events().lookup(".virtual-flow");
-    return flow.getFirstVisibleCell() == null ? -1 : flow.getFirstVisibleCell().getIndex();
+    var cell = flow.getFirstVisibleCell();
+    // After the list has grown taller, JavaFX may name a row that lies wholly above it.
+    return cell == null
+        ? -1
+        : cell.getIndex() + (cell.getLayoutY() + cell.getHeight() <= 0 ? 1 : 0);
   }
 
   @SuppressWarnings("unchecked")
