@@ -60,7 +60,7 @@ final class FetchJdk {
     rename(jdk, target);
   }
 
-  /// Renames a folder patiently, because Windows refuses while a virus scanner reads a file in it.
+  /// Retries the rename, because Windows refuses it while a virus scanner has a file open.
   private static void rename(Path jdk, Path target) throws IOException, InterruptedException {
     // Another build may install the same JDK meanwhile.
     for (int attempt = 1; !Files.isDirectory(target); attempt++) {

@@ -85,7 +85,7 @@ final class Mistakes {
     return doubt.compareTo(Doubt.SETUP) < 0;
   }
 
-  /// Ends all doubt, because no scene depends on an earlier one.
+  /// Resets the [Doubt], because no scene depends on an earlier one.
   void beginScene() {
     doubt = Doubt.NONE;
   }

@@ -35,8 +35,9 @@ final class ShortSteps {
     return ShortNotation.isUnfinished(open.command(), opening.names());
   }
 
-  /// Whether a text belongs to the open step. A complete step takes only what leaves it complete,
-  /// or a lone sign on trial, so that no bullet or quotation is joined to it.
+  /// Whether a text belongs to the open step. A complete step is extended only to another valid
+  /// step, so that no bullet or quotation is joined to it. A lone `>` or `@` is joined
+  /// provisionally; see [#close].
   boolean isContinuedBy(String text) {
     var step = open.command();
     if (step.isEmpty() || step.length() > MAX_OPEN_CHARS) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// A census of the lines that look like those of a story, for [FileKind]. It is more lenient than
-/// the parser, so that a story with mistakes gets the parser's errors.
+/// Counts the lines that look like those of a story, for [FileKind]. It is more lenient than the
+/// parser, so that a story with mistakes gets the parser's errors.
 final class StoryLines {
   /// Indentation, Markdown's marks and the number of a list item.
   private static final String MARKS = "(?:[\\h\\p{Cf}>*_`#•–+-]|\\d{1,3}[.)]){0,40}+";
@@ -60,7 +60,7 @@ final class StoryLines {
     return others;
   }
 
-  /// The number of lines that are no comment.
+  /// The number of lines other than comments, rulers and code fences.
   int size() {
     return size;
   }

@@ -24,7 +24,7 @@ final class Usage {
           """
               .split("; |\n", -1));
 
-  /// Words of the window and of everyday speech that lack what a step needs.
+  /// Words that are not accepted as a command, and an example of the command to use instead.
   private record Synonym(Pattern words, String example) {
     Synonym(String regex, String example) {
       this(Pattern.compile("(?iU)(?:" + regex + ")\\b"), example);
@@ -51,7 +51,7 @@ final class Usage {
 
   private Usage() {}
 
-  /// Returns the verb that a word is, or is a mistyping of.
+  /// Returns the verb that matches a word, allowing for a typo.
   static Optional<String> verb(String word) {
     var lower = word.toLowerCase(Locale.ROOT);
     return NearestWord.of(lower, StoryParser.VERBS)

@@ -37,7 +37,7 @@ public final class OutputExtension {
           "html", List.of("htm"),
           "hearsay", List.of("gz"));
 
-  /// Formats that Hearsay does not write, under the key of the text that names the nearest way.
+  /// Formats that Hearsay does not write, under the key of the text that suggests another.
   private static final Map<String, String> GUESSES =
       Map.of(
           "format.slides",
@@ -50,7 +50,7 @@ public final class OutputExtension {
 
   private OutputExtension() {}
 
-  /// Names the nearest way for a format that Hearsay does not write, such as `pdf`.
+  /// Suggests an alternative to a format that Hearsay does not write, such as `pdf`.
   public static Optional<String> advice(String format) {
     return GUESSES.entrySet().stream()
         .filter(guess -> format.matches("(?i)\\.?(?:" + guess.getValue() + ")"))

@@ -18,7 +18,7 @@ public record OutputPath(Path path, boolean isFolder) {
   /// An option, also after a word processor has joined its hyphens into a dash.
   private static final Pattern OPTION = Pattern.compile("(?s)(?:--|[–—]).*|-\\p{L}");
 
-  /// Quotation marks that no shell has removed. Windows makes `out" --dark` of `"out\" --dark`.
+  /// Quotation marks that no shell has removed. Windows turns `"out\" --dark` into `out" --dark`.
   private static final Pattern QUOTED = Pattern.compile("(?s)[\"“”„].*|.*\"(?: -.*)?|['‘].*['’]");
 
   private static final Pattern VARIABLE = Pattern.compile("(?s)(?:\\$[\\w:{}]++|%\\w++%)[/\\\\].*");
