@@ -21,7 +21,7 @@ module hearsay {
   requires jdk.localedata;
   // Provides the DNS client behind java.naming.
   requires jdk.naming.dns;
-  // Creates copies of a Java rule's objects without running their constructors.
+  // Handles signals, and copies a Java rule's objects without running their constructors.
   requires jdk.unsupported;
   requires org.eclipse.jetty.server;
   // Needed at run time: the recording reader checks which record components are nullable.
