@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Replaces the JVM's handlers for the signals that end a process. The JDK offers `sun.misc.Signal`
-/// for this. It is called by reflection, because naming it is a compiler warning.
+/// for this. It is called by reflection, because a direct use causes a compiler warning.
 final class Signals {
   private static final List<String> NAMES = List.of("TERM", "INT", "HUP");
 
@@ -37,7 +37,7 @@ final class Signals {
     }
   }
 
-  /// Returns the previous handler, or nothing if the signal is not available, as SIGHUP on Windows.
+  /// Returns the previous handler, or nothing if the signal is unavailable (SIGHUP on Windows).
   private static Optional<Object> handle(String name, Object handler) {
     try {
       var signal = Class.forName("sun.misc.Signal");
