@@ -72,6 +72,11 @@ public record Lecture(List<Story> stories) {
     return stories.stream().map(it -> it.prose().text()).collect(Collectors.joining());
   }
 
+  /// Returns the lines that are valid, but may not do what their author meant, in their order.
+  public List<StoryWarning> warnings() {
+    return Advice.on(this);
+  }
+
   /// Returns the story for whatever needs one run.
   ///
   /// @throws StoryException if there are several

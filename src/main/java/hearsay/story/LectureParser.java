@@ -44,9 +44,6 @@ final class LectureParser {
   private final Mistakes mistakes = new Mistakes(this::explain);
   private final BitSet linesWithWords = new BitSet();
 
-  /// The lines whose words are running text, which a writer or an editor may have wrapped.
-  private final BitSet linesWithSentences = new BitSet();
-
   /// The scenes whose setup is known in spite of any mistakes.
   private final List<Story> certain = new ArrayList<>();
 
@@ -124,13 +121,6 @@ final class LectureParser {
       return;
     }
     read(index, withoutMarkdown(index));
-    if (index > 0
-        && linesWithSentences.get(index - 1)
-        && !linesWithWords.get(index)
-        && LineSlips.endsSentence(line, lines.get(index - 1))) {
-      var sentence = Printable.shortened(line.strip());
-      mistakes.add(StoryException.of("slip.sentence", sentence).orAtLine(number(index)));
-    }
   }
 
   /// Refuses Markdown at the start of a line, and returns the rest. A list may be meant as words or
@@ -167,7 +157,6 @@ final class LectureParser {
     }
     if (hasWords) {
       linesWithWords.set(index);
-      linesWithSentences.set(index, Keyword.of(found.group(1)).hasSentences());
       readWords(found.group(1), line.substring(found.end()), number(index));
     } else {
       commands.read(number(index), line.substring(from));
