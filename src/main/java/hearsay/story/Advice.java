@@ -1,27 +1,167 @@
 package hearsay.story;
 
 import hearsay.base.text.Printable;
-import java.util.ArrayList;
+import hearsay.base.text.ProcessNames;
+import hearsay.journal.event.Command;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// Looks for valid lines that may not do what their author meant.
+/// Looks for lines of a valid text that may not do what their author meant. It guesses, so it runs
+/// after the parser and changes nothing.
 final class Advice {
-  private Advice() {}
+  /// A Markdown heading, or a comment that reads as the start of a scene.
+  private static final Pattern HEADING =
+      Pattern.compile(
+          "(?i)[\\h\\p{Cf}]*+#(?:#{1,5}\\h++[^#\\h]|#*+[\\h*]*+(?:scene|szene|sahne)\\b)");
 
-  static List<StoryWarning> on(Lecture lecture) {
-    var lines = lecture.text().split("\\R", -1);
-    var warnings = new ArrayList<StoryWarning>();
-    for (var story : lecture.stories()) {
-      for (var cue : story.prose().cues()) {
-        int next = cue.line() + 1;
-        if (cue.content() instanceof Cue.Words words
-            && story.sources().stream().anyMatch(it -> it.place().line() == next)
-            && LineSlips.endsSentence(lines[next - 1], words.text())) {
-          var slip = StoryException.of("slip.sentence", Printable.shortened(lines[next - 1]));
-          warnings.add(new StoryWarning(next, String.valueOf(slip.orAtLine(next).getMessage())));
+  /// A semicolon among words, and then a keyword, a step or a setting.
+  private static final Pattern COMMAND_IN_WORDS =
+      Pattern.compile(
+          "[;；]\\h*+(%s:|n\\d++[-+>]\\w|(?:%s)\\h++(?:n?\\d++|all|on|off)\\h*+(?:$|[-;|]))"
+              .formatted(Keyword.ANY, String.join("|", StoryParser.VERBS)));
+
+  /// A list such as "New York, Paris" or "Ann and Bob", which has more words than names.
+  private static final Pattern NAMES_IN_PROSE =
+      Pattern.compile(
+          "(?i)names\\h++(?:(?=[^;]*,)[^;]*[\\p{L}\\p{M}]{2}\\h++[^,;]|[^;]*\\h(?:and|und|ve)\\h++[^\\h;]++\\h*+(?:$|;))");
+
+  private final List<String> lines;
+
+  /// By their index in [#lines].
+  private final Map<Integer, WordsLine> words;
+
+  private final SortedMap<Integer, StoryWarning> found = new TreeMap<>();
+
+  private Advice(List<String> lines, Map<Integer, WordsLine> words) {
+    this.lines = lines;
+    this.words = words;
+  }
+
+  /// Returns at most one warning for each line, and no more than a text can have errors.
+  static List<StoryWarning> on(Lecture lecture, List<String> lines, Map<Integer, WordsLine> words) {
+    var advice = new Advice(lines, words);
+    lecture.scenes().forEach(advice::checkBoards);
+    words.forEach(advice::checkWords);
+    advice.checkWrappedSentences(lecture.stories());
+    advice.checkHeadings(lecture.stories());
+    advice.checkNames(lecture.stories());
+    return advice.found.values().stream().limit(Mistakes.MAX_LINES).toList();
+  }
+
+  private void warn(int line, String key, Object... arguments) {
+    found.putIfAbsent(line, StoryWarning.of(lines.size() == 1 ? 0 : line, key, arguments));
+  }
+
+  private void checkBoards(Lecture.Part scene) {
+    var shown = scene.presses().stream().map(Press::board).collect(Collectors.toSet());
+    for (var cue : scene.cues()) {
+      if (cue.content() instanceof Cue.Board board
+          && !board.lines().isEmpty()
+          && !shown.contains(board)) {
+        warn(cue.line(), "advice.board");
+      }
+    }
+  }
+
+  private void checkWords(int index, WordsLine line) {
+    var command = COMMAND_IN_WORDS.matcher(line.text());
+    if (line.keyword() != Keyword.BOARD && command.find()) {
+      warn(
+          index + 1,
+          "advice.command",
+          Printable.shortened(line.text().substring(command.start(1))));
+    } else if (line.keyword().isChoice() && mayBeCut(line)) {
+      warn(index + 1, "advice.bar", Printable.shortened(line.choice().text()));
+    }
+  }
+
+  /// Whether the bar that ends a choice may belong to it, as in `P(a|b)` or `n1 | n2`.
+  private static boolean mayBeCut(WordsLine line) {
+    var choice = line.choice();
+    return !choice.why().isEmpty()
+        && (line.separators().size() > 1
+            || !choice.why().matches("(?s).*(?:[\\p{L}\\p{M}]{3}|\\p{Lo}).*")
+            || choice.text().matches("(?s).*[(\\[{][^)\\]}]*+"));
+  }
+
+  /// Finds a step that reads as the end of the sentence above it.
+  private void checkWrappedSentences(List<Story> stories) {
+    var spoken = words.values().stream().filter(it -> it.keyword().isSpoken()).toList();
+    long open = spoken.stream().filter(it -> LineSlips.isOpen(it.text())).count();
+    // Some authors write no full stops. Then a missing one means nothing.
+    boolean hasFullStops = open < 3 || 2 * open < spoken.size();
+    for (var story : stories) {
+      for (var step : story.sources()) {
+        int index = step.place().line() - 1;
+        var above = words.get(index - 1);
+        if (above != null
+            && above.keyword().hasSentences()
+            && LineSlips.mayEndSentence(
+                lines.get(index), above.text(), hasFullStops && above.keyword().isSpoken())) {
+          warn(index + 1, "advice.sentence", Printable.shortened(lines.get(index).strip()));
         }
       }
     }
-    return warnings;
+  }
+
+  /// Finds a heading that stands within a scene, and so begins none.
+  private void checkHeadings(List<Story> stories) {
+    var starts = new HashSet<Integer>();
+    for (var story : stories) {
+      starts.add(story.prose().title() == null ? -1 : story.prose().line() - 1);
+      story.sources().stream()
+          .filter(it -> it.written() instanceof Command.StartOver)
+          .forEach(it -> starts.add(it.place().line() - 1));
+    }
+    int previous = -1;
+    int heading = -1;
+    for (int index = 0; index < lines.size(); index++) {
+      var line = lines.get(index);
+      if (HEADING.matcher(line).lookingAt()) {
+        heading = index;
+      } else if (!line.isBlank()
+          && !line.strip().startsWith("#")
+          && !LineSlips.isDecoration(line)) {
+        boolean isAtStart = starts.contains(index) || (previous >= 0 && starts.contains(previous));
+        boolean isTitle = words.containsKey(index) && words.get(index).keyword() == Keyword.TITLE;
+        if (heading > previous && !isAtStart && !isTitle) {
+          warn(heading + 1, "advice.heading", Printable.shortened(lines.get(heading).strip()));
+        }
+        previous = index;
+      }
+    }
+  }
+
+  private void checkNames(List<Story> stories) {
+    var earlier = ProcessNames.NONE;
+    for (var story : stories) {
+      var names = story.names().list();
+      int line = story.prose().setupLines().getOrDefault(NameList.VERB, 0);
+      int nodes = NodeCheck.mostNodes(story);
+      if (names.isEmpty()) {
+        for (var step : story.sources()) {
+          var name = LineSlips.nameIn(step.place().command(), earlier);
+          if (name.isPresent()) {
+            warn(
+                step.place().line(), "names.earlier", name.get(), String.join(" ", earlier.list()));
+            break;
+          }
+        }
+      } else if (NAMES_IN_PROSE.matcher(commandsOf(line)).find()) {
+        warn(line, "advice.names.words", String.join(" / ", names));
+      } else if (names.size() > nodes) {
+        warn(line, "advice.names.unused", names.get(nodes), nodes);
+      }
+      earlier = names.isEmpty() ? earlier : story.names();
+    }
+  }
+
+  private String commandsOf(int line) {
+    return ShortNotation.plain(StoryParser.withoutComment(lines.get(Math.max(0, line - 1))));
   }
 }

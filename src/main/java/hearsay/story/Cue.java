@@ -45,7 +45,7 @@ public record Cue(int after, Content content, int line) {
     static final Show DEFAULT = new Show(Stage.GRAPH, EventLabels.NONE);
   }
 
-  /// Consecutive `board:` lines, which apply as [Show] does.
+  /// Consecutive `board:` lines, which apply from the next press on, or at a scene's start at once.
   ///
   /// @param lines plain text for a fixed-width typeface; empty if there is no board
   /// @param isAlone whether the scene has no setup and no steps, and so shows no cluster

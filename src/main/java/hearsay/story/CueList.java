@@ -66,7 +66,7 @@ final class CueList {
     } else if (cues.size() < MAX_CUES) {
       cues.add(cue);
     } else {
-      throw StoryException.of("words.many", MAX_CUES);
+      throw StoryException.of(ErrorKind.FATAL, "words.many", MAX_CUES);
     }
   }
 
@@ -74,7 +74,9 @@ final class CueList {
     var caption = lastWords().filter(it -> it.content() instanceof Cue.Caption);
     if (caption.isPresent()) {
       cues.remove(caption.get());
-      mistakes.add(StoryException.of("caption.steps").orAtLine(caption.get().line()));
+      if (!mistakes.hasBelow(caption.get().line())) { // or that line was meant as its steps
+        mistakes.add(StoryException.of("caption.steps").orAtLine(caption.get().line()));
+      }
     }
   }
 
@@ -106,7 +108,7 @@ final class CueList {
     if (isBoardAlone) {
       finished.add(new Cue(0, new Cue.Board(List.of(), true), 0));
     }
-    for (var cue : withAnswers()) {
+    for (var cue : withAddedPresses()) {
       var content =
           switch (cue.content()) {
             case Cue.Board it -> new Cue.Board(withoutMargins(it.lines()), isBoardAlone);
@@ -119,20 +121,41 @@ final class CueList {
     return finished;
   }
 
-  /// Adds a press to reveal the answer if none follows a question with choices.
-  private List<Cue> withAnswers() {
-    var all = new ArrayList<>(cues);
-    for (int index = 0; index < all.size(); index++) {
-      if (all.get(index) instanceof Cue(int after, Cue.Words asked, int line)
-          && !asked.choices().isEmpty()) {
-        int next = index + 1;
-        while (next < all.size() && all.get(next).after() == after && !takesPress(all.get(next))) {
-          next++;
+  /// Adds a press where none would mark the right choice of a question, or show a scene's last
+  /// board. It repeats the words before it.
+  private List<Cue> withAddedPresses() {
+    var all = new ArrayList<Cue>();
+    Cue.Words said = null; // since the last step
+    boolean needsAnswer = false;
+    boolean changesStage = false;
+    for (int index = 0; index < cues.size(); index++) {
+      var cue = cues.get(index);
+      all.add(cue);
+      switch (cue.content()) {
+        case Cue.Words words -> {
+          said = words;
+          needsAnswer = !words.choices().isEmpty();
+          changesStage = false;
         }
-        boolean hasMoreWords = next < all.size() && all.get(next).after() == after;
-        if (hasMoreWords ? isQuestion(all.get(next)) : endsScene(after)) {
-          all.add(next, new Cue(after, new Cue.Words(asked.text(), false, List.of()), line));
-        }
+        case Cue.Board board -> changesStage |= !withoutMargins(board.lines()).isEmpty();
+        // Labels could answer the question. Anywhere else, a last `show` applies at once.
+        case Cue.Show _ -> changesStage |= said != null && said.isQuestion();
+        case Cue.Content _ -> {}
+      }
+      int after = cue.after();
+      var next = index + 1 < cues.size() ? cues.get(index + 1) : null;
+      boolean isLast = next == null || next.after() > after;
+      boolean endsScene = isLast && endsScene(after);
+      boolean hasPress = said != null || !beginsScene(after);
+      if ((needsAnswer && (endsScene || (next != null && !isLast && isQuestion(next))))
+          || (changesStage && endsScene && hasPress)) {
+        var words = new Cue.Words(said == null ? "" : said.text(), false, List.of());
+        all.add(new Cue(after, words, cue.line()));
+      }
+      if (isLast) {
+        said = null;
+        needsAnswer = false;
+        changesStage = false;
       }
     }
     return all;
@@ -140,6 +163,10 @@ final class CueList {
 
   private static boolean isQuestion(Cue cue) {
     return cue.content() instanceof Cue.Words words && words.isQuestion();
+  }
+
+  private boolean beginsScene(int entries) {
+    return entries == 0 || endsScene(entries - 1);
   }
 
   private boolean endsScene(int entries) {

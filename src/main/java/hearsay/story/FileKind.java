@@ -130,7 +130,7 @@ public enum FileKind {
     }
     return switch (named) {
       case STORY -> STORY;
-      case LESSON -> story.hasScene() || story.hasStep() ? STORY : LESSON;
+      case LESSON -> story.hasScene() || story.hasStep() || story.isValid() ? STORY : LESSON;
       case PRESET -> story.isCertain() ? STORY : PRESET;
       default -> story.isCertain() || story.isLikely() ? STORY : UNKNOWN;
     };

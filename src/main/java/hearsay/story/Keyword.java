@@ -31,7 +31,16 @@ enum Keyword {
     return this == SCENE || this == BOARD || this == NOTE;
   }
 
-  /// Whether the text is made of sentences, unlike a title or a board.
+  boolean isChoice() {
+    return this == RIGHT || this == WRONG;
+  }
+
+  /// Whether the text usually has whole sentences, unlike a caption or a choice.
+  boolean isSpoken() {
+    return this == SAY || this == ASK || this == NOTE;
+  }
+
+  /// Whether the text may run on into the next line, unlike a title or a board.
   boolean hasSentences() {
     return this != TITLE && this != SCENE && this != BOARD;
   }

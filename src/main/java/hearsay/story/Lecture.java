@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The whole text of a story file: one [Story] for each `scene:` line, or a single one without.
-public record Lecture(List<Story> stories) {
+///
+/// @param warnings about the lines of the text that [#parse] has read, in their order
+public record Lecture(List<Story> stories, List<StoryWarning> warnings) {
   public static final int MAX_SCENES = 50;
 
   private static final Pattern MINUTES =
@@ -49,6 +51,11 @@ public record Lecture(List<Story> stories) {
 
   public Lecture {
     stories = List.copyOf(stories);
+    warnings = List.copyOf(warnings);
+  }
+
+  public Lecture(List<Story> stories) {
+    this(stories, List.of());
   }
 
   public static Lecture of(Story story) {
@@ -70,11 +77,6 @@ public record Lecture(List<Story> stories) {
   /// The text, with all its comments.
   public String text() {
     return stories.stream().map(it -> it.prose().text()).collect(Collectors.joining());
-  }
-
-  /// Returns the lines that are valid, but may not do what their author meant, in their order.
-  public List<StoryWarning> warnings() {
-    return Advice.on(this);
   }
 
   /// Returns the story for whatever needs one run.
@@ -116,7 +118,7 @@ public record Lecture(List<Story> stories) {
 
   /// See [Story#withRule].
   public Lecture withRule(@Nullable Rule rule) {
-    return new Lecture(stories.stream().map(it -> it.withRule(rule)).toList());
+    return new Lecture(stories.stream().map(it -> it.withRule(rule)).toList(), warnings);
   }
 
   /// Returns the scenes. If any of them chooses the stage, each `scene:` line starts with the

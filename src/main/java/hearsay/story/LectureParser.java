@@ -1,12 +1,13 @@
 package hearsay.story;
 
-import hearsay.base.text.Printable;
+import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.Command;
 import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,30 +25,25 @@ final class LectureParser {
   private static final Pattern KEYWORD =
       Pattern.compile("(?i)#|(?<![^;；])" + GAP + "(" + Keyword.ANY + ")" + GAP + "[:：]");
 
-  private static final Pattern MARGINS = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
-
-  /// The keys of the errors that prose causes when it is read as commands.
-  private static final Pattern SPELLING =
-      Pattern.compile(
-          "step\\.(form|incomplete|item|verb|name|unknown|time)|slip\\.unknown|side.*"
-              + "|story\\.(usage|verb|synonym|lesson|opening|names.*)");
-
   /// The longest explanation of a choice.
   private static final int MAX_WHY_CHARS = 300;
-
-  private static final int TAB_COLUMNS = 4;
 
   private final List<String> lines;
   private final Predicate<String> mayBeGarbled;
   private final int maxNode;
   private final List<Story> stories = new ArrayList<>();
   private final Mistakes mistakes = new Mistakes(this::explain);
-  private final BitSet linesWithWords = new BitSet();
+
+  /// By their index in [#lines].
+  private final NavigableMap<Integer, WordsLine> words = new TreeMap<>();
 
   /// The scenes whose setup is known in spite of any mistakes.
   private final List<Story> certain = new ArrayList<>();
 
   private @Nullable Cue lectureTitle;
+
+  /// The latest names before the present scene.
+  private ProcessNames earlierNames = ProcessNames.NONE;
 
   // The scene that is being read
   private final StringBuilder text = new StringBuilder();
@@ -92,20 +88,20 @@ final class LectureParser {
       }
     }
     mistakes.raise();
-    return new Lecture(stories);
+    return new Lecture(stories, Advice.on(new Lecture(stories), lines, words));
   }
 
   /// Replaces an error about commands if their line was probably meant as words.
   private StoryException explain(StoryException wrong) {
     int index = lines.size() == 1 ? 0 : wrong.line() - 1;
-    if (index < 0 || linesWithWords.get(index) || !SPELLING.matcher(wrong.key()).matches()) {
+    if (index < 0 || words.containsKey(index) || !wrong.kind().mayBeProse()) {
       return wrong;
     }
-    int words = linesWithWords.previousSetBit(index);
-    boolean followsWords =
-        words >= 0 && lines.subList(words + 1, index).stream().allMatch(String::isBlank);
-    return LineSlips.find(
-            lines.get(index), followsWords ? lines.get(words) : null, commands.names())
+    var above =
+        Optional.ofNullable(words.lowerEntry(index))
+            .filter(it -> lines.subList(it.getKey() + 1, index).stream().allMatch(String::isBlank))
+            .map(it -> it.getValue().text());
+    return LineSlips.find(lines.get(index), above.orElse(null), commands.names(), earlierNames)
         .map(it -> it.orAtLine(wrong.line()))
         .orElse(wrong);
   }
@@ -120,28 +116,6 @@ final class LectureParser {
       text.append(line).append(index + 1 < lines.size() ? "\n" : "");
       return;
     }
-    read(index, withoutMarkdown(index));
-  }
-
-  /// Refuses Markdown at the start of a line, and returns the rest. A list may be meant as words or
-  /// as steps, so neither is assumed.
-  private String withoutMarkdown(int index) {
-    var line = lines.get(index);
-    var plain = ShortNotation.plain(line.substring(0, Math.min(line.length(), Story.MAX_CHARS)));
-    var mark = LineSlips.mark(plain);
-    if (mark.isEmpty() || commands.continuesStep(StoryParser.withoutComment(plain))) {
-      return line;
-    }
-    mistakes.add(
-        StoryException.of(
-                "slip.markdown",
-                Printable.shortened(line.strip().replace('\t', ' ')),
-                mark.get().strip())
-            .orAtLine(number(index)));
-    return plain.substring(mark.get().length()).replace("*", "");
-  }
-
-  private void read(int index, String line) throws StoryException {
     var found = KEYWORD.matcher(line);
     int from = 0;
     boolean hasWords = false;
@@ -156,23 +130,27 @@ final class LectureParser {
       hasWords = !commands.isRestart(found.group(1), rest);
     }
     if (hasWords) {
-      linesWithWords.set(index);
-      readWords(found.group(1), line.substring(found.end()), number(index));
+      readWords(found.group(1), line.substring(found.end()), index);
     } else {
       commands.read(number(index), line.substring(from));
     }
     text.append(line, from, line.length()).append(index + 1 < lines.size() ? "\n" : "");
   }
 
-  private void readWords(String typed, String rest, int line) throws StoryException {
-    commands.closeStep();
-    if (mayBeGarbled.test(rest)) {
-      throw StoryException.of("words.encoding", typed);
-    }
+  private void readWords(String typed, String rest, int index) throws StoryException {
     // Some editors save accents apart from their letters. Composing them can take quadratic time.
     var written =
-        rest.length() > Story.MAX_CHARS ? rest : Normalizer.normalize(rest, Normalizer.Form.NFC);
-    var keyword = Keyword.of(typed);
+        new WordsLine(
+            Keyword.of(typed),
+            rest.length() > Story.MAX_CHARS
+                ? rest
+                : Normalizer.normalize(rest, Normalizer.Form.NFC));
+    words.put(index, written);
+    commands.closeStep();
+    if (mayBeGarbled.test(rest)) {
+      throw StoryException.of(ErrorKind.FATAL, "words.encoding", typed);
+    }
+    int line = number(index);
     var cues = commands.cues();
     try {
       checkLength(typed, written);
@@ -180,64 +158,43 @@ final class LectureParser {
       // The line still counts, or the choices below a long question would have none.
       mistakes.add(wrong.orAtLine(line));
     }
-    switch (keyword) {
-      case TITLE -> readTitle(trimmed(written), line);
-      case SCENE -> beginScene(trimmed(written), line);
-      case NOTE -> cues.add(new Cue.Note(trimmed(written)), line);
-      case SAY, ASK ->
-          cues.add(new Cue.Words(trimmed(written), keyword == Keyword.ASK, List.of()), line);
-      case RIGHT, WRONG -> cues.add(choice(keyword, written), typed);
-      case CAPTION -> cues.add(new Cue.Caption(trimmed(written), 0), line);
-      case BOARD -> cues.add(new Cue.Board(List.of(boardLine(written)), false), line);
+    switch (written.keyword()) {
+      case TITLE -> readTitle(written.text(), line);
+      case SCENE -> beginScene(written.text(), line);
+      case NOTE -> cues.add(new Cue.Note(written.text()), line);
+      case SAY -> cues.add(new Cue.Words(written.text(), false, List.of()), line);
+      case ASK -> cues.add(new Cue.Words(written.text(), true, List.of()), line);
+      case RIGHT, WRONG -> cues.add(written.choice(), typed);
+      case CAPTION -> cues.add(new Cue.Caption(written.text(), 0), line);
+      case BOARD -> cues.add(new Cue.Board(List.of(written.text()), false), line);
     }
   }
 
-  private static String trimmed(String written) {
-    return MARGINS.matcher(written).replaceAll("");
-  }
-
-  private static void checkLength(String typed, String written) throws StoryException {
-    var keyword = Keyword.of(typed);
-    var words = keyword == Keyword.BOARD ? boardLine(written) : trimmed(written);
-    if (keyword == Keyword.RIGHT || keyword == Keyword.WRONG) {
-      var choice = choice(keyword, written);
-      words = choice.text();
-      if (length(words) > keyword.maxChars || length(choice.why()) > MAX_WHY_CHARS) {
-        throw StoryException.of("choice.long", keyword.maxChars, MAX_WHY_CHARS);
-      }
+  private static void checkLength(String typed, WordsLine written) throws StoryException {
+    var keyword = written.keyword();
+    var shown = keyword.isChoice() ? written.choice().text() : written.text();
+    if (keyword.isChoice()
+        && (length(shown) > keyword.maxChars || length(written.choice().why()) > MAX_WHY_CHARS)) {
+      throw StoryException.of(ErrorKind.WORDS, "choice.long", keyword.maxChars, MAX_WHY_CHARS);
     }
-    if (words.isEmpty() && !keyword.mayBeEmpty()) {
-      throw StoryException.of("words.empty", typed);
+    if (shown.isEmpty() && !keyword.mayBeEmpty()) {
+      throw StoryException.of(ErrorKind.WORDS, "words.empty", typed);
     }
-    if (length(words) > keyword.maxChars) {
-      throw StoryException.of("words.long", typed, keyword.maxChars, length(words));
+    if (length(shown) > keyword.maxChars) {
+      throw StoryException.of(
+          ErrorKind.WORDS, "words.long", typed, keyword.maxChars, length(shown));
     }
   }
 
-  private static int length(String words) {
-    return words.codePointCount(0, words.length());
+  private static int length(String shown) {
+    return shown.codePointCount(0, shown.length());
   }
 
-  private static Cue.Choice choice(Keyword keyword, String written) {
-    var parts = written.split("[|｜]", 2);
-    var why = parts.length == 1 ? "" : trimmed(parts[1]);
-    return new Cue.Choice(trimmed(parts[0]), keyword == Keyword.RIGHT, why);
-  }
-
-  /// Keeps the spaces after the first one, and turns tabs into spaces.
-  private static String boardLine(String written) {
-    var line = new StringBuilder();
-    for (char sign : written.replaceAll("^\\h|(?<!\\h)\\h++$", "").toCharArray()) {
-      line.append(sign == '\t' ? " ".repeat(TAB_COLUMNS - line.length() % TAB_COLUMNS) : sign);
-    }
-    return trimmed(line.toString()).isEmpty() ? "" : line.toString();
-  }
-
-  private void readTitle(String words, int line) throws StoryException {
+  private void readTitle(String shown, int line) throws StoryException {
     if (lectureTitle != null || title != null || !commands.isEmpty()) {
       throw StoryException.of("title.first");
     }
-    lectureTitle = new Cue(0, new Cue.Title(words), line);
+    lectureTitle = new Cue(0, new Cue.Title(shown), line);
   }
 
   private void beginScene(String next, int line) throws StoryException {
@@ -249,6 +206,7 @@ final class LectureParser {
       mistakes.add(StoryException.of("scenes.preamble").orAtLine(line));
     }
     mistakes.beginScene();
+    earlierNames = commands.names().isEmpty() ? earlierNames : commands.names();
     commands = new StoryParser(maxNode, mistakes);
     title = next;
     firstLine = line;
@@ -280,7 +238,7 @@ final class LectureParser {
             .filter(it -> it.command() instanceof Command.StartOver)
             .count();
     if (stories.size() + restarts + more > Lecture.MAX_SCENES) {
-      throw StoryException.of("scenes.many", Lecture.MAX_SCENES);
+      throw StoryException.of(ErrorKind.FATAL, "scenes.many", Lecture.MAX_SCENES);
     }
   }
 }

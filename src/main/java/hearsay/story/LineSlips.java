@@ -3,10 +3,13 @@ package hearsay.story;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Recognises prose, Markdown and the usual mistakes with a [Keyword] in a line without words.
+/// Guesses what a line without words was meant to be: prose, Markdown or a mistyped [Keyword]. A
+/// guess only explains an error or gives [Advice], and never refuses a line.
 final class LineSlips {
   /// The first word, its optional number and colon, as in `Scene 2:`.
   private static final Pattern START =
@@ -26,11 +29,10 @@ final class LineSlips {
   private static final Pattern DECORATION =
       Pattern.compile("\\h*+(?:(?:[-*_=–—]\\h*+){3,}+|—|(?:```|~~~)\\w*+)\\h*+");
 
-  /// Bullets, a list's number, a quotation, emphasis, a table's row, a link, or a heading that
-  /// would turn a scene into a comment. Word copies its bullet as a private character.
+  /// Bullets, a list's number, a quotation, emphasis, a table's row or a link. Word copies its
+  /// bullet as a private character.
   private static final Pattern MARK =
-      Pattern.compile(
-          "\\h*+((?:(?:[-+•‣◦▪·\\uf0b7]\\h|#{2,6}\\h(?=(?i:scene|title):)|\\d{1,3}[.)]\\h|[>*_|]|!?\\[[^]]*+]\\()\\h*+)++)");
+      Pattern.compile("(?:(?:[-+•‣◦▪·\\uf0b7]\\h|\\d{1,3}[.)]\\h|[>*_|]|!?\\[[^]]*+]\\()\\h*+)++");
 
   private static final Pattern LETTERED = Pattern.compile("(?i)\\(?[a-e][.)]\\h");
   private static final Pattern FOREIGN_COMMENT = Pattern.compile("//|/\\*|<!-|%|--\\h");
@@ -46,12 +48,11 @@ final class LineSlips {
       Pattern.compile(String.join("|", Opening.VERBS) + "|join|leave|start");
 
   private static final Pattern OPEN_SENTENCE = Pattern.compile(".*[\\p{L}\\p{N},]\\h*+");
-  private static final Pattern SENTENCE_END = Pattern.compile("\\p{Ll}[^;]*[.?!]");
 
-  /// Words that cannot end a sentence.
-  private static final Pattern DANGLING =
-      Pattern.compile(
-          "(?:,|\\h(?:and|or|but|until|unless|because|the|we|und|oder|aber|bis|weil|wenn|wir))\\h*+$");
+  /// A single word, or the lower-case end of a sentence.
+  private static final Pattern SENTENCE_END = Pattern.compile("\\p{L}++[.?!]?|\\p{Ll}[^;]*[.?!]");
+
+  private static final Pattern WORD = Pattern.compile("(?<![=\\w])" + ProcessNames.WORD);
 
   private LineSlips() {}
 
@@ -59,20 +60,29 @@ final class LineSlips {
     return DECORATION.matcher(ShortNotation.normalized(line)).matches();
   }
 
-  /// Returns the Markdown at the start of a line that is [ShortNotation#plain], with its spaces.
-  static Optional<String> mark(String line) {
-    var mark = MARK.matcher(line);
-    return mark.lookingAt() ? Optional.of(mark.group()) : Optional.empty();
+  /// Whether words end without a full stop or the like.
+  static boolean isOpen(String words) {
+    return OPEN_SENTENCE.matcher(words).matches();
   }
 
-  /// Whether a line reads as the end of the sentence above it, as "round." does below "say: Watch
-  /// the next".
-  static boolean endsSentence(String line, String above) {
+  /// Whether a line reads as the end of the words above it, as "round." does below "Watch the
+  /// next".
+  ///
+  /// @param needsFullStop whether the words would have one if they were complete
+  static boolean mayEndSentence(String line, String above, boolean needsFullStop) {
     var text = StoryParser.withoutComment(line);
-    return !text.isEmpty()
+    return isOpen(above)
         && !STEP.matcher(text).find()
-        && (DANGLING.matcher(above).find()
-            || (SENTENCE_END.matcher(text).matches() && OPEN_SENTENCE.matcher(above).matches()));
+        && (needsFullStop || SENTENCE_END.matcher(text).matches());
+  }
+
+  /// Returns the first word of a command that is one of some names.
+  static Optional<String> nameIn(String command, ProcessNames names) {
+    return WORD.matcher(command)
+        .results()
+        .map(MatchResult::group)
+        .filter(it -> names.node(it).isPresent() && !StoryParser.VERBS.contains(it))
+        .findFirst();
   }
 
   /// Returns what a refused command may have been meant to set up.
@@ -119,12 +129,18 @@ final class LineSlips {
   /// Returns a better error for a refused line, without its number.
   ///
   /// @param above the words of the last line that is not blank, or null if it has none
-  static Optional<StoryException> find(String line, @Nullable String above, ProcessNames names) {
+  /// @param earlier the names that an earlier scene has given
+  static Optional<StoryException> find(
+      String line, @Nullable String above, ProcessNames names, ProcessNames earlier) {
     var typed = StoryParser.withoutComment(line);
     if (typed.length() > Story.MAX_CHARS) {
       return Optional.empty();
     }
     var text = SIDE_NAME.matcher(ShortNotation.plain(typed).strip()).replaceAll(" _ ");
+    var mark = MARK.matcher(text);
+    if (mark.lookingAt()) {
+      return slip("slip.markdown", typed.replace('\t', ' '), mark.group().strip());
+    }
     if (LETTERED.matcher(text).lookingAt()) {
       return slip("slip.choice", typed);
     }
@@ -144,12 +160,15 @@ final class LineSlips {
     if (embedded.find() && names.node(embedded.group(1)).isEmpty()) {
       return slip("slip.embedded", embedded.group(1));
     }
+    var name = nameIn(text, names.isEmpty() ? earlier : ProcessNames.NONE);
+    if (name.isPresent() && !(isLong(text) && isSentence(text, verb))) {
+      return slip("names.earlier", name.get(), String.join(" ", earlier.list()));
+    }
     var synonym = Usage.synonym(text).filter(_ -> !isSentence(text, verb) && !text.contains(";"));
     if (synonym.isPresent()) {
-      return Optional.of(
-          StoryException.of("story.synonym", Printable.shortened(typed), names.in(synonym.get())));
+      return slip("story.synonym", typed, names.in(synonym.get()));
     }
-    if (above != null && (isSentence(text, verb) || endsSentence(line, above))) {
+    if (above != null && (isSentence(text, verb) || mayEndSentence(line, above, false))) {
       return slip("slip.wrapped", typed);
     }
     // A single word may be what a shell has left of a step.
@@ -159,7 +178,7 @@ final class LineSlips {
   }
 
   private static boolean isSentence(String text, String verb) {
-    boolean isLong = text.split("\\h+", -1).length > 3;
+    boolean isLong = isLong(text);
     boolean mayBeCommand =
         StoryParser.VERBS.contains(verb)
             || ((!isLong || text.contains(";")) && Usage.verb(verb).isPresent())
@@ -168,7 +187,12 @@ final class LineSlips {
     return (isLong && text.matches(".*[.?!]")) || !(mayBeCommand || STEP.matcher(text).find());
   }
 
-  private static Optional<StoryException> slip(String key, String quoted) {
-    return Optional.of(StoryException.of(key, Printable.shortened(quoted)));
+  private static boolean isLong(String text) {
+    return text.split("\\h+", -1).length > 3;
+  }
+
+  private static Optional<StoryException> slip(String key, String quoted, String... details) {
+    var arguments = Stream.concat(Stream.of(Printable.shortened(quoted)), Stream.of(details));
+    return Optional.of(StoryException.of(ErrorKind.SYNTAX, key, arguments.toArray()));
   }
 }

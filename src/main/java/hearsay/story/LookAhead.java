@@ -82,7 +82,8 @@ final class LookAhead {
       var other = it.to().equals("n1") ? "n2" : "n1";
       var index = sends.get(it.message());
       if (index == null && !hasUnnamed) {
-        throw StoryException.atStep("step.unsent", position, text, other + ">" + it.message());
+        throw StoryException.atStep("step.unsent", position, text, other + ">" + it.message())
+            .as(ErrorKind.UNSENT);
       }
       if (index != null && steps.get(index).nodes().contains(it.to())) {
         throw StoryException.atStep("step.sender", position, text, it.message() + ">" + other);

@@ -2,7 +2,6 @@ package hearsay.story;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -15,27 +14,23 @@ final class Mistakes {
   /// The most lines that are refused before the reading stops.
   static final int MAX_LINES = 100;
 
-  /// The keys of the errors after which the rest of a text is not worth reading.
-  private static final List<String> FINAL =
-      List.of("story.long", "words.many", "words.encoding", "scenes.many");
-
   /// What the refused lines of a scene may have been meant to set up. Each includes the earlier
   /// ones.
   enum Doubt {
-    NONE(".*"),
-    MESSAGES("(?!step\\.unsent|story\\.keep).*"),
+    NONE,
+    MESSAGES,
     /// Any setting, the nodes, a question or the start of a scene. Only spelling can be judged.
-    SETUP(
-        "(slip|words|side|story\\.names).*|choice\\.long|story\\.(usage|verb|synonym|lesson|meanwhile)"
-            + "|step\\.(form|incomplete|message|time|self|amount|item|verb|name)"),
+    SETUP,
     /// The names of the processes, without which no step can be judged.
-    NAMES("(slip|words).*|choice\\.long");
+    NAMES;
 
-    /// The keys of the errors that are certain all the same.
-    private final String certain;
-
-    Doubt(String certain) {
-      this.certain = certain;
+    boolean mayCause(ErrorKind kind) {
+      return switch (kind) {
+        case FATAL, WORDS -> false;
+        case SYNTAX, INCOMPLETE_STEP -> this == NAMES;
+        case MISPLACED, OTHER -> compareTo(SETUP) >= 0;
+        case UNSENT -> this != NONE;
+      };
     }
   }
 
@@ -57,10 +52,10 @@ final class Mistakes {
   /// Adds errors that name their lines.
   void add(StoryException errors) {
     for (var wrong : errors.each()) {
-      if (FINAL.contains(wrong.key())) {
+      if (wrong.kind() == ErrorKind.FATAL) {
         isStopped = true;
         byLine.putIfAbsent(wrong.line(), wrong);
-      } else if (!has(wrong.line()) && wrong.key().matches(doubt.certain)) {
+      } else if (!has(wrong.line()) && !doubt.mayCause(wrong.kind())) {
         byLine.put(wrong.line(), explain.apply(wrong));
       }
       refused.set(wrong.line());
@@ -70,6 +65,11 @@ final class Mistakes {
   /// Whether a line has been refused.
   boolean has(int line) {
     return refused.get(line);
+  }
+
+  /// Whether a line below this one has been refused.
+  boolean hasBelow(int line) {
+    return refused.length() > line + 1;
   }
 
   boolean isEmpty() {

@@ -19,10 +19,6 @@ final class NameList {
 
   private static final Pattern FOREIGN = Pattern.compile("[^\\p{L}\\p{M}\\p{Nd}_]");
 
-  /// A list such as "New York, Paris" or "Ann and Bob", which has more words than names.
-  private static final Pattern PROSE =
-      Pattern.compile("(?=.*,).*[\\p{L}\\p{M}]{2}\\h++[^,].*|.*\\h(?:and|und|ve)\\h++\\H+");
-
   /// The longest name, in which a letter's accents and vowel signs do not count.
   private static final Pattern SHORT =
       Pattern.compile("(?:\\P{M}\\p{M}{0,5}){1," + Story.MAX_NAME_CHARS + "}");
@@ -33,17 +29,15 @@ final class NameList {
   static ProcessNames parse(String text, List<String> verbs) throws StoryException {
     var names = List.of(text.strip().split("[\\h,]+", -1));
     if (names.contains("") || names.size() > Story.MAX_NODES) {
-      throw StoryException.of("story.names", Story.MAX_NODES, Story.MAX_NAME_CHARS);
+      throw StoryException.of(
+          ErrorKind.SYNTAX, "story.names", Story.MAX_NODES, Story.MAX_NAME_CHARS);
     }
     var used = new HashSet<String>();
     for (var name : names) {
       check(name, verbs);
       if (!used.add(ShortNotation.lowerCase(name))) {
-        throw StoryException.of("story.names.twice", name);
+        throw StoryException.of(ErrorKind.SYNTAX, "story.names.twice", name);
       }
-    }
-    if (PROSE.matcher(text.strip()).matches()) {
-      throw StoryException.of("story.names.words", String.join(" / ", names));
     }
     return new ProcessNames(names);
   }
@@ -58,13 +52,14 @@ final class NameList {
     var shown = Printable.shortened(name);
     var foreign = FOREIGN.matcher(name);
     if (foreign.find()) {
-      throw StoryException.of("story.names.sign", shown, Printable.line(foreign.group()));
+      throw StoryException.of(
+          ErrorKind.SYNTAX, "story.names.sign", shown, Printable.line(foreign.group()));
     }
     if (!name.matches(ProcessNames.WORD)) {
-      throw StoryException.of("story.names.start", shown);
+      throw StoryException.of(ErrorKind.SYNTAX, "story.names.start", shown);
     }
     if (!isShort(name)) {
-      throw StoryException.of("story.names.long", shown, Story.MAX_NAME_CHARS);
+      throw StoryException.of(ErrorKind.SYNTAX, "story.names.long", shown, Story.MAX_NAME_CHARS);
     }
   }
 
@@ -79,7 +74,7 @@ final class NameList {
     var items = Stream.of(Item.values()).map(Item::keyword).toList();
     var reserved = Stream.of(verbs, KEYWORDS, items).flatMap(List::stream);
     if (isId(name) || reserved.anyMatch(it -> alone.node(it).isPresent())) {
-      throw StoryException.of("story.names.taken", name);
+      throw StoryException.of(ErrorKind.SYNTAX, "story.names.taken", name);
     }
   }
 }

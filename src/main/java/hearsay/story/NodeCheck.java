@@ -52,6 +52,14 @@ final class NodeCheck {
     }
   }
 
+  /// Returns the number of nodes, including all that join.
+  static int mostNodes(Story story) {
+    return story.opening().nodes()
+        + story.entries().stream()
+            .mapToInt(it -> it.command() instanceof Step.Join(int count, _) ? count : 0)
+            .sum();
+  }
+
   /// Whether the commands only shape the cluster before they switch to rounds, as users of the
   /// window often do.
   private static boolean preparesRounds(List<Command> commands) {

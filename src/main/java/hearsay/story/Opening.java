@@ -85,7 +85,8 @@ final class Opening {
     return names;
   }
 
-  void read(ProcessNames given) {
+  void read(ProcessNames given, int line) {
+    lines.put(NameList.VERB, line);
     this.given.add(NameList.VERB);
     names = given;
   }

@@ -59,7 +59,7 @@ final class PressBuilder {
       }
     }
     addStepsUpTo(steps.size());
-    setStage(drafts.getLast());
+    drafts.getLast().show = show;
     for (int index = 0; index < drafts.size(); index++) {
       if (!drafts.get(index).choices.isEmpty()) {
         showChoices(index);

@@ -29,7 +29,7 @@ final class RuleFit {
         checkStep(story, i, rule);
       } catch (StoryException wrong) {
         mistakes.add(wrong);
-        if (wrong.key().equals("step.default")) {
+        if (isCounterByDefault(story, rule) && hasWrongType(story, i, rule)) {
           break; // one missing line explains all the scene's items
         }
       }
@@ -39,16 +39,9 @@ final class RuleFit {
 
   private static void checkStep(Story story, int index, Rule rule) throws StoryException {
     var command = story.sources().get(index).written();
-    for (var update : command.updates()) {
-      if (!rule.type().accepts(update.operation())) {
-        boolean isDefault =
-            !rule.isCustom()
-                && rule == story.ruleAfter(rule)
-                && story.rule() == null
-                && story.prose().title() != null;
-        var counter = isDefault ? "step.default" : "step.counter";
-        throw story.error(index, rule.type().isCounter() ? counter : "step.cart");
-      }
+    if (hasWrongType(story, index, rule)) {
+      var counter = isCounterByDefault(story, rule) ? "step.default" : "step.counter";
+      throw story.error(index, rule.type().isCounter() ? counter : "step.cart");
     }
     if (!rule.sendsStates() && (command instanceof Step.Send || command instanceof Step.Merge)) {
       var earlier = story.sources().stream().limit(index).map(Story.Source::written).toList();
@@ -58,6 +51,15 @@ final class RuleFit {
     if (reason.isPresent()) {
       throw story.error(index, "step.unsuited", reason.get());
     }
+  }
+
+  private static boolean hasWrongType(Story story, int index, Rule rule) {
+    return story.sources().get(index).written().updates().stream()
+        .anyMatch(it -> !rule.type().accepts(it.operation()));
+  }
+
+  private static boolean isCounterByDefault(Story story, Rule rule) {
+    return rule == Rule.PN && story.rule() == null && story.prose().title() != null;
   }
 
   private static void checkSetup(Story story, Rule rule) throws StoryException {

@@ -152,7 +152,8 @@ final class ShortNotation {
       if (names.node(party).isEmpty()
           && !lowerCase(party).matches(MESSAGE)
           && StoryParser.id(lowerCase(party), maxNode).isEmpty()) {
-        throw error("step.unknown", Printable.shortened(party), String.join(", ", names.list()));
+        throw error("step.unknown", Printable.shortened(party), String.join(", ", names.list()))
+            .as(ErrorKind.MISPLACED);
       }
     }
     return lowerCase(
@@ -204,7 +205,9 @@ final class ShortNotation {
     if (CommandParser.VERBS.contains(word)) {
       throw error("step.verb");
     }
-    throw error(word.matches(NODE + "|" + MESSAGE) ? StoryException.INCOMPLETE : "step.form");
+    throw word.matches(NODE + "|" + MESSAGE)
+        ? error("step.incomplete").as(ErrorKind.INCOMPLETE_STEP)
+        : error("step.form");
   }
 
   private Step update(Matcher parts) throws StoryException {
@@ -257,7 +260,7 @@ final class ShortNotation {
   }
 
   private StoryException error(String key, Object... details) {
-    return StoryException.atStep(key, position, word, details);
+    return StoryException.atStep(key, position, word, details).as(ErrorKind.SYNTAX);
   }
 
   private static String knownItems() {

@@ -7,19 +7,22 @@ import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The names in `split America: n1 n4 | Europe: n2 n3`. They are read before the rest of the
 /// command, because they keep their capitals.
 ///
 /// @param command the command with spaces in place of the names and their colons
-/// @param names one for each side, and empty for a side without a name
+/// @param names one for each side, and empty for a side that has no name or only its letter
 record SideLabels(String command, List<String> names) {
   private static final Pattern SPLIT = Pattern.compile("(?i)\\h*+split\\h");
 
   /// A side that begins with a word, which is followed by more.
   private static final Pattern FIRST_WORD =
-      Pattern.compile("\\h*+(" + ProcessNames.WORD + ")[\\h=-]++[^\\h=-]");
+      Pattern.compile("\\h*+(" + ProcessNames.WORD + ")[\\h=-]++[^\\h=:-]");
 
   /// The letters that stand for nodes in steps, and for sides without a name.
   private static final Pattern LETTER = Pattern.compile("(?i)[a-l]");
@@ -36,15 +39,18 @@ record SideLabels(String command, List<String> names) {
     for (var side : command.substring(verb.end()).split("\\|", -1)) {
       int colon = side.indexOf(':');
       var name = colon < 0 ? "" : side.substring(0, colon).strip();
-      if (colon < 0) {
-        checkUnnamed(side, nodes);
-      } else {
+      if (colon >= 0) {
         checkNamed(name, side.substring(colon + 1), nodes);
         if (!used.add(ShortNotation.lowerCase(name))) {
-          throw StoryException.of("side.twice", name);
+          throw StoryException.of(ErrorKind.SYNTAX, "side.twice", name);
         }
       }
-      names.add(name);
+      boolean isLetter = LETTER.matcher(name).matches();
+      var letter = Character.toString('A' + names.size());
+      if (isLetter && !name.equalsIgnoreCase(letter)) {
+        throw StoryException.of(ErrorKind.SYNTAX, "side.letter", name, letter);
+      }
+      names.add(isLetter ? "" : name);
       sides.add(" ".repeat(colon + 1) + side.substring(colon + 1));
     }
     return new SideLabels(verb.group() + String.join("|", sides), names);
@@ -55,34 +61,34 @@ record SideLabels(String command, List<String> names) {
     return parsed instanceof Step.Split split ? new Step.Split(split.groups(), names) : parsed;
   }
 
-  private static void checkUnnamed(String side, ProcessNames nodes) throws StoryException {
-    var first = FIRST_WORD.matcher(side);
-    if (first.lookingAt()
-        && !isTaken(first.group(1), nodes)
-        && !LETTER.matcher(first.group(1)).matches()) {
-      throw StoryException.of("side.colon", Printable.shortened(first.group(1)));
-    }
+  /// Explains a refused `split` in which a side seems to have a name, but no colon.
+  static Optional<StoryException> missingColon(String command, ProcessNames nodes) {
+    var verb = SPLIT.matcher(command);
+    return Stream.of((verb.lookingAt() ? command.substring(verb.end()) : "").split("\\|", -1))
+        .map(FIRST_WORD::matcher)
+        .filter(Matcher::lookingAt)
+        .map(it -> it.group(1))
+        .filter(it -> !isTaken(it, nodes) && !LETTER.matcher(it).matches())
+        .findFirst()
+        .map(it -> StoryException.of(ErrorKind.SYNTAX, "side.colon", Printable.shortened(it)));
   }
 
   private static void checkNamed(String name, String members, ProcessNames nodes)
       throws StoryException {
     if (name.isEmpty()) {
-      throw StoryException.of("side.unnamed");
+      throw StoryException.of(ErrorKind.SYNTAX, "side.unnamed");
     }
     // In `n1 n2 Europe: n3`, the first word is a node and no part of the name.
     var words = name.split("[\\h,]+", -1);
     if (members.contains(":") || (words.length > 1 && isTaken(words[0], nodes))) {
-      throw StoryException.of("side.bar");
+      throw StoryException.of(ErrorKind.SYNTAX, "side.bar");
     }
     NameList.checkSpelling(name);
     if (isTaken(name, nodes)) {
-      throw StoryException.of("side.taken", name);
-    }
-    if (LETTER.matcher(name).matches()) {
-      throw StoryException.of("side.letter", name);
+      throw StoryException.of(ErrorKind.SYNTAX, "side.taken", name);
     }
     if (members.isBlank()) {
-      throw StoryException.of("side.empty", name);
+      throw StoryException.of(ErrorKind.SYNTAX, "side.empty", name);
     }
   }
 

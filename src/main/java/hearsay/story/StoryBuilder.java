@@ -59,7 +59,7 @@ final class StoryBuilder {
 
   static void requireRoom(int steps) throws StoryException {
     if (steps >= Story.MAX_STEPS) {
-      throw StoryException.of("story.long", Story.MAX_STEPS, Story.MAX_CHARS);
+      throw StoryException.of(ErrorKind.FATAL, "story.long", Story.MAX_STEPS, Story.MAX_CHARS);
     }
   }
 
@@ -119,7 +119,8 @@ final class StoryBuilder {
         offsetsMillis.clear();
         eventNames.clear();
       }
-      case Command _ -> throw StoryException.of("story.lesson", Printable.shortened(text));
+      case Command _ ->
+          throw StoryException.of(ErrorKind.SYNTAX, "story.lesson", Printable.shortened(text));
     }
     boolean isAfterStart = !isEmpty() && sources.getLast().written() instanceof Command.StartOver;
     if (isConcurrent && !isAfterStart && cues.endsInWords()) {
@@ -156,7 +157,8 @@ final class StoryBuilder {
       throw StoryException.atStep("step.automatic", position, text);
     }
     if (written.updates().stream().map(Step.Operate::operation).anyMatch(StoryBuilder::isLarge)) {
-      throw StoryException.atStep("step.amount", position, text, "" + Story.MAX_AMOUNT);
+      throw StoryException.atStep("step.amount", position, text, "" + Story.MAX_AMOUNT)
+          .as(ErrorKind.SYNTAX);
     }
     highestNode = Math.max(highestNode, highestNode(written.nodes()));
     long offset = written instanceof Step.Update it ? offsetsMillis.getOrDefault(it.node(), 0L) : 0;

@@ -13,11 +13,9 @@ import org.jspecify.annotations.Nullable;
 public class StoryException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  static final String INCOMPLETE = "step.incomplete";
-
   private static final Texts TEXTS = Texts.of(StoryException.class);
 
-  private final String key;
+  private final ErrorKind kind;
   private final int position;
   private int line;
 
@@ -28,24 +26,27 @@ public class StoryException extends Exception {
   private transient List<StoryException> parts = List.of();
 
   protected StoryException(String message) {
-    this("", message);
+    this(ErrorKind.OTHER, message);
   }
 
-  /// @param key that of the message, which tells the kind of error
-  StoryException(String key, String message) {
-    this(key, message, 0, null);
+  StoryException(ErrorKind kind, String message) {
+    this(kind, message, 0, null);
   }
 
   private StoryException(
-      String key, String message, int position, @Nullable UnaryOperator<String> wording) {
+      ErrorKind kind, String message, int position, @Nullable UnaryOperator<String> wording) {
     super(message);
-    this.key = key;
+    this.kind = kind;
     this.position = position;
     this.wording = wording;
   }
 
   static StoryException of(String key, Object... arguments) {
-    return new StoryException(key, TEXTS.get(key, arguments));
+    return of(ErrorKind.OTHER, key, arguments);
+  }
+
+  static StoryException of(ErrorKind kind, String key, Object... arguments) {
+    return new StoryException(kind, TEXTS.get(key, arguments));
   }
 
   /// Makes one error of several. Its message has a line for each.
@@ -75,7 +76,12 @@ public class StoryException extends Exception {
           return texts.get(
               key, Stream.concat(Stream.of(position, quoted), Stream.of(details)).toArray());
         };
-    return new StoryException(key, wording.apply(step), position, wording);
+    return new StoryException(ErrorKind.OTHER, wording.apply(step), position, wording);
+  }
+
+  /// Returns an error from [#atStep] with another kind.
+  StoryException as(ErrorKind other) {
+    return new StoryException(other, String.valueOf(getMessage()), position, wording);
   }
 
   /// Returns this error with the number of its line, the step as it was typed, and the story's
@@ -86,7 +92,7 @@ public class StoryException extends Exception {
         write == null
             ? String.valueOf(getMessage())
             : names.in(() -> write.apply(ShortNotation.asTyped(place.command(), place.context())));
-    return new StoryException(key, message).orAtLine(place.line());
+    return new StoryException(kind, message).orAtLine(place.line());
   }
 
   /// Returns this error with the number of a line, unless it has one or `number` is 0.
@@ -95,7 +101,7 @@ public class StoryException extends Exception {
       return this;
     }
     var message = TEXTS.get("story.line", Integer.toString(number), String.valueOf(getMessage()));
-    var located = new StoryException(key, message);
+    var located = new StoryException(kind, message);
     located.line = number;
     return located;
   }
@@ -118,8 +124,8 @@ public class StoryException extends Exception {
             String.join(", ", others));
   }
 
-  String key() {
-    return key;
+  ErrorKind kind() {
+    return kind;
   }
 
   /// The first line that the message names, counted from 1, or 0 if it names none.
@@ -134,6 +140,6 @@ public class StoryException extends Exception {
 
   /// Whether a step is only a name, which is what a shell leaves of an unquoted `n1>n2`.
   public boolean isIncompleteStep() {
-    return key.equals(INCOMPLETE);
+    return kind == ErrorKind.INCOMPLETE_STEP;
   }
 }

@@ -90,7 +90,7 @@ final class StoryLines {
     return size > 0 && (2 * typical.size() >= size || isValid());
   }
 
-  private boolean isValid() {
+  boolean isValid() {
     try {
       var _ = Lecture.parse(String.join("\n", lines));
       return true;

@@ -187,7 +187,7 @@ final class StoryParser {
 
   private static void requireLength(int chars) throws StoryException {
     if (chars > Story.MAX_CHARS) {
-      throw StoryException.of("story.long", Story.MAX_STEPS, Story.MAX_CHARS);
+      throw StoryException.of(ErrorKind.FATAL, "story.long", Story.MAX_STEPS, Story.MAX_CHARS);
     }
   }
 
@@ -208,7 +208,7 @@ final class StoryParser {
     var place = new Story.Place(typed.line(), command, "");
     try {
       if (command.isEmpty()) {
-        throw new StoryException("story.meanwhile", names().in(TEXTS.get("story.meanwhile")));
+        throw new StoryException(ErrorKind.SYNTAX, names().in(TEXTS.get("story.meanwhile")));
       } else if (verb(command).isEmpty()) {
         var text = isConcurrent ? command : typed.command();
         if (shortSteps.mayBeSteps(text) || !readPhrase(place, isConcurrent)) {
@@ -217,7 +217,7 @@ final class StoryParser {
       } else if (verb(command).equals(NameList.VERB) && !isConcurrent) {
         // An apostrophe that closes no quotation belongs to the last name.
         var whole = typed.command().strip();
-        readNames(whole.matches("\\p{L}.*['’]") ? whole : command);
+        readNames(whole.matches("\\p{L}.*['’]") ? whole : command, place.line());
       } else {
         readCommandOrPhrase(place, isConcurrent);
       }
@@ -259,15 +259,15 @@ final class StoryParser {
     return isStep ? "" : verb;
   }
 
-  private void readNames(String command) throws StoryException {
+  private void readNames(String command, int line) throws StoryException {
     if (!steps.isEmpty() || !opening.accepts(NameList.VERB)) {
-      throw StoryException.of("story.opening", Printable.shortened(command));
+      throw StoryException.of(ErrorKind.MISPLACED, "story.opening", Printable.shortened(command));
     }
-    opening.read(NameList.parse(command.substring(NameList.VERB.length()), RESERVED));
+    opening.read(NameList.parse(command.substring(NameList.VERB.length()), RESERVED), line);
   }
 
   /// Whether a text goes on with the last short step, as `+1` does after `n1`.
-  boolean continuesStep(String text) {
+  private boolean continuesStep(String text) {
     var verb = verb(withoutMargins(text));
     boolean mayFollowNode =
         !RESERVED.contains(verb) || List.of("add", "remove", "restart").contains(verb);
@@ -324,15 +324,16 @@ final class StoryParser {
         tokens.expectEnd();
         steps.add(new Story.Source(labels.addTo(command), place, ""), isConcurrent);
       } else {
-        throw StoryException.of("story.opening", shown);
+        throw StoryException.of(ErrorKind.MISPLACED, "story.opening", shown);
       }
       tokens.expectEnd();
     } catch (SyntaxException wrong) {
       // The reason may quote a word of the command, which must stay as it is.
       var names =
           NODE.matcher(ShortNotation.lowerCase(shown)).find() ? ProcessNames.NONE : opening.names();
-      throw Usage.refusal(
-          shown, notation, verb(notation), String.valueOf(wrong.getMessage()), names);
+      var reason = String.valueOf(wrong.getMessage());
+      throw SideLabels.missingColon(notation, opening.names())
+          .orElseGet(() -> Usage.refusal(shown, notation, verb(notation), reason, names));
     }
   }
 
@@ -359,7 +360,7 @@ final class StoryParser {
     for (var message : messages) {
       if (!steps.keep(message, to)) {
         throw new StoryException(
-            "story.keep",
+            ErrorKind.UNSENT,
             opening
                 .names()
                 .in(() -> TEXTS.get("story.keep", ProcessNames.verbatim(shown), message)));

@@ -68,20 +68,23 @@ final class Usage {
       String shown, String command, String word, String reason, ProcessNames names) {
     var synonym = synonym(command).map(names::in);
     if (synonym.isPresent()) {
-      return StoryException.of("story.synonym", shown, synonym.get());
+      return StoryException.of(ErrorKind.SYNTAX, "story.synonym", shown, synonym.get());
     }
     if (word.startsWith("compar")) {
-      return StoryException.of("slip.compare", shown);
+      return StoryException.of(ErrorKind.SYNTAX, "slip.compare", shown);
     }
     var verb = verb(word).orElse("");
     var examples = examples(verb).map(names::in);
     if (examples.isEmpty()) {
       return StoryException.of(
-          CommandParser.VERBS.contains(word) ? "story.lesson" : "slip.unknown", shown);
+          ErrorKind.SYNTAX,
+          CommandParser.VERBS.contains(word) ? "story.lesson" : "slip.unknown",
+          shown);
     }
     return verb.equals(word)
-        ? StoryException.of("story.usage", shown, names.in(reason), examples.get())
-        : StoryException.of("story.verb", shown, word, examples.get());
+        ? StoryException.of(
+            ErrorKind.SYNTAX, "story.usage", shown, names.in(reason), examples.get())
+        : StoryException.of(ErrorKind.SYNTAX, "story.verb", shown, word, examples.get());
   }
 
   /// Returns the examples of a verb in quotation marks, or nothing if stories have no use for it.

@@ -73,6 +73,7 @@ class FileKindTest {
           a.txt    | LESSON    | id: a~steps:~  - say: >~      a {'a':1}
           a.yaml   | LESSON    | title: A~  - say: Hello~  - n1+1
           a.yaml   | STORY     | title: A~n1+1
+          a.yaml   | STORY     | nodes 3~say: Hello~crash n1
           a.txt    | PRESET    | # Monday~nodes: 7~rule = pn
           a.yaml   | PRESET    | nodes: 7
           a.preset | PRESET    | nodes 7

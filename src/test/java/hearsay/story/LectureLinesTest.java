@@ -56,7 +56,15 @@ class LectureLinesTest {
           caption: a~board: b~n1+1~caption: c~n2+1~board: d~n3+1 => SCENE 1(a)[b] 2(c)[b] 3[d]
           nodes 2~board: a~board:   b  ~say: c~board:~say: d => SCENE[a/  b] SAY(c)[a/  b] SAY(d)
           n1+1~board: a~board:~~# b~BOARD:c # d~n1+1~scene: => SCENE 1 2[a//c # d] SCENE
-          n1+1~n1+1~board:\ta\tb => SCENE 1 2[a   b]
+          n1+1~n1+1~board:\ta\tb => SCENE 1 2 SAY[a   b]
+          n1+1~board: a~say: b~board:~scene:~n1+1 => SCENE 1 SAY(b)[a] SCENE 1
+          n1+1~board: a~n1+1~board:~start over => SCENE 1 2[a] SCENE
+          n1+1~ask: q~board: a => SCENE 1 ASK(q) SAY(q)[a]
+          n1+1~ask: q~show diagram vector => SCENE 1 ASK(q) SAY(q)
+          n1+1~say: s~show diagram vector => SCENE 1 SAY(s)
+          nodes 2~board: a~say: b~board: c~note: d~start over~board: e => SCENE[a] SAY(b)[a]{d} SAY(b)[c] SCENE[e]
+          ask: q~wrong: a~right: b~board: c => SCENE* ASK(q)*? SAY(q)[c]*!
+          ask: q~wrong: a~right: b~n1+1~board: c => SCENE ASK(q)? 1? SAY[c]!
           board: a~n1+1~start over~n1+1 => SCENE[a] 1[a] SCENE 1
           scene: A~say: b~board: c~say: d~board:~say: e => SCENE(A)* SAY(b)* SAY(d)[c]* SAY(e)*
           scene: A~show diagram~say: b => SCENE(A) SAY(b)
@@ -88,6 +96,27 @@ class LectureLinesTest {
             new Cue.Choice("a; b # c", false, "d | e"),
             new Cue.Choice("f", true, ""),
             new Cue.Choice("g", true, ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      textBlock =
+          """
+          a || b => a || b => ''
+          a || b | Neither is first. => a || b => Neither is first.
+          a||b|why => a||b => why
+          |R ∩ W| ≥ 1 => |R ∩ W| ≥ 1 => ''
+          |R| + |W| > N | Then |R ∩ W| ≥ 1. => |R| + |W| > N => Then |R ∩ W| ≥ 1.
+          2 |since |R| is 2 => 2 => since |R| is 2
+          2| since a || b => 2 => since a || b
+          n1 \\| n2 | one \\| one => n1 | n2 => one | one
+          a ｜｜ b ｜ 并发 => a ｜｜ b => 并发
+          """)
+  void choiceMayHaveBars(String written, String text, String why) throws StoryException {
+    var asked = presses(parse("ask: q~right: " + written + "~wrong: z")).get(1);
+
+    assertThat(asked.question().choices().getFirst()).isEqualTo(new Cue.Choice(text, true, why));
   }
 
   @ParameterizedTest

@@ -98,8 +98,6 @@ class NamesTest {
         "names St.Gallen Bern | story.names.sign | St.Gallen,.",
         "names “New York” Paris | story.names.sign | “New,“",
         "names Node#1 Node#2 | story.names.sign | Node#1,#",
-        "names New York, Paris | story.names.words | New / York / Paris",
-        "names Ann and Bob | story.names.words | Ann / and / Bob",
         "names Konstantinopel | story.names.long | Konstantinopel,12",
         "names Köln; Koln = a | step.unknown | 1,Koln = a,Koln,Köln",
         "names P; P>n13 | step.unknown | 1,P>n13,n13,P",

@@ -75,7 +75,8 @@ class SideLabelsTest {
           split N99: n1 | n3                          ~ side.taken        ~ N99            ~
           split m1: n1 | n3                           ~ side.taken        ~ m1             ~
           names Köln Roma; split KÖLN: Köln | Roma    ~ side.taken        ~ KÖLN           ~
-          split A: n1 | B: n2                         ~ side.letter       ~ A              ~
+          split B: n1 | A: n2                         ~ side.letter       ~ B              ~ A
+          split West: n1 | A: n2                      ~ side.letter       ~ A              ~ B
           split Thirteen_char: n1 | n2                ~ story.names.long  ~ Thirteen_char  ~ 12
           split New York: n1 | n2                     ~ story.names.sign  ~ New York       ~ ' '
           split US-East: n1 | n2                      ~ story.names.sign  ~ US-East        ~ -
@@ -111,6 +112,17 @@ class SideLabelsTest {
   })
   void checksTheNodesOfNamedSides(String text, String problem) {
     assertThatThrownBy(() -> Story.parse(text)).hasMessageContaining(problem);
+  }
+
+  @Test
+  void sideMayBeGivenItsOwnLetter() throws StoryException {
+    assertThat(splits("split A: n1 n2 | b: n3; split West: A | B: B"))
+        .containsExactly("split n1 n2 | n3", "split West: n1 | n2");
+  }
+
+  @Test
+  void lessonMayListAnyNodeFirst() {
+    assertThat(CommandParser.parse("split visitor n1 | n2")).isInstanceOf(Step.Split.class);
   }
 
   @Test

@@ -6,6 +6,12 @@ import hearsay.journal.file.Session;
 import hearsay.run.StoryRecorder;
 import hearsay.verify.rule.ModelStory;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.ResourceBundle;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Stories for tests.
 public final class Stories {
@@ -22,6 +28,22 @@ public final class Stories {
       message++;
     }
     return message;
+  }
+
+  /// Returns the key of the text from which an error's or a warning's message was made.
+  static String keyOf(String message) {
+    var text = message.replaceFirst("^line \\d+: ", "");
+    var bundle = ResourceBundle.getBundle("hearsay.story.texts", Locale.ROOT);
+    return bundle.keySet().stream()
+        .filter(key -> text.matches(withAnyArguments(bundle.getString(key))))
+        .max(Comparator.comparing(key -> bundle.getString(key).length()))
+        .orElse(text);
+  }
+
+  private static String withAnyArguments(String format) {
+    return Stream.of(format.split("\\{(?:[^{}]|\\{\\d})*}", -1))
+        .map(Pattern::quote)
+        .collect(Collectors.joining(".*"));
   }
 
   public static Session record(Rule rule, String text) throws IOException, StoryException {

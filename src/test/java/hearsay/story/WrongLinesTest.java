@@ -30,7 +30,7 @@ class WrongLinesTest {
 
   private static String mistakes(String text) {
     return refusal(text).each().stream()
-        .map(it -> it.line() + " " + it.key())
+        .map(it -> it.line() + " " + Stories.keyOf(it.getMessage()))
         .collect(Collectors.joining(", "));
   }
 
@@ -70,8 +70,10 @@ class WrongLinesTest {
           manual off¶n1+1¶say: a¶n2+x¶meanwhile n3+1 ! 4 step.item
           Some words first.¶nodes 3¶manual off¶n1+1 ! 1 slip.unknown
           rule or-sett¶n1+milk¶scene:¶n9+1¶nodes 2 ! 1 story.usage, 5 story.opening
-          ## scene: A¶nodes 3¶n1+1¶---¶## Scene: B¶nodes 4 ! 1 slip.markdown, 5 slip.markdown
-          - nodes 3¶- n1+1>m1¶m1>n2¶n4+1 ! 1 slip.markdown, 2 slip.markdown, 4 step.missing
+          **scene:** A¶nodes 3¶n1+1¶---¶**Scene:** B¶nodes 4 ! 1 slip.markdown, 5 slip.markdown
+          nodes 2¶caption: a¶n1 plus 1¶say: b ! 3 slip.wrapped
+          caption: a¶- n1+1¶caption: b¶Ana clicks.¶scene: ! 2 slip.markdown, 4 slip.wrapped
+          - nodes 3¶- n1+1>m1¶m1>n2¶n4+1 ! 1 slip.markdown, 2 slip.markdown
           """)
   void noLineIsBlamedForAnEarlierMistake(String text, String expected) {
     assertThat(mistakes(text)).isEqualTo(expected);
@@ -92,7 +94,7 @@ class WrongLinesTest {
           2) round ! slip.markdown
           > Ask the class first. ! slip.markdown
           > n2 ! slip.markdown
-          > ! step.form
+          > ! slip.markdown
           **say:** Hello ! slip.markdown
           _Pause here_ ! slip.markdown
           | a | b | ! slip.markdown
@@ -118,12 +120,14 @@ class WrongLinesTest {
       delimiter = '!',
       textBlock =
           """
-          say: Watch the next¶round. ! 2 slip.sentence
-          note: Then we¶heal all. ! 2 slip.sentence
           ask: What if we¶crash n2? ! 2 slip.wrapped
-          say: Nothing is lost until¶n1 restarts ! 2 slip.sentence
+          scene:¶names Berlin Paris¶Berlin+1¶scene:¶Paris+1 ! 5 names.earlier
+          scene:¶names Ann Bob¶scene:¶n1+1¶scene:¶crash BOB¶split Ann | Bob¶n1+1 n1>Ann ! 6 names.earlier, 7 names.earlier, 8 names.earlier
+          scene:¶names Ann Bob¶scene:¶n1+1¶Now Ann likes the post. ! 5 slip.unknown
+          scene:¶names Ann Bob¶scene:¶names P Q¶Ann+1 ! 5 step.unknown
+          n1+1¶## Scene 2¶nodes 3 ! 3 story.opening
           """)
-  void wrappedSentenceIsNotRunAsAStep(String text, String expected) {
+  void refusalNamesItsCause(String text, String expected) {
     assertThat(mistakes(text)).isEqualTo(expected);
   }
 
@@ -147,6 +151,13 @@ class WrongLinesTest {
     assertThat(lecture.text()).isEqualTo(text.replace('¶', '\n'));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"split n1 n2 || n3", "crash n1 && crash n2", "nodes == 3", "crash !n1"})
+  void commandIsNotToldToUseAnOperatorOfConditions(String command) {
+    assertThat(mistakes(command)).isEqualTo("0 story.usage");
+    assertThat(refusal(command)).hasMessageNotContaining("instead of");
+  }
+
   @Test
   void laterStepsKeepTheirNumbers() {
     assertThat(refusal("crsh n1¶n1+1¶n1>n1").each().getLast())
@@ -168,7 +179,7 @@ class WrongLinesTest {
     var all = refusal("cut n1¶".repeat(2 * Mistakes.MAX_LINES)).each();
 
     assertThat(all).hasSize(Mistakes.MAX_LINES + 1);
-    assertThat(all.getLast().key()).isEqualTo("story.unread");
+    assertThat(Stories.keyOf(all.getLast().getMessage())).isEqualTo("story.unread");
   }
 
   /// Swaps the second and third character of each line in turn.

@@ -1,5 +1,7 @@
 package hearsay.cli.option;
 
+import hearsay.base.text.Printable;
+import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Lecture;
@@ -16,15 +18,29 @@ import picocli.CommandLine.ParameterException;
 public final class StoryArgument {
   private StoryArgument() {}
 
+  /// Reads a file, and prints its warnings on the standard error.
   public static Lecture read(CommandSpec spec, Path file) {
     InputFile.refuseNearMiss(spec, file);
     try {
-      return StoryFile.read(file);
+      return warned(spec, file + ": ", StoryFile.read(file));
     } catch (IOException unreadable) {
       throw Usage.lines(spec, String.valueOf(unreadable.getMessage()).lines().toList());
     } catch (StoryException wrong) {
       throw error(spec, file, wrong);
     }
+  }
+
+  /// Like [#read], for a story that is written in the arguments.
+  public static Lecture parse(CommandSpec spec, String text) throws StoryException {
+    return warned(spec, "", Lecture.parse(text));
+  }
+
+  private static Lecture warned(CommandSpec spec, String place, Lecture lecture) {
+    for (var warning : lecture.warnings()) {
+      var message = CommandTexts.get("story.warning", place + warning.message());
+      spec.commandLine().getErr().println(spec.qualifiedName() + ": " + Printable.line(message));
+    }
+    return lecture;
   }
 
   /// Returns the rule that the story names, or else the PN-counter.

@@ -103,7 +103,9 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     try {
       return playAll(
           named,
-          file == null ? Lecture.parse(String.join(" ", words)) : StoryArgument.read(spec, file));
+          file == null
+              ? StoryArgument.parse(spec, String.join(" ", words))
+              : StoryArgument.read(spec, file));
     } catch (StoryException e) {
       if (e.isIncompleteStep() && words.stream().allMatch(PlayCommand::mayBeUnquoted)) {
         throw Usage.lines(

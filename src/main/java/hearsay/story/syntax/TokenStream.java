@@ -23,27 +23,21 @@ public final class TokenStream {
               + "|(?<number>[0-9]+(?:\\.[0-9]+|,[0-9]+(?=\\h*%))?)"
               + "|(?<sign>->|==|!=|<=|>=|<>|&&|\\|\\||[-+*=<>(),|%@!–−→≠≤≥×])|(?<end>$))");
 
-  /// The valid spelling to suggest for each unsupported operator, such as `and` for `&&`.
-  private static final Map<String, String> REPLACEMENTS =
-      Map.ofEntries(
-          Map.entry("==", "="),
-          Map.entry("<>", "!="),
-          Map.entry("≠", "!="),
-          Map.entry("≤", "<="),
-          Map.entry("≥", ">="),
-          Map.entry("&&", "and"),
-          Map.entry("||", "or"),
-          Map.entry("!", "not"),
-          Map.entry("×", "*"),
-          Map.entry("–", "-"),
-          Map.entry("−", "-"),
-          Map.entry("→", "->"));
+  /// The valid spelling to suggest for each typographic sign.
+  private static final Map<String, String> SIGNS = Map.of("–", "-", "−", "-", "→", "->");
 
+  private final Map<String, String> operators;
   private final List<Token> tokens;
   private int next;
 
   /// Tokenises a line, throwing [SyntaxException] if it is too long or has an illegal character.
   public TokenStream(String text) {
+    this(text, Map.of());
+  }
+
+  /// @param operators the valid spelling to suggest for unsupported ones, such as `and` for `&&`
+  public TokenStream(String text, Map<String, String> operators) {
+    this.operators = operators;
     if (text.length() > MAX_CHARACTERS) {
       throw new SyntaxException(
           MAX_CHARACTERS, "the line is longer than " + MAX_CHARACTERS + " characters: split it");
@@ -144,7 +138,7 @@ public final class TokenStream {
   }
 
   public SyntaxException unexpected(String expected) {
-    var replacement = REPLACEMENTS.get(peek().text());
+    var replacement = operators.getOrDefault(peek().text(), SIGNS.get(peek().text()));
     return new SyntaxException(
         peek().column(),
         replacement == null

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
+import hearsay.cli.support.CommandTexts;
 import hearsay.engine.net.http.Json;
+import hearsay.story.Lecture;
 import hearsay.verify.rule.check.PythonRules;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -55,6 +57,23 @@ class LectureCommandsTest {
 
   private JsonNode json(String command, String... more) {
     return Json.parse(output(command + " --json", more).getBytes(UTF_8));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rule play wrapped.story --json",
+        "export wrapped.story --as csv --out wrapped.csv",
+        "export wrapped.story --as html --out wrapped.html"
+      })
+  void warningGoesOnceToTheStandardErrorAndNowhereElse(String command) throws Exception {
+    var file = Files.writeString(directory.resolve("wrapped.story"), "n1+1\n## Scene 2\nn1+1\n");
+    var warning =
+        CommandTexts.withAsciiQuotes(
+            Lecture.parse(Files.readString(file)).warnings().getFirst().message());
+
+    assertThat(output(command)).doesNotContain("Scene 2");
+    assertThat(err.toString()).containsOnlyOnce(file + ": " + warning);
   }
 
   @Test

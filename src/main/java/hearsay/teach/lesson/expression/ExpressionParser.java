@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,11 +23,17 @@ final class ExpressionParser {
 
   private static final Pattern NODE = Pattern.compile("n[1-9][0-9]{0,3}");
 
+  /// The spelling to suggest for the operators of other languages.
+  private static final Map<String, String> OPERATORS =
+      Map.of(
+          "==", "=", "<>", "!=", "≠", "!=", "≤", "<=", "≥", ">=", "&&", "and", "||", "or", "!",
+          "not", "×", "*");
+
   private final TokenStream line;
   private int depth;
 
   ExpressionParser(String text) {
-    line = new TokenStream(text);
+    line = new TokenStream(text, OPERATORS);
   }
 
   static List<String> words() {
