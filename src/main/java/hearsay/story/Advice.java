@@ -3,9 +3,13 @@ package hearsay.story;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
+import hearsay.journal.event.Topology;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -50,6 +54,7 @@ final class Advice {
     advice.checkWrappedSentences(lecture.stories());
     advice.checkHeadings(lecture.stories());
     advice.checkNames(lecture.stories());
+    lecture.stories().forEach(advice::checkSides);
     return advice.found.values().stream().limit(Mistakes.MAX_LINES).toList();
   }
 
@@ -89,24 +94,29 @@ final class Advice {
             || choice.text().matches("(?s).*[(\\[{][^)\\]}]*+"));
   }
 
-  /// Finds a step that reads as the end of the sentence above it.
+  /// Finds a command that reads as the end of the sentence above it.
   private void checkWrappedSentences(List<Story> stories) {
     var spoken = words.values().stream().filter(it -> it.keyword().isSpoken()).toList();
     long open = spoken.stream().filter(it -> LineSlips.isOpen(it.text())).count();
     // Some authors write no full stops. Then a missing one means nothing.
     boolean hasFullStops = open < 3 || 2 * open < spoken.size();
-    for (var story : stories) {
-      for (var step : story.sources()) {
-        int index = step.place().line() - 1;
-        var above = words.get(index - 1);
-        if (above != null
-            && above.keyword().hasSentences()
-            && LineSlips.mayEndSentence(
-                lines.get(index), above.text(), hasFullStops && above.keyword().isSpoken())) {
-          warn(index + 1, "advice.sentence", Printable.shortened(lines.get(index).strip()));
-        }
-      }
-    }
+    var stepLines =
+        stories.stream()
+            .flatMap(it -> it.sources().stream())
+            .map(it -> it.place().line() - 1)
+            .collect(Collectors.toSet());
+    words.forEach(
+        (above, sentence) -> {
+          int index = above + 1;
+          var keyword = sentence.keyword();
+          boolean needsFullStop = hasFullStops && keyword.isSpoken() && stepLines.contains(index);
+          if (keyword.hasSentences()
+              && index < lines.size()
+              && !words.containsKey(index)
+              && LineSlips.mayEndSentence(lines.get(index), sentence.text(), needsFullStop)) {
+            warn(index + 1, "advice.sentence", Printable.shortened(lines.get(index).strip()));
+          }
+        });
   }
 
   /// Finds a heading that stands within a scene, and so begins none.
@@ -159,6 +169,48 @@ final class Advice {
       }
       earlier = names.isEmpty() ? earlier : story.names();
     }
+  }
+
+  /// Finds a named side that falls apart, because the topology does not link its nodes.
+  private void checkSides(Story story) {
+    var topology = story.opening().topology();
+    var nodes = NodeCheck.nodes(1, story.opening().nodes());
+    for (var source : story.sources()) {
+      switch (source.written()) {
+        case Step.Split split -> {
+          // A mesh links any nodes, and random links are not known yet.
+          if (topology != Topology.MESH && topology != Topology.RANDOM) {
+            checkSides(split, topology.links(nodes, 0), source.place().line());
+          }
+        }
+        case Step.Rewire(var next) -> topology = next;
+        case Step.Join _, Step.Leave _ -> {
+          return;
+        }
+        case Command _ -> {}
+      }
+    }
+  }
+
+  private void checkSides(Step.Split split, Set<Link> links, int line) {
+    for (int side = 0; side < split.groups().size(); side++) {
+      if (!split.name(side).isEmpty() && !isConnected(split.groups().get(side), links)) {
+        warn(line, "advice.side", split.name(side));
+      }
+    }
+  }
+
+  private static boolean isConnected(Set<String> side, Set<Link> links) {
+    var reached = new HashSet<>(Set.of(side.iterator().next()));
+    for (int size = 0; size < reached.size(); ) {
+      size = reached.size();
+      for (var link : links) {
+        if (reached.contains(link.from()) && side.contains(link.to())) {
+          reached.add(link.to());
+        }
+      }
+    }
+    return reached.equals(side);
   }
 
   private String commandsOf(int line) {

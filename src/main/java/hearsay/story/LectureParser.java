@@ -178,7 +178,8 @@ final class LectureParser {
       throw StoryException.of(ErrorKind.WORDS, "choice.long", keyword.maxChars, MAX_WHY_CHARS);
     }
     if (shown.isEmpty() && !keyword.mayBeEmpty()) {
-      throw StoryException.of(ErrorKind.WORDS, "words.empty", typed);
+      var key = written.text().isEmpty() ? "words.empty" : "choice.empty";
+      throw StoryException.of(ErrorKind.WORDS, key, typed);
     }
     if (length(shown) > keyword.maxChars) {
       throw StoryException.of(

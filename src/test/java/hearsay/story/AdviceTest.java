@@ -25,6 +25,10 @@ class AdviceTest {
           note: Then we¶heal all. ! 1 ! 2 advice.sentence
           say: Nothing is lost until¶n1 restarts ! 1 ! 2 advice.sentence
           say: They stay apart until the links¶heal ! 1 ! 2 advice.sentence
+          n1+1¶say: The others have to¶wait. ! 1 ! 3 advice.sentence
+          say: For this scene, we turn¶manual off. ! 0 ! 2 advice.sentence
+          nodes 4; topology ring¶split West: n1 n3 | East: n2 n4 ! 1 ! 2 advice.side
+          nodes 3¶n1+1¶topology star¶split Hub: n1 | Rest: n2 n3 ! 3 ! 4 advice.side
           caption: More nodes will¶join¶n1+1 ! 2 ! 2 advice.sentence
           say: One¶crash n1¶say: Two¶restart n1¶say: The links¶heal ! 3 ! 6 advice.sentence
           scene: A¶n1+1¶## Scene 2: B¶n2+1 ! 2 ! 3 advice.heading
@@ -73,6 +77,8 @@ class AdviceTest {
         "ask: q¶right: a || b | Neither knows the other.¶wrong: 2|both count¶wrong: 3 | 因为",
         "ask: q¶right: n1 \\| n2 | One \\| one, so two.¶wrong: |R| = 1",
         "nodes 2; names P, Q, R; join; R+1",
+        "nodes 6; topology ring; split West: n6 n1 n2 | East: n3 n4 n5",
+        "nodes 4; topology ring; split n1 n3 | n2 n4",
         "names Ann Bob; say: Ann and Bob",
         "scene:¶names A B¶A+1¶scene:¶n1=a¶n2=b",
         "board: a¶say: Copy it.¶board:¶scene:¶n1+1¶board: b"

@@ -142,7 +142,7 @@ class LectureLinesTest {
           n1+1~ask: q~right: a => 2 => choice.count => 2,5
           ask: q~right: a~wrong: b~wrong: c~wrong: d~wrong: e~wrong: f => 7 => choice.count => 2,5
           n1+1~ask: q~wrong: a~wrong: b => 2 => choice.right => ''
-          ask: q~right: | why~wrong: b => 2 => words.empty => right
+          ask: q~right: | why~wrong: b => 2 => choice.empty => right
           """)
   void errorNamesItsLineAndCause(String text, int line, String key, String details) {
     var wrong = assertThrows(StoryException.class, () -> parse(text));
