@@ -53,13 +53,18 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     large.says("has # times", factor);
     large.answersIf(more > 0 && more < 5, "A few more");
     large.says("# times the servers cost only #", factor, log2(factor));
-    large.says("Only #", large.curve().rounds());
+    large.says("took only #", large.curve().rounds());
+    var table = scenes.get("The mean of many runs");
+    double left = 0;
     for (int nodes : List.of(push().nodes(), large.nodes(), 1_000)) {
       double formula = log2(nodes) + Math.log(nodes);
-      double mean = means(PUSH, 0, nodes).rounds();
-      scenes.get("The mean of many runs").says(" # # #", nodes, mean, formula);
-      assertThat(mean - formula).isCloseTo(1, within(0.5));
+      var means = means(PUSH, 0, nodes);
+      table.says(" # # #", nodes, means.rounds(), formula);
+      assertThat(means.rounds() - formula).isCloseTo(1, within(0.5));
+      left = nodes - means.informed().get((int) Math.round(formula));
+      assertThat(left).as("left of %d nodes", nodes).isCloseTo(1, within(0.5));
     }
+    table.says("about # server is still left", left);
     assertTypical(large, means(PUSH, 0, large.nodes()).rounds());
   }
 
@@ -73,9 +78,9 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     pull.says("# servers try", pull.nodes());
     pull.says("In round #, nobody", slow.informed().lastIndexOf(1));
     pull.says("In rounds # and #", slow.rounds() - 1, slow.rounds());
-    pull.says("after # rounds, only #", slow.rounds(), pull.informed(4));
+    pull.says("After # rounds, only #", slow.rounds(), pull.informed(4));
     pull.says("With push, #", push().informed(4));
-    pull.answers(rounds < pushRounds ? "Asking" : "Push");
+    pull.answers(rounds < pushRounds ? "Asking" : "Pushing");
     pull.says("takes # rounds, and push took #", rounds, pushRounds);
     pull.says("means are # and #", mean, means(PUSH, 0, nodes).rounds());
     assertTypical(pull, mean);
@@ -114,7 +119,7 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     double residue = means(PUSH, 1, nodes).residue();
     var unstopped = push().curve().last();
     rumour.says("all # know", nodes);
-    rumour.says("stops after # call", rumour.after(1).rounds().mode().stopAfter());
+    rumour.says("give up after # call", rumour.after(1).rounds().mode().stopAfter());
     rumour.answersIf(missed > 0 && missed < nodes / 2, "Most");
     rumour.says("# messages, against #", died.messages(), unstopped.messages());
     rumour.says("But # servers", missed);
@@ -126,15 +131,15 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
     assertThat(means(PUSH, 1, 1_000).residue()).isCloseTo(residue, within(0.02));
     assertThat(rumour.agreed()).isOne();
     assertThat(rumour.curve().last().messages())
-        .as("the repair uses up the saving")
-        .isGreaterThanOrEqualTo(unstopped.messages());
+        .as("the repair costs more than stopping saved")
+        .isGreaterThan(unstopped.messages());
   }
 
   private void checkRing() {
     var ring = scenes.get("Local calls only");
     ring.says("these # servers", ring.nodes());
     ring.says("took # rounds", push().curve().rounds());
-    ring.answersIf(ring.curve().rounds() > 2 * push().curve().rounds(), "Much longer");
+    ring.answersIf(ring.curve().rounds() > 2 * push().curve().rounds(), "Many more");
     ring.says("# rounds. The farthest", ring.curve().rounds());
     ring.says("# links away", ring.nodes() / 2);
     // Each end of the informed arc advances in half of the rounds, which makes one node a round.

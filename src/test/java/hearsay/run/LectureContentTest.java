@@ -2,7 +2,9 @@ package hearsay.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
+import hearsay.story.Cue;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
 import hearsay.story.StoryException;
@@ -60,6 +62,36 @@ class LectureContentTest {
         assertThat(story.seed()).as(scene.title()).isNotNull();
       }
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void neitherLetterNorLengthGivesTheRightChoiceAway(String file)
+      throws IOException, StoryException {
+    var questions =
+        Lecture.parse(Files.readString(LECTURES.resolve(file))).scenes().stream()
+            .flatMap(it -> it.presses().stream())
+            .filter(it -> it.kind() == Press.Kind.ASK)
+            .map(it -> it.question().choices())
+            .toList();
+    var letters = new StringBuilder();
+    int longest = 0;
+    for (var choices : questions) {
+      var right = choices.stream().filter(Cue.Choice::isRight).findFirst().orElseThrow();
+      letters.append((char) ('A' + choices.indexOf(right)));
+      if (choices.stream()
+          .allMatch(it -> it.isRight() || it.text().length() < right.text().length())) {
+        longest++;
+      }
+    }
+
+    assertThat(letters).doesNotContainPattern("(.)\\1");
+    for (char letter : "ABC".toCharArray()) {
+      assertThat((double) letters.chars().filter(it -> it == letter).count())
+          .as("%s in %s", letter, letters)
+          .isCloseTo(questions.size() / 3.0, within(1.0));
+    }
+    assertThat(longest).as("the right choice is the longest").isLessThan(questions.size() / 2);
   }
 
   @ParameterizedTest

@@ -21,6 +21,7 @@ record ReplicasClaims(Map<String, PlayedScene> scenes) {
     checkOcean();
     checkQuorums();
     checkCarts();
+    checkLastSeat();
   }
 
   private void checkSpreading() {
@@ -66,14 +67,14 @@ record ReplicasClaims(Map<String, PlayedScene> scenes) {
         "entry is #, and n2 already knows that it is #",
         merge.value(2, "n1"),
         merge.value(3, "n1"));
-    merge.says("Still #", merge.value(5, "n2"));
+    merge.says("still shows #", merge.value(5, "n2"));
     merge.answers(merge.value(8, "n1"));
     assertThat(merge.agreed()).isEqualTo(merge.value(7, "n1"));
   }
 
   private void checkOcean() {
     var ocean = scenes.get("The ocean cable fails");
-    ocean.answersIf(ocean.after(3).operations().acknowledged().size() == 2, "All");
+    ocean.answersIf(ocean.after(3).operations().acknowledged().size() == 2, "All of them");
     ocean.says(
         "America gets # like, and Europe gets #", ocean.value(3, "n4"), ocean.value(3, "n3"));
     ocean.answers(ocean.agreed());
@@ -111,6 +112,23 @@ record ReplicasClaims(Map<String, PlayedScene> scenes) {
     var tags = scenes.get("A tag for each add");
     assertThat(tags.cart(4)).containsOnly(EGGS);
     tags.answersIf(tags.cart(8).equals(List.of(EGGS)), "Eggs");
+  }
+
+  private void checkLastSeat() {
+    var seat = scenes.get("The last seat");
+    var buyers = List.of("n2", "n3");
+    var reads = buyers.stream().map(it -> seat.after(3).requests().lastRead(it).orElseThrow());
+    var sales = buyers.stream().map(it -> seat.end().requests().lastWrite(it).orElseThrow());
+    seat.says("on # servers", seat.nodes());
+    seat.says("has # seat left", seat.value(1, "n2"));
+    seat.says("subtracts #", (seat.value(1, "n2") - seat.agreed()) / buyers.size());
+    assertThat(reads)
+        .allMatch(it -> it.required() == 2 && it.status() != Status.STALE)
+        .allSatisfy(it -> assertThat(it.value().orElseThrow()).isOne());
+    seat.answersIf(
+        sales.allMatch(it -> it.required() == 2 && it.status() == Status.CONFIRMED), "Both");
+    seat.says("the count is #", seat.agreed());
+    assertThat(seat.agreed()).isEqualTo(-1);
   }
 
   private static int connections(ClusterSnapshot now, Link link) {

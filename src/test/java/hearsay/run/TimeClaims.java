@@ -4,6 +4,8 @@ import static hearsay.engine.crdt.Item.EGGS;
 import static hearsay.engine.crdt.Item.MILK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.PnCounter;
+import hearsay.journal.snapshot.Broadcasts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -44,7 +46,7 @@ record TimeClaims(Map<String, PlayedScene> scenes) {
     assertThat(lamport.time("f").lamport()).isEqualTo(own);
     lamport.answersIf(
         lamport.areConcurrent("f", "e") && lamport.time("d").isBefore(lamport.time("e")),
-        "Either is possible");
+        "Possibly");
   }
 
   private void checkVectorClocks() {
@@ -55,7 +57,7 @@ record TimeClaims(Map<String, PlayedScene> scenes) {
         vector.vector("d").stream()
             .map(Object::toString)
             .collect(Collectors.joining(", ", "(", ")")));
-    vector.says("add #", vector.time("d").count("n2") - vector.time("c").count("n2"));
+    vector.says("adds #", vector.time("d").count("n2") - vector.time("c").count("n2"));
     vector.saysVector("Compare b", "b");
     vector.saysVector("with g", "g");
     assertThat(vector.time("b").isBefore(vector.time("g"))).isTrue();
@@ -73,7 +75,7 @@ record TimeClaims(Map<String, PlayedScene> scenes) {
 
     var fifo = scenes.get("Numbered messages");
     fifo.says("deposits €#", fifo.value(1, "n1"));
-    fifo.answersIf(fifo.value(3, "n2") == 0 && fifo.agreed() == 0, "Keep it for later");
+    fifo.answersIf(fifo.value(3, "n2") == 0 && fifo.agreed() == 0, "Hold it back");
     fifo.says("still shows #", fifo.value(3, "n2"));
   }
 
@@ -85,11 +87,26 @@ record TimeClaims(Map<String, PlayedScene> scenes) {
 
     var causal = scenes.get("Messages with vectors");
     causal.says("deposits €#", causal.value(1, "n1"));
+    var broadcasts = causal.after(4).broadcasts().orElseThrow();
+    var oslo = causal.after(4).node("n3").orElseThrow();
+    var m2 = broadcasts.buffer(oslo).buffered().getFirst();
+    var delivered = broadcasts.buffer(oslo).vector();
+    causal.says("V = (#, #, #)", entries(broadcasts, m2.vector()));
+    causal.says("D is (#, #, #)", entries(broadcasts, delivered));
+    causal.says("V = D + #", m2.number() - delivered.tally(m2.author()).increments());
+    var awaited = broadcasts.awaited(oslo, m2).stream().map(it -> it.author().name()).toList();
+    causal.answersIf(awaited.equals(List.of("n1")), "Only Paris's");
     assertThat(List.of(causal.value(4, "n3"), causal.value(5, "n3")))
         .as("no debt")
         .containsOnly(0L);
     causal.says("asks for €#", causal.value(5, "n1") - causal.value(6, "n1"));
     causal.answers("All " + causal.agreed());
     causal.says("All show #", causal.agreed());
+  }
+
+  private static Number[] entries(Broadcasts broadcasts, PnCounter vector) {
+    return broadcasts.columns().stream()
+        .map(it -> vector.tally(it).increments())
+        .toArray(Number[]::new);
   }
 }
