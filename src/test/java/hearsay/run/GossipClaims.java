@@ -64,7 +64,7 @@ record GossipClaims(Map<String, PlayedScene> scenes) {
       left = nodes - means.informed().get((int) Math.round(formula));
       assertThat(left).as("left of %d nodes", nodes).isCloseTo(1, within(0.5));
     }
-    table.says("about # server is still left", left);
+    table.says("about # server still lacks", left);
     assertTypical(large, means(PUSH, 0, large.nodes()).rounds());
   }
 
