@@ -62,13 +62,16 @@ public final class LessonCommand {
       return ExitCode.OK;
     }
 
+    /// The title shares the last column with the idea, because scripts rely on the three columns.
     private static String line(Lesson lesson, int widest) {
-      return "%s%s  %2d min  %s"
+      var language = Language.current().getLanguage();
+      return "%s%s  %2d min  %s – %s"
           .formatted(
               lesson.id(),
               " ".repeat(widest - lesson.id().length()),
               lesson.minutes(),
-              lesson.idea().in(Language.current().getLanguage()));
+              lesson.title().in(language),
+              lesson.idea().in(language));
     }
   }
 

@@ -75,6 +75,10 @@ class LessonCommandTest {
     assertThat(out.toString().lines().map(line -> line.split(" ")[0]))
         .containsExactlyElementsOf(Course.LESSONS)
         .containsExactlyInAnyOrderElementsOf(LessonLibrary.open().ids());
+    assertThat(out.toString().lines())
+        .as("ID, duration and description")
+        .allMatch(line -> line.split(" {2,}").length == 3)
+        .anyMatch(line -> line.matches("cant-have-it-all +\\d+ min {2}The CAP theorem – .+"));
   }
 
   @Test
