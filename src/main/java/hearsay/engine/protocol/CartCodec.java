@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Encodes and decodes the body of a [Message.Whole]; see `docs/protocol.md`. The view travels
-/// beside the payload, so that a message can be decoded and shown without calling its rule.
+/// Encodes and decodes the body of a [Message.Whole]; see `docs/developers/internal-messages.md`.
+/// The view travels beside the payload, so that a message can be decoded and shown without calling
+/// its rule.
 public final class CartCodec {
   /// The maximum size of an encoded state, which is never split into pages.
   public static final int MAX_BODY_BYTES = 64 << 10;

@@ -5,7 +5,8 @@ import hearsay.engine.crdt.StampedOperation;
 import java.math.BigInteger;
 import java.util.ArrayList;
 
-/// Encodes and decodes the body of a [Message.OfOperations]; see `docs/protocol.md`.
+/// Encodes and decodes the body of a [Message.OfOperations]; see
+/// `docs/developers/internal-messages.md`.
 final class OperationCodec {
   private static final int AMOUNT_BYTES = 4;
 
