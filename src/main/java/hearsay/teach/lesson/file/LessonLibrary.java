@@ -1,11 +1,13 @@
 package hearsay.teach.lesson.file;
 
+import hearsay.base.text.NearestWord;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,6 +62,19 @@ public final class LessonLibrary {
   /// Returns the lesson IDs in alphabetical order.
   public List<String> ids() {
     return List.copyOf(texts.keySet());
+  }
+
+  /// Returns the ID of the lesson whose ID, or title in any language, is closest to `name`, or
+  /// empty if none is close. It reads every lesson.
+  public Optional<String> nearestId(String name) {
+    var ids = new HashMap<String, String>();
+    for (var id : ids()) {
+      ids.put(id, id);
+      find(id, 1)
+          .flatMap(LessonFile.Result::lesson)
+          .ifPresent(it -> it.title().byLanguage().values().forEach(title -> ids.put(title, id)));
+    }
+    return NearestWord.of(name, ids.keySet()).map(ids::get);
   }
 
   /// Returns the variant of a lesson that the seed selects, or empty if the ID is unknown.
