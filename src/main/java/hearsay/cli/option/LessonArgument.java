@@ -1,6 +1,5 @@
 package hearsay.cli.option;
 
-import hearsay.base.text.NearestWord;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
 import hearsay.story.FileKind;
@@ -84,7 +83,8 @@ public final class LessonArgument implements CommandFiles.User {
         .or(() -> Files.exists(file) ? Optional.of(LessonFile.read(file, seed)) : Optional.empty())
         .orElseThrow(
             () ->
-                NearestWord.of(lesson, library.ids())
+                library
+                    .nearestId(lesson)
                     .map(near -> Usage.error(spec, "lesson.near", lesson, near))
                     .orElseGet(() -> Usage.error(spec, "lesson.none", lesson)));
   }

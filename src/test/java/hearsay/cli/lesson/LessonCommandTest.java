@@ -25,6 +25,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LessonCommandTest {
   private static final String LESSON =
@@ -123,6 +125,15 @@ class LessonCommandTest {
     assertThat(exitCode).isEqualTo(2);
     assertThat(err.toString())
         .containsPattern(CLI.pattern("lesson.near", "partition-and-hael", "partition-and-heal"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"The CAP theorem", "the cap theorm", "Das CAP-Theorem"})
+  @Tag("long")
+  void refusedTitleLeadsToTheLessonsId(String title) {
+    assertThat(run("lesson", "run", title)).isEqualTo(2);
+    assertThat(err.toString())
+        .containsPattern(CLI.pattern("lesson.near", title, "cant-have-it-all"));
   }
 
   @Test
