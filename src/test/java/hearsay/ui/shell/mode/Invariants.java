@@ -84,6 +84,7 @@ final class Invariants {
     var pressBefore = pressShown(lab);
     var storyBefore = lab.timeline().script().story();
     var next = lab.presentation().get().next();
+    boolean wasInsidePress = isInsidePress();
     boolean isAgreed = name.equals("answer yes") || name.equals("answer discard");
     var done = isAgreed ? asking : name;
     hasAsked = false;
@@ -108,11 +109,17 @@ final class Invariants {
     checkLecture(after);
     checkCover(isAsking ? name : done, before, after);
     if (name.equals(Presses.NEXT) && next != Presentation.Next.UNPLANNED && isSameStory) {
-      // At a refused step, only the words change.
-      assertThat(List.of(pressShown(lab), after.get("words")))
+      // At a refused step, only the words change. From inside a press, Next completes that press.
+      assertThat(List.of(pressShown(lab), after.get("words"), isInsidePress()))
           .as("Next goes on with the lecture")
-          .isNotEqualTo(List.of(pressBefore, before.get("words")));
+          .isNotEqualTo(List.of(pressBefore, before.get("words"), wasInsidePress));
     }
+  }
+
+  /// Whether history stands between two steps of one press, as it can under a caption.
+  private boolean isInsidePress() {
+    int taken = lab.timeline().place().taken();
+    return lab.timeline().script().outline().press().filter(it -> taken < it.taken()).isPresent();
   }
 
   private void checkResult(String press, Screen now) {

@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 /// and the buttons and files that no menu has.
 record Presses(TestWindow window, Samples samples) {
   /// What the user has on disk.
-  record Samples(Path lecture, Path story, Path recording, Handout problem) {}
+  record Samples(Path lecture, Path story, Path captioned, Path recording, Handout problem) {}
 
   static final String NEXT = "menu.edit/command.forward";
   static final String BACK = "menu.edit/command.back";
@@ -155,6 +155,7 @@ record Presses(TestWindow window, Samples samples) {
     var found = new LinkedHashMap<String, Runnable>();
     found.put("open lecture", () -> openCopy(samples.lecture()));
     found.put("open story", () -> openCopy(samples.story()));
+    found.put("open captioned", () -> openCopy(samples.captioned()));
     found.put("open recording", () -> window.files.open(samples.recording()));
     found.put("open scene", () -> lab.run().present(BundledLecture.REPLICAS, SCENE));
     var practice = lab.lessons().practice();

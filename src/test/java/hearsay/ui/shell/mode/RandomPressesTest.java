@@ -35,6 +35,13 @@ import org.testfx.util.WaitForAsyncUtils;
 class RandomPressesTest {
   private static final int PRESSES = 60;
   private static final String REPLICAS = "menu.course/lectures/lectures.replicas";
+  private static final String CAPTIONED =
+      """
+      rule pn; nodes 2
+      caption: Each node gets three likes.
+      n1+1; n2+1; n1+1; n2+1; n1+1; n2+1
+      say: Neither has told the other.
+      """;
 
   @TempDir private static Path directory;
   private static Presses.Samples samples;
@@ -47,6 +54,7 @@ class RandomPressesTest {
         new Presses.Samples(
             Files.writeString(directory.resolve("time.story"), BundledLecture.TIME.read().text()),
             Files.writeString(directory.resolve("short.story"), "rule pn; n1+1; n1>n2; n2+1\n"),
+            Files.writeString(directory.resolve("captioned.story"), CAPTIONED),
             directory.resolve("run.hearsay"),
             Handout.of("mine", Story.parse("rule pn; n1+1; n1>n2; n2+1"), EventLabels.LAMPORT));
     reference =
@@ -69,6 +77,7 @@ class RandomPressesTest {
     return Stream.of(
         List.of("practice open", "practice close", REPLICAS, Presses.NEXT, Presses.NEXT),
         List.of("practice open", "watch", Presses.RESET),
+        List.of("open captioned", Presses.NEXT, "history scrub", Presses.NEXT, Presses.NEXT),
         List.of("menu.course/lessons.practice/OR-Set", "open scene", Presses.BACK, "open scene"),
         List.of(REPLICAS, Presses.NEXT, "practice open", "watch", "practice close"),
         List.of(REPLICAS, "scene 7", Presses.NEXT, "menu.view/view.history/command.start"),
