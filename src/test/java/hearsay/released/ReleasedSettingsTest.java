@@ -38,7 +38,7 @@ class ReleasedSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"d2558802", "0743e595"})
+  @ValueSource(strings = {"d2558802", "0743e595", "33c1c0d5e"})
   void progressSurvivesLoadingAndSaving(String release, @TempDir Path scratch) throws IOException {
     var stored = Samples.ROOT.resolve(release).resolve("settings.json");
     var file = new SettingsFile(Files.copy(stored, scratch.resolve("settings.json")));

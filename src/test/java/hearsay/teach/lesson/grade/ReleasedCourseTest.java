@@ -22,7 +22,7 @@ class ReleasedCourseTest {
   private static final Path RELEASED = Path.of("src/test/resources/hearsay/released");
 
   @ParameterizedTest
-  @ValueSource(strings = {"c486eb53", "e1b6e21c", "d2558802", "0743e595", "73a83074"})
+  @ValueSource(strings = {"c486eb53", "e1b6e21c", "d2558802", "0743e595", "73a83074", "33c1c0d5e"})
   void builtInLessonsAreGradedAsInTheRelease(String release) throws IOException {
     compare(
         release, (released, current) -> assertThat(graded(current)).isEqualTo(graded(released)));
@@ -30,7 +30,7 @@ class ReleasedCourseTest {
 
   /// With a hash that does not fit, every saved answer to the lesson has to be checked by hand.
   @ParameterizedTest
-  @ValueSource(strings = {"e1b6e21c", "d2558802", "0743e595", "73a83074"})
+  @ValueSource(strings = {"e1b6e21c", "d2558802", "0743e595", "73a83074", "33c1c0d5e"})
   void builtInLessonsAcceptAnswersSavedWithTheRelease(String release) throws IOException {
     compare(
         release,
