@@ -36,6 +36,7 @@
     <hearsay.jdk.search>
       /usr/lib/jvm/*, /usr/lib64/jvm/*, /usr/java/*, /usr/jdk/*, /usr/local/java/*, /opt/java/*,
       /Library/Java/JavaVirtualMachines/*, ~/Library/Java/JavaVirtualMachines/*,
+      /opt/homebrew/opt/*/libexec/openjdk.jdk, /usr/local/opt/*/libexec/openjdk.jdk,
       C:/Program Files/Eclipse Adoptium/*, C:/Program Files/Java/*, C:/Program Files/Microsoft/*,
       C:/Program Files/Amazon Corretto/*, C:/Program Files/BellSoft/*, C:/Program Files/Zulu/*, ~/scoop/apps/*/current,
       ~/.m2/jdks/*, ~/.jdks/*, ~/.gradle/jdks/*, ~/.sdkman/candidates/java/*, ~/.jenv/versions/*, ~/.jabba/jdk/*,
@@ -44,12 +45,12 @@
     <!-- The Eclipse Temurin that select-jdk.bsh downloads if no installed JDK is new enough. -->
     <hearsay.jdk.download>true</hearsay.jdk.download>
     <hearsay.jdk.url>https://github.com/adoptium/temurin25-binaries/releases/download</hearsay.jdk.url>
-    <hearsay.jdk.version>25.0.3+9</hearsay.jdk.version>
-    <hearsay.jdk.sha256.x64_linux>69264a7a211bf5029830d07bc3370f879769d62ebc5b5488e90c9343a2da0e1f</hearsay.jdk.sha256.x64_linux>
-    <hearsay.jdk.sha256.aarch64_linux>3e4287cb98870ba824ed698854bdc27cff984254caf66dd12cc291e7bfdde26b</hearsay.jdk.sha256.aarch64_linux>
-    <hearsay.jdk.sha256.x64_mac>4c539a18b4d656960ff6766727e9ca546fc17f7a29714dba9e7b47bdcb37c447</hearsay.jdk.sha256.x64_mac>
-    <hearsay.jdk.sha256.aarch64_mac>7baab4d69a15554e119b86ff78d40e3fdc28819b5b322955c913cebfe3f6a37c</hearsay.jdk.sha256.aarch64_mac>
-    <hearsay.jdk.sha256.x64_windows>709312cd0420296d9b9de917fe6e28a5b979e875ee5ab91783fb79bcd5857235</hearsay.jdk.sha256.x64_windows>
+    <hearsay.jdk.version>25.0.5+8</hearsay.jdk.version>
+    <hearsay.jdk.sha256.x64_linux>68982529869257d0ee6b824ec5aa270ff8b118bb438670da0b97ebdab178d7fb</hearsay.jdk.sha256.x64_linux>
+    <hearsay.jdk.sha256.aarch64_linux>bb5b2ded252f21c6090cf780b0a408ad0d83bbb557e702955643557f13231880</hearsay.jdk.sha256.aarch64_linux>
+    <hearsay.jdk.sha256.x64_mac>32cd4d2151c91aa00d0fc911edfd05245ed40fa6b1aa894d5f35c928cd67a59d</hearsay.jdk.sha256.x64_mac>
+    <hearsay.jdk.sha256.aarch64_mac>36dc14d797aaff6d89aab302cd053fdba6207dfdcf772052fa7b023a94b0e857</hearsay.jdk.sha256.aarch64_mac>
+    <hearsay.jdk.sha256.x64_windows>636bdc13dc649ddc7d5921c5c7d23cca6e44fd19d662b45cc9c02135a6c96c42</hearsay.jdk.sha256.x64_windows>
 
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
