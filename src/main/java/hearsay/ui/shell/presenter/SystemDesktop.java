@@ -8,6 +8,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
 import javafx.stage.Stage;
 import javafx.util.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Moves a window between real screens. JavaFX can only fill the screen that a window is on, so the
 /// window leaves full screen, moves, and enters it again. JavaFX thread only.
@@ -19,6 +20,7 @@ final class SystemDesktop implements Desktop {
   private final Queue<Runnable> requests = new ArrayDeque<>();
   private final PauseTransition pause = new PauseTransition(BETWEEN_REQUESTS);
   private boolean isWaiting;
+  private @Nullable Rectangle2D filled;
 
   SystemDesktop(ObservableValue<List<Rectangle2D>> screens) {
     this.screens = screens;
@@ -33,9 +35,11 @@ final class SystemDesktop implements Desktop {
   @Override
   public void fill(Stage window, Rectangle2D screen) {
     requests.clear();
-    var now = Desktop.bounds(window);
-    if (isWaiting
-        || !(window.isFullScreen() ? now.equals(screen) : ScreenRoles.holdsCentre(screen, now))) {
+    // A full-screen window's bounds differ from its screen's by the frame, a notch or rounding, so
+    // they cannot tell whether the screen has been resized.
+    boolean isResized = window.isFullScreen() && filled != null && !filled.equals(screen);
+    filled = screen;
+    if (isWaiting || isResized || !ScreenRoles.holdsCentre(screen, Desktop.bounds(window))) {
       var smallest = new Rectangle2D(0, 0, window.getMinWidth(), window.getMinHeight());
       move(window, ScreenRoles.centredOn(screen, smallest));
     }
