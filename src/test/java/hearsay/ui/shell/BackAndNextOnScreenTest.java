@@ -154,7 +154,7 @@ class BackAndNextOnScreenTest {
 
     push(KeyCode.N);
     lab.until(() -> LabOnScreen.notes().isPresent());
-    lab.pushInNotes(KeyCode.ENTER);
+    lab.showNotes();
     lab.pushInNotes(KeyCode.PAGE_DOWN);
     lab.until(
         () ->

@@ -5,11 +5,23 @@ import java.util.List;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 
 /// Screens that a test connects and disconnects. Windows move between them at once.
-final class FakeDesktop implements Desktop {
+public final class FakeDesktop implements Desktop {
   private final ObjectProperty<List<Rectangle2D>> screens = new SimpleObjectProperty<>(List.of());
+
+  /// Presses and releases a key in a window, as if that window had the focus.
+  public static void press(Window window, KeyCode key) {
+    var focused = window.getScene().getFocusOwner();
+    var target = focused == null ? window.getScene().getRoot() : focused;
+    for (var type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)) {
+      target.fireEvent(new KeyEvent(type, "", "", key, false, false, false, false));
+    }
+  }
 
   @Override
   public ObjectProperty<List<Rectangle2D>> screens() {

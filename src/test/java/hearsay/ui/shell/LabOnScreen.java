@@ -31,6 +31,7 @@ import javafx.application.Platform;
 import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
@@ -208,6 +209,10 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     run(notes::requestFocus);
     until(notes::isFocused);
     robot.targetWindow(notes).push(keys);
+  }
+
+  void showNotes() {
+    run(() -> ((Button) notes().orElseThrow().getScene().lookup("#revealNotes")).fire());
   }
 
   static Optional<Window> notes() {

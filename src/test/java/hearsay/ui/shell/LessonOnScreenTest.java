@@ -247,7 +247,7 @@ class LessonOnScreenTest {
 
     lab.robot().type(KeyCode.N);
     lab.until(() -> notes().isPresent());
-    lab.pushInNotes(KeyCode.ENTER);
+    lab.showNotes();
     var teacher = lesson.teacherNotes().in(Lessons.language());
     assertThat(said(notes().orElseThrow())).contains(teacher);
     assertThat(said(main)).doesNotContain(teacher);

@@ -73,6 +73,8 @@ class PresentOnScreenTest {
 
           hall.press(F5);
           assertAudienceSees(PROJECTOR, TITLE);
+          assertThat(notesText()).contains(TITLE).doesNotContain(QUESTION, "SECRET");
+          clickInNotes("#revealNotes");
           assertThat(notesText()).contains(TITLE, QUESTION, "SECRET opening");
           assertThat(hall.model().notes().timeProperty().get().plannedMinutes()).hasValue(4);
 
@@ -104,7 +106,7 @@ class PresentOnScreenTest {
           assertThat(notesText()).doesNotContain("SECRET");
           hall.press(PAGE_UP);
           hall.press(PAGE_DOWN);
-          assertThat(notesText()).contains("SECRET answer");
+          assertThat(notesText()).doesNotContain("SECRET");
 
           clickInNotes("#swapScreens");
           clickInNotes("#revealNotes");
@@ -128,10 +130,53 @@ class PresentOnScreenTest {
           assertThat(notesText()).doesNotContain("SECRET");
 
           hall.press(F5);
+          clickInNotes("#revealNotes");
           assertThat(notesText()).contains("SECRET");
           notes().orElseThrow().setX(PROJECTOR.getMinX() - 400);
           assertThat(notesText()).doesNotContain("SECRET");
           hall.press(PAGE_DOWN);
+          clickInNotes("#revealNotes");
+          assertThat(notesText()).as("across both screens").doesNotContain("SECRET");
+
+          notes().orElseThrow().setX(PROJECTOR.getMinX() + 100);
+          clickInNotes("#revealNotes");
+          assertThat(notesText()).contains("SECRET");
+          notes().orElseThrow().setX(100);
+          assertThat(notesText()).doesNotContain("SECRET");
+        });
+  }
+
+  @Test
+  void extendingAMirroredScreenPutsTheStageOnTheProjector() {
+    hall.run(
+        () -> {
+          openOn(LAPTOP);
+          connect(new Rectangle2D(0, 0, PROJECTOR.getWidth(), PROJECTOR.getHeight()));
+          connect(LAPTOP, PROJECTOR);
+
+          pressAll(F5, PAGE_DOWN);
+
+          assertAudienceSees(PROJECTOR, QUESTION);
+          assertThat(notesText()).doesNotContain("SECRET");
+        });
+  }
+
+  @Test
+  void noKeyRevealsTheNotesAndOneClickLastsUntilTheyClose() {
+    hall.run(
+        () -> {
+          openOn(LAPTOP, PROJECTOR);
+          hall.press(F5);
+          for (var key : List.of(KeyCode.ENTER, KeyCode.TAB, KeyCode.SPACE, F5, RIGHT, LEFT)) {
+            pressInNotes(key);
+            assertThat(notesText()).as("after %s", key).doesNotContain("SECRET");
+          }
+
+          clickInNotes("#revealNotes");
+          pressAll(F5, PAGE_DOWN);
+          assertThat(notesText()).contains("SECRET answer");
+
+          pressAll(KeyCode.N, KeyCode.N);
           assertThat(notesText()).doesNotContain("SECRET");
         });
   }
@@ -219,6 +264,8 @@ class PresentOnScreenTest {
           hall.press(F5);
           hall.model().captions().showText("Only for you");
           assertThat(hall.allText()).doesNotContain("Only for you");
+          assertThat(notesText()).doesNotContain("Only for you");
+          clickInNotes("#revealNotes");
           assertThat(notesText()).contains("Only for you");
 
           hall.press(KeyCode.F10);
@@ -350,11 +397,17 @@ class PresentOnScreenTest {
     hall.settle();
   }
 
+  private void pressInNotes(KeyCode key) {
+    FakeDesktop.press(notes().orElseThrow(), key);
+    hall.settle();
+  }
+
   private static String notesText() {
     var root = notes().orElseThrow().getScene().getRoot();
     root.applyCss();
     root.layout();
     return root.lookupAll(".label").stream()
+        .filter(Visibility::isShowing)
         .map(it -> ((Label) it).getText())
         .collect(Collectors.joining("\n"));
   }

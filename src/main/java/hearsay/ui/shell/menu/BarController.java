@@ -104,11 +104,14 @@ public final class BarController {
     bind(startOver, actions.get("name.startOver"));
     bind(commands, actions.get("palette"));
     var presenting = lab.appearance().presenting();
+    var present = actions.get("name.projector");
     bind(
         projector,
-        actions
-            .get("name.projector")
-            .withText(() -> TEXTS.get(presenting.get() ? "present.end" : "present.start")),
+        present.withText(
+            () ->
+                presenting.get()
+                    ? TEXTS.get("present.end")
+                    : TEXTS.get("present.start", present.shortcutText())),
         presenting);
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
     bindRule();

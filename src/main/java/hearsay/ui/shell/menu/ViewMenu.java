@@ -2,6 +2,7 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
+import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.ui.model.StartChoice;
@@ -39,14 +40,19 @@ record ViewMenu(
         panes,
         history,
         SEPARATOR,
-        Action.of("name.projector", projection::toggle)
-            .withKeys(
-                Shortcut.of(KeyCode.F5),
-                Shortcut.of(KeyCommand.PROJECTOR),
-                Shortcut.of(KeyCommand.FULL_SCREEN))
-            .checkedIf(projection::isOn),
+        present(),
         presenterTools(),
         appearanceMenu());
+  }
+
+  /// On a Mac, F5 needs the Fn key, so the letter is the one displayed.
+  private Action present() {
+    var f5 = Shortcut.of(KeyCode.F5);
+    var letter = Shortcut.of(KeyCommand.PROJECTOR);
+    boolean isMac = OperatingSystem.MAC.isCurrent();
+    return Action.of("name.projector", projection::toggle)
+        .withKeys(isMac ? letter : f5, isMac ? f5 : letter, Shortcut.of(KeyCommand.FULL_SCREEN))
+        .checkedIf(projection::isOn);
   }
 
   private Action details() {

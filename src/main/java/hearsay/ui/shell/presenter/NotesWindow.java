@@ -7,8 +7,12 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings.NotesBounds;
 import hearsay.ui.shell.theme.AppIcon;
 import hearsay.ui.shell.theme.LabTheme;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -18,7 +22,8 @@ import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 
 /// The window of the presenter's notes. It opens on the presenter's screen, never moves by itself,
-/// and closes with the main window. JavaFX thread only.
+/// and closes with the main window. Its answers are hidden whenever it opens or reaches another
+/// screen. JavaFX thread only.
 final class NotesWindow {
   private static final Texts TEXTS = Texts.of(NotesWindow.class);
   private static final Rectangle2D USUAL_SIZE = new Rectangle2D(0, 0, 720, 660);
@@ -29,6 +34,8 @@ final class NotesWindow {
   private final Stage main;
   private final Supplier<ScreenRoles> roles;
   private final Supplier<Parent> content;
+  private final ObjectProperty<List<Rectangle2D>> screensUnder =
+      new SimpleObjectProperty<>(List.of());
   private @Nullable Stage stage;
 
   NotesWindow(
@@ -51,9 +58,24 @@ final class NotesWindow {
     return stage != null && roles.get().isPrivate(Desktop.bounds(stage));
   }
 
+  ObservableValue<Boolean> spansScreens() {
+    return screensUnder.map(it -> it.size() > 1);
+  }
+
+  /// Hides the answers until the presenter clicks on the screen where the window is now.
+  void conceal() {
+    notes.revealedProperty().set(false);
+    screensUnder.set(findScreens());
+  }
+
+  private List<Rectangle2D> findScreens() {
+    return stage == null ? List.of() : roles.get().under(Desktop.bounds(stage));
+  }
+
   private void show(boolean isShown) {
     if (isShown) {
       stage = create();
+      conceal();
       stage.show();
       returnFocus();
     } else if (stage != null) {
@@ -65,6 +87,7 @@ final class NotesWindow {
               new NotesBounds(
                   closing.getX(), closing.getY(), closing.getWidth(), closing.getHeight()));
       closing.close();
+      conceal();
     }
   }
 
@@ -94,8 +117,8 @@ final class NotesWindow {
   }
 
   private void onMoved() {
-    if (roles.get().hasTwo() && !isPrivate()) {
-      notes.revealedProperty().set(false);
+    if (!findScreens().equals(screensUnder.get())) {
+      conceal();
     }
   }
 

@@ -43,24 +43,31 @@ public final class PresenterView extends BorderPane {
     var revealed = notes.revealedProperty();
     reveal.setId("revealNotes");
     reveal.setOnAction(_ -> revealed.set(!revealed.get()));
-    reveal.setDefaultButton(true);
+    reveal.getStyleClass().add("accent");
     swap = FormControls.button(() -> TEXTS.get("present.swap"), "swapScreens", projection::swap);
     end = FormControls.button(() -> TEXTS.get("present.end"), "endPresenting", projection::end);
     var reset = FormControls.button(() -> TEXTS.get("notes.reset"), "resetTime", notes::resetTime);
     var buttons = new FlowPane(reveal, reset, swap, end);
     buttons.getStyleClass().add("notes-buttons");
-    // Space, which some remotes send, must not press one of them.
+    // Remotes also send Tab, Space and Enter, which must not press one of them.
     buttons.getChildren().forEach(it -> it.setFocusTraversable(false));
     var keys = FormControls.label(() -> TEXTS.get("notes.keys"), "notes-keys");
     setBottom(FormControls.column("notes-footer", message, buttons, keys));
 
-    Stream.<ObservableValue<?>>of(revealed, lab.captions().currentProperty(), notes.timeProperty())
+    Stream.<ObservableValue<?>>of(
+            revealed,
+            projection.notesSpanScreens(),
+            lab.captions().currentProperty(),
+            notes.timeProperty())
         .forEach(cause -> Visibility.whileShown(this, cause).subscribe((_, _) -> refresh()));
     LocalizedBindings.onLanguageChange(this, this::refresh);
   }
 
   private void refresh() {
-    reveal.setText(TEXTS.get(lab.notes().revealedProperty().get() ? "notes.hide" : "notes.show"));
+    boolean isRevealed = lab.notes().revealedProperty().get();
+    boolean isSplit = projection.notesSpanScreens().getValue();
+    reveal.setText(TEXTS.get(isSplit ? "notes.split" : isRevealed ? "notes.hide" : "notes.show"));
+    reveal.setDisable(isSplit);
     Visibility.set(swap, projection.canSwap());
     Visibility.set(end, projection.isOn());
     var caption = lab.captions().currentProperty().get();
@@ -69,6 +76,6 @@ public final class PresenterView extends BorderPane {
         caption.isShown() && !caption.isRoutine()
             ? lab.snapshotProperty().get().names().in(caption::text)
             : notice.map(it -> it.text()).orElse(""));
-    Visibility.set(message, !message.getText().isEmpty());
+    Visibility.set(message, isRevealed && !message.getText().isEmpty());
   }
 }

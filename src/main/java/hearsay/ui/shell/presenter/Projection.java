@@ -9,6 +9,7 @@ import hearsay.ui.model.settings.LabSettings;
 import java.util.List;
 import java.util.function.Function;
 import javafx.application.Platform;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Parent;
 import javafx.stage.Stage;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// *Present*: puts the main window on the audience's screen, and the notes on the presenter's.
 ///
-/// The notes are revealed without being asked for only on a private screen. That is a guess, so
-/// after any change of screens they wait until the presenter asks or goes on. JavaFX thread only.
+/// Which screen is whose is a guess, so it may hide the notes' answers but never reveals them. Only
+/// a click in the [PresenterView] does. JavaFX thread only.
 public final class Projection {
   private record Windowed(Rectangle2D bounds, boolean isMaximised) {}
 
@@ -45,7 +46,6 @@ public final class Projection {
     lab.appearance().presenting().subscribe((_, _) -> follow());
     // A window has its place, and a kiosk is known to be one, only after it has been shown.
     main.showingProperty().subscribe((_, _) -> Platform.runLater(this::startIfPreset));
-    notes.shownProperty().subscribe((_, _) -> notes.revealedProperty().set(areNotesPrivate()));
     lab.presentation().property().subscribe((_, _) -> onPress());
     lab.lessons()
         .viewProperty()
@@ -62,7 +62,10 @@ public final class Projection {
   public void start() {
     Runnable present = () -> lab.appearance().projectorProperty().set(true);
     if (isOn()) {
-      fillScreen();
+      // The system may have ended full screen by itself.
+      if (!desktop.isMoving()) {
+        fillScreen();
+      }
     } else if (lab.editor().shownProperty().get() && lab.editor().isEdited()) {
       lab.editor().apply(present);
     } else {
@@ -91,9 +94,14 @@ public final class Projection {
     if (canSwap()) {
       notes.shownProperty().set(false);
       roles = roles.swapped();
-      openNotes(/* isRevealed= */ false);
+      openNotes();
       fillScreen();
     }
+  }
+
+  /// Whether the notes reach across screens, so that a click on one would reveal them on another.
+  ObservableValue<Boolean> notesSpanScreens() {
+    return notesWindow.spansScreens();
   }
 
   /// The size of the main window when it is not presenting.
@@ -132,7 +140,7 @@ public final class Projection {
       if (roles.audience().isPresent() && (windowed == null || !desktop.isMoving())) {
         windowed = new Windowed(Desktop.bounds(main), main.isMaximized());
       }
-      openNotes(!isQuestionOpen());
+      openNotes();
       fillScreen();
     } else if (windowed != null) {
       desktop.restore(main, windowed.bounds(), windowed.isMaximised());
@@ -143,10 +151,9 @@ public final class Projection {
     roles.audience().ifPresent(screen -> desktop.fill(main, screen));
   }
 
-  private void openNotes(boolean isRevealed) {
+  private void openNotes() {
     if (roles.hasTwo()) {
       notes.shownProperty().set(true);
-      notes.revealedProperty().set(isRevealed);
     }
   }
 
@@ -154,13 +161,10 @@ public final class Projection {
   private void onScreensChanged(List<Rectangle2D> screens) {
     roles = roles.changedTo(screens);
     endOnPresentersScreen();
-    notes.revealedProperty().set(false);
-    if (notes.shownProperty().get()) {
-      notes.shownProperty().set(notesWindow.isPrivate());
-    } else if (isOn()) {
-      openNotes(/* isRevealed= */ false);
-    }
+    notesWindow.conceal();
+    notes.shownProperty().set(notesWindow.isPrivate());
     if (isOn()) {
+      openNotes();
       fillScreen();
     }
   }
@@ -182,16 +186,11 @@ public final class Projection {
     }
   }
 
+  /// Where the class may see the notes, each question needs a click of its own.
   private void onPress() {
-    if (areNotesPrivate()) {
-      notes.revealedProperty().set(true);
-    } else if (isQuestionOpen()) {
-      notes.revealedProperty().set(false);
+    if (isQuestionOpen() && !(isOn() && notesWindow.isPrivate())) {
+      notesWindow.conceal();
     }
-  }
-
-  private boolean areNotesPrivate() {
-    return isOn() && notesWindow.isPrivate();
   }
 
   private boolean isQuestionOpen() {

@@ -21,20 +21,25 @@ record ScreenRoles(List<Rectangle2D> screens, int audienceIndex) {
     return new ScreenRoles(List.copyOf(screens), screens.size() > 1 ? 1 : 0);
   }
 
-  /// Returns the roles after a screen was connected, disconnected or changed. A new screen is the
-  /// audience's. Screens are recognised by their size, because connecting one may move the others.
+  /// Returns the roles after a screen was connected, disconnected or changed. Screens are
+  /// recognised by their size, because connecting one may move the others.
+  ///
+  /// The primary screen never counts as the new one: a laptop that has mirrored a projector had the
+  /// projector's size, and only seems new when the desktop is extended.
   ScreenRoles changedTo(List<Rectangle2D> connected) {
     var usual = of(connected);
     var now = usual.screens;
     if (screens.isEmpty()) {
       return usual;
     } else if (now.size() > screens.size()) {
-      var added = new ArrayList<>(now);
-      screens.forEach(old -> withSizeOf(old, added).stream().limit(1).forEach(added::remove));
+      var added = new ArrayList<>(now.subList(1, now.size()));
+      screens.stream()
+          .skip(1)
+          .forEach(old -> withSizeOf(old, added).stream().limit(1).forEach(added::remove));
       return new ScreenRoles(now, now.indexOf(added.getLast()));
     }
     var same = withSizeOf(screens.get(audienceIndex), now);
-    if (same.size() == 1 && withSizeOf(same.getFirst(), screens).size() == 1) {
+    if (same.size() == 1 && now.stream().allMatch(it -> withSizeOf(it, screens).size() == 1)) {
       return new ScreenRoles(now, now.indexOf(same.getFirst()));
     }
     return now.size() == screens.size() ? new ScreenRoles(now, audienceIndex) : usual;
@@ -63,6 +68,11 @@ record ScreenRoles(List<Rectangle2D> screens, int audienceIndex) {
   /// Whether a window is on a connected screen, and wholly out of the audience's sight.
   boolean isPrivate(Rectangle2D window) {
     return isOnScreen(window) && !screens.get(audienceIndex).intersects(withoutBorder(window));
+  }
+
+  /// Returns the screens that show more of a window than its border.
+  List<Rectangle2D> under(Rectangle2D window) {
+    return screens.stream().filter(withoutBorder(window)::intersects).toList();
   }
 
   /// Returns a window's bounds if they are private, and otherwise a place on the presenter's

@@ -3,8 +3,11 @@ package hearsay.ui.shell.presenter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScreenRolesTest {
   private static final Rectangle2D LAPTOP = new Rectangle2D(0, 0, 1440, 900);
@@ -30,13 +33,42 @@ class ScreenRolesTest {
     assertThat(mirrored.isPrivate(ON_LAPTOP)).isFalse();
   }
 
-  @Test
-  void newScreenIsTheAudiencesEvenIfItBecomesPrimaryAndMovesTheOther() {
-    var projector = new Rectangle2D(0, 0, 1920, 1080);
-    var laptop = new Rectangle2D(1920, 0, 1440, 900);
+  /// Each step lists the screens from the primary one, as `WIDTH@X`.
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          connected             | 1440@0, 1440@0 1280@1440                         | 1280@1440
+          connected on the left | 1440@0, 1440@1280 1280@0                         | 1280@0
+          mirrored first        | 1440@0, 1280@0, 1440@0 1280@1440                 | 1280@1440
+          mirrored as two       | 1440@0, 1280@0 1280@0, 1440@0 1280@1440          | 1280@1440
+          started mirrored      | 1280@0, 1440@0 1280@1440                         | 1280@1440
+          mirrored, same size   | 1920@0, 1920@0 1920@0, 1920@0 1920@1920          | 1920@1920
+          moved, then resized   | 1280@0, 1280@0 1280@1280, 1440@0 1280@1440       | 1280@1440
+          resized, then moved   | 1280@0, 1440@0 1280@0, 1440@0 1280@1440          | 1280@1440
+          mirrored in between   | 1440@0 1280@1440, swap, 1280@0, 1440@0 1280@1440 | 1280@1440
+          both resized          | 1920@0 1280@1920, 1280@0 1024@1280               | 1024@1280
+          disconnected          | 1440@0 1280@1440, 1440@0                         | 1440@0
+          none for a moment     | 1440@0, none, 1440@0 1280@1440                   | 1280@1440
+          third connected       | 1440@0 1920@1440, 1440@0 1280@3360 1920@1440     | 1280@3360
+          second disconnected   | 800@0 900@800, 800@0 900@800 1280@1700, 800@0 1280@800 | 1280@800
+          """)
+  void audienceFollowsASequenceOfChanges(String name, String steps, String audience) {
+    var roles = ScreenRoles.of(List.of());
+    for (var step : steps.split(", ", -1)) {
+      roles = step.equals("swap") ? roles.swapped() : roles.changedTo(screens(step));
+    }
 
-    assertThat(ONE.changedTo(List.of(projector, laptop)).audience()).contains(projector);
-    assertThat(ONE.changedTo(List.of(laptop, projector)).audience()).contains(projector);
+    assertThat(roles.audience()).as(name).contains(screens(audience).getFirst());
+  }
+
+  private static List<Rectangle2D> screens(String step) {
+    return Stream.of(step.split(" ", -1))
+        .filter(it -> !it.equals("none"))
+        .map(it -> Stream.of(it.split("@", -1)).mapToInt(Integer::parseInt).toArray())
+        .map(it -> new Rectangle2D(it[1], 0, it[0], 720))
+        .toList();
   }
 
   @Test
