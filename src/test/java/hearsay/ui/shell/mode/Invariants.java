@@ -106,6 +106,7 @@ final class Invariants {
       checkResult(done, after);
       checkUnsavedWork(name, before, after, isSameStory);
     }
+    user.screens().check(name);
     checkLecture(after);
     checkCover(isAsking ? name : done, before, after);
     if (name.equals(Presses.NEXT) && next != Presentation.Next.UNPLANNED && isSameStory) {

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 
 /// All that the user can press in a [TestWindow], by name: every command of its menus and search,
 /// and the buttons and files that no menu has.
-record Presses(TestWindow window, Samples samples) {
+record Presses(TestWindow window, Samples samples, Screens screens) {
   /// What the user has on disk.
   record Samples(Path lecture, Path story, Path captioned, Path recording, Handout problem) {}
 
@@ -81,11 +81,18 @@ record Presses(TestWindow window, Samples samples) {
       List.of("one-click", "lamport-clocks", "stale-read", "dead-link", "push-and-pull", "lossy");
   private static final int MAX_NODES = 10;
 
+  Presses(TestWindow window, Samples samples) {
+    this(window, samples, new Screens(window));
+  }
+
   /// Picks a press that is possible now.
   String pick(RandomGenerator random) {
     var buttons = List.copyOf(buttons().keySet());
     if (!window.question().isEmpty() && random.nextInt(8) > 0) {
       return any(buttons.stream().filter(it -> it.startsWith("answer ")).toList(), random);
+    }
+    if (random.nextInt(5) == 0) {
+      return screens.pick(random);
     }
     int kind = random.nextInt(10);
     if (kind < 4) {
@@ -114,7 +121,11 @@ record Presses(TestWindow window, Samples samples) {
 
   /// Returns a press, unless it is not possible now.
   Optional<Runnable> find(String name) {
-    return Optional.ofNullable((name.startsWith("menu.") ? commands() : buttons()).get(name));
+    var all =
+        name.startsWith("menu.")
+            ? commands()
+            : name.startsWith(Screens.PREFIX) ? screens.presses() : buttons();
+    return Optional.ofNullable(all.get(name));
   }
 
   private Map<String, Runnable> commands() {

@@ -2,6 +2,7 @@ package hearsay.ui.shell.mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Seeds;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.Host;
 import hearsay.journal.spacetime.EventLabels;
@@ -21,10 +22,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -93,6 +94,8 @@ class RandomPressesTest {
             Presses.NEXT,
             Presses.NEXT),
         List.of("practice open", "watch", "open lecture"),
+        List.of(REPLICAS, "screens mirrored", "screens extended", Screens.PRESENT, Presses.NEXT),
+        List.of(REPLICAS, Screens.NOTES, "screens ENTER in notes"),
         List.of(
             REPLICAS,
             "scene 7",
@@ -126,9 +129,28 @@ class RandomPressesTest {
         });
   }
 
+  /// Without this, the invariant of [Screens] could hold because it sees no answer at all.
+  @Test
+  void clickOnShowNotesRevealsAnswers() throws Exception {
+    var presses = List.of(REPLICAS, "screens extended", Screens.PRESENT, Screens.SHOW_NOTES);
+
+    var failure =
+        play(
+            MemoryHost::new,
+            (user, invariants) -> {
+              presses.forEach(invariants::press);
+              assertThat(user.screens().answers()).isNotEmpty();
+            });
+
+    assertThat(failure).isEmpty();
+  }
+
   static LongStream quickSeeds() {
-    long first = Long.getLong("firstSeed", 1);
-    return LongStream.range(first, first + Long.getLong("sequences", 3));
+    return Seeds.from(1, Long.getLong("sequences", 3));
+  }
+
+  static LongStream socketSeeds() {
+    return Seeds.from(1001, 4);
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -138,7 +160,7 @@ class RandomPressesTest {
   }
 
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1001, 1002, 1003, 1004})
+  @MethodSource("socketSeeds")
   @Tag("long")
   void randomPressesKeepTheInvariantsOnRealSockets(long seed) throws Exception {
     check(seed, () -> Host.SYSTEM);

@@ -10,26 +10,33 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.shell.FakeDesktop;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.help.Overlays;
+import hearsay.ui.shell.keys.RemoteKeys;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.menu.MainMenu;
 import hearsay.ui.shell.menu.ScaleWindow;
 import hearsay.ui.shell.presenter.Desktop;
+import hearsay.ui.shell.presenter.PresenterView;
 import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Region;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 
-/// A new window's view model and menus, without the drawing. Its save dialogs choose new files in
-/// one directory. JavaFX thread only.
+/// A new window's view model, menus and notes, without the stage's drawing. Its save dialogs choose
+/// new files in one directory. JavaFX thread only.
 final class TestWindow implements SaveDialogs, AutoCloseable {
   private static final Duration FRAME = Duration.ofSeconds(1);
 
@@ -40,6 +47,9 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
   final ActionList actions;
   final FileMenu files;
   final Path directory;
+  final FakeDesktop desktop = new FakeDesktop();
+  final Stage stage = new Stage();
+  final Projection projection;
   private final Host host;
   private final boolean isInMemory;
   private long nowNanos;
@@ -54,7 +64,6 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
     lab = new LabViewModel(Cluster.start(setup), LabSettings.DEFAULT);
     lab.lessons().useSeed(1);
     lab.modes().setDialogs(this);
-    var stage = new Stage();
     stage.setScene(new Scene(new Pane()));
     files =
         new FileMenu(
@@ -68,15 +77,27 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
     var scale = new ScaleWindow(lab.pulses(), lab.appearance(), lab.sessions(), files, stage);
     var cluster = new ClusterMenus(lab, stage, scale, files);
     var overlays = new Overlays(lab.appearance());
-    actions =
-        new MainMenu(
-                cluster,
-                files,
-                overlays,
-                new TeacherPen(),
-                new Projection(lab, stage, Desktop.none(), _ -> new Region()))
-            .actions();
+    desktop.screens().set(List.of(Screens.LAPTOP));
+    projection = new Projection(lab, stage, desktop, it -> notesView(it, overlays));
+    actions = new MainMenu(cluster, files, overlays, new TeacherPen(), projection).actions();
+    Desktop.setBounds(stage, new Rectangle2D(80, 50, 1280, 800));
+    stage.show();
     settle();
+  }
+
+  private Parent notesView(Projection owner, Overlays overlays) {
+    var view = new PresenterView(lab, owner);
+    var remote = new RemoteKeys(actions, overlays, owner);
+    view.sceneProperty().subscribe((_, scene) -> remote.install(scene));
+    return view;
+  }
+
+  /// The notes window, if it is open.
+  Optional<Stage> notes() {
+    return Window.getWindows().stream()
+        .filter(it -> it.getScene().lookup(".presenter-view") != null)
+        .map(Stage.class::cast)
+        .findFirst();
   }
 
   @Override
@@ -153,6 +174,7 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
 
   @Override
   public void close() {
+    stage.close();
     lab.close();
   }
 }
