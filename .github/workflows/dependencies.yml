@@ -1,15 +1,22 @@
-# Weekly check for dependency updates and known vulnerabilities.
-name: dependencies
+# Checks for newer dependencies and known vulnerabilities, and runs the long tests with fresh seeds.
+name: weekly
 on:
   schedule:
     - cron: '17 4 * * 1'
   workflow_dispatch:
+    inputs:
+      seed:
+        description: The first seed, to repeat an earlier run
 
 permissions:
   contents: read
 
+defaults:
+  run:
+    shell: bash # with pipefail, unlike the default
+
 jobs:
-  check:
+  dependencies:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
@@ -30,3 +37,37 @@ jobs:
         uses: google/osv-scanner-action/osv-scanner-action@8deb546fdb875b9996d27d4950be7312dac076a1 # v2.5.0
         with:
           scan-args: --lockfile=target/bom.json
+      - name: newer release of the pinned JDK
+        if: ${{ !cancelled() }}
+        run: |
+          pinned=$(sed -n 's|.*<hearsay.jdk.version>\(.*\)<.*|\1|p' pom.xml)
+          newest=$(curl -fsS --retry 3 \
+            "https://api.adoptium.net/v3/assets/latest/${pinned%%[.+]*}/hotspot?image_type=jdk&os=linux&architecture=x64" |
+            jq -er '.[0].release_name')
+          if [ "$newest" != "jdk-$pinned" ]; then
+            echo "::error file=pom.xml::Temurin $newest is out, and pom.xml pins $pinned. Update the version and its five checksums."
+            exit 1
+          fi
+
+  long-tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      - name: choose the seeds
+        env:
+          CHOSEN: ${{ inputs.seed }}
+        run: |
+          seed=${CHOSEN:-$(date +%s)}
+          echo "MAVEN_ARGS=-B -ntp -DfirstSeed=$seed -Dseed=$seed" >>"$GITHUB_ENV"
+          echo "To repeat a test of this run, add -DfirstSeed=$seed -Dseed=$seed." | tee -a "$GITHUB_STEP_SUMMARY"
+      - run: ./mvnw -Plong verify
+      - run: ./mvnw test -Dtest='RandomPressesTest#randomPressesKeepTheInvariants' -Dsequences=300
+        if: ${{ !cancelled() }}

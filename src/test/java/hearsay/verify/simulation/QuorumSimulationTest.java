@@ -5,6 +5,7 @@ import static hearsay.engine.node.quorum.ConsistencyLevel.MAJORITY;
 import static hearsay.engine.node.quorum.ConsistencyLevel.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Seeds;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
@@ -34,7 +35,7 @@ class QuorumSimulationTest {
     var batch = new SimulationBatch(Constraints.QUORUMS);
     long schedules = Long.getLong("schedules", System.getenv("CI") == null ? 300 : 3_000);
 
-    LongStream.range(0, schedules).parallel().forEach(batch::run);
+    Seeds.from(0, schedules).parallel().forEach(batch::run);
 
     assertThat(batch.report().failures()).isEmpty();
     assertThat(batch.report().missed()).isEmpty();

@@ -2,6 +2,7 @@ package hearsay.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Seeds;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
@@ -38,7 +39,7 @@ class SimulationTest {
   void tenThousandSchedulesBreakNoLawAndReachAllDarkCorners() {
     var campaign = new SimulationBatch(Schedule.Constraints.NONE);
 
-    LongStream.range(0, SCHEDULES).parallel().forEach(campaign::run);
+    Seeds.from(0, SCHEDULES).parallel().forEach(campaign::run);
 
     assertThat(campaign.report().failures()).isEmpty();
     assertThat(campaign.report().missed()).isEmpty();
