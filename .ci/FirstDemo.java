@@ -1,11 +1,13 @@
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.awt.Dimension;
 import java.awt.Point;
 import java.awt.Rectangle;
 import java.awt.Robot;
 import java.awt.Toolkit;
 import java.awt.event.InputEvent;
+import java.awt.event.KeyEvent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +26,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.jar.JarEntry;
@@ -32,8 +35,9 @@ import java.util.jar.Manifest;
 import javax.imageio.ImageIO;
 
 /// Runs the README's first command, and clicks through "A first demo" with the real mouse pointer.
-/// Run `java .ci/FirstDemo.java` in the project's folder, with JDK 17 or newer and Hearsay's
-/// default settings. The screenshots and the log go to `target/demo`, also after a failure.
+/// It then presents a scene with the keys. Run `java .ci/FirstDemo.java` in the project's folder,
+/// with JDK 17 or newer, one screen and Hearsay's default settings. The screenshots and the log go
+/// to `target/demo`, also after a failure.
 ///
 /// A Java agent, [Probe], tells where the controls are and what they show. So the demo depends on
 /// no font, scale or language, and Hearsay needs no code for it.
@@ -45,6 +49,15 @@ public final class FirstDemo {
   private static final Duration STEP_LIMIT = Duration.ofMinutes(1);
   private static final int POLL_MILLIS = 300;
   private static final int SCREEN_LAG_MILLIS = 1_000;
+
+  /// The ID under which [Probe] describes the main window.
+  private static final String WINDOW = "(window)";
+
+  /// A scaled screen's size is rounded.
+  private static final int ROUNDING_PIXELS = 2;
+
+  /// A full-screen window stays below a MacBook's notch.
+  private static final int NOTCH_PIXELS = 48;
 
   /// A visible control, with its bounds on the screen and its text or accessible help.
   private record Control(Rectangle bounds, boolean isDisabled, String text) {}
@@ -70,7 +83,9 @@ public final class FirstDemo {
     try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       var build = startBuild(server.getLocalPort());
       try {
-        new FirstDemo(robot, awaitProbe(server, build)).play();
+        var demo = new FirstDemo(robot, awaitProbe(server, build));
+        demo.play();
+        demo.present();
         if (Files.readString(LOG, ISO_8859_1).contains("\tat ")) {
           throw new IllegalStateException("The output above has a stack trace.");
         }
@@ -90,20 +105,20 @@ public final class FirstDemo {
   private void play() throws Exception {
     awaitValues(0);
     await("the screen to show n1", () -> Arrays.stream(pixels("value-n1")).distinct().count() > 1);
-    screenshot(robot, "0-start");
+    screenshot(robot, "00-start");
 
     var zero = pixels("value-n1");
     click(centre("plus-n1"));
     awaitValues(1);
     await("the screen to show n1's new value", () -> !Arrays.equals(pixels("value-n1"), zero));
-    screenshot(robot, "1-increment");
+    screenshot(robot, "01-increment");
 
     var linked = texts("node-");
     clickLink("n1", "n2");
     await("only n1 and n2 to lose a link", () -> changedSince(linked).equals(List.of("n1", "n2")));
     click(centre("plus-n1"));
     awaitValues(2);
-    screenshot(robot, "2-cut-a-link");
+    screenshot(robot, "02-cut-a-link");
     clickLink("n1", "n2");
     await("the link to heal", () -> changedSince(linked).isEmpty() && isDisabled("healAll"));
 
@@ -119,11 +134,88 @@ public final class FirstDemo {
     click(centre("plus-" + leftToRight.get(4)));
     click(centre("plus-" + leftToRight.get(4)));
     await("the sides to show 3 and 4", () -> sortedValues().matches("33[34]44"));
-    screenshot(robot, "3-partition");
+    screenshot(robot, "03-partition");
 
     click(centre("healAll"));
     awaitValues(5);
-    screenshot(robot, "4-heal");
+    screenshot(robot, "04-heal");
+  }
+
+  private void present() throws Exception {
+    press(KeyEvent.VK_F2);
+    await("the course to list a scene", () -> firstScene().isPresent());
+    screenshot(robot, "05-course");
+
+    var windowed = resting(WINDOW).bounds().getSize();
+    click(centre(firstScene().orElseThrow()));
+    awaitFullScreen();
+    screenshot(robot, "06-scene");
+
+    var title = resting("storyWords").text();
+    press(KeyEvent.VK_RIGHT);
+    await("the scene to go on", () -> !words().equals(title));
+    screenshot(robot, "07-next");
+
+    press(KeyEvent.VK_ESCAPE);
+    awaitWindow(windowed);
+    screenshot(robot, "08-escape");
+
+    press(KeyEvent.VK_F5);
+    awaitFullScreen();
+    screenshot(robot, "09-f5");
+    var presenting = resting(WINDOW);
+
+    press(KeyEvent.VK_F5);
+    screenshot(robot, "10-second-f5");
+    press(KeyEvent.VK_N);
+    resting("revealNotes"); // so the second F5 has been handled too
+    screenshot(robot, "11-notes");
+    var now = resting(WINDOW);
+    if (!now.bounds().equals(presenting.bounds()) || !now.text().equals(presenting.text())) {
+      throw new IllegalStateException("F5 and N changed " + presenting + " to " + now + ".");
+    }
+
+    press(KeyEvent.VK_ESCAPE);
+    awaitWindow(windowed);
+    await("the notes to close", () -> !controls().containsKey("revealNotes"));
+    screenshot(robot, "12-end");
+  }
+
+  private void awaitFullScreen() throws Exception {
+    var screen = Toolkit.getDefaultToolkit().getScreenSize();
+    await("the window to fill " + screen, () -> isFullScreen() && hasSize(screen, NOTCH_PIXELS));
+  }
+
+  private void awaitWindow(Dimension size) throws Exception {
+    await("a window of " + size, () -> !isFullScreen() && hasSize(size, ROUNDING_PIXELS));
+  }
+
+  private Optional<String> firstScene() throws IOException {
+    return controls().entrySet().stream()
+        .filter(it -> it.getKey().startsWith("scene-") && !it.getValue().bounds().isEmpty())
+        .min(Comparator.comparing(it -> it.getValue().bounds().y))
+        .map(Map.Entry::getKey);
+  }
+
+  private String words() throws IOException {
+    var words = controls().get("storyWords");
+    return words == null ? "" : words.text();
+  }
+
+  private boolean isFullScreen() throws IOException {
+    return controls().get(WINDOW).text().startsWith("full screen");
+  }
+
+  private boolean hasSize(Dimension size, int heightTolerance) throws IOException {
+    var bounds = controls().get(WINDOW).bounds();
+    return Math.abs(bounds.width - size.width) <= ROUNDING_PIXELS
+        && Math.abs(bounds.height - size.height) <= heightTolerance;
+  }
+
+  private void press(int key) throws Exception {
+    await("Hearsay to have the keyboard", () -> !isDisabled(WINDOW));
+    robot.keyPress(key);
+    robot.keyRelease(key);
   }
 
   private void awaitValues(int value) throws Exception {
@@ -198,7 +290,8 @@ public final class FirstDemo {
     while (!isReached.call()) {
       if (Instant.now().isAfter(deadline)) {
         throw new IllegalStateException(
-            "Waited in vain for " + result + ". The nodes show " + texts("value-") + ".");
+            "Waited in vain for %s. The nodes show %s, and the window is %s."
+                .formatted(result, texts("value-"), controls().get(WINDOW)));
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -261,9 +354,11 @@ public final class FirstDemo {
   }
 
   /// Runs inside Hearsay, and answers each line with a list of the visible controls that have an
-  /// ID. It calls JavaFX by reflection, because the JDK that compiles this file has none.
+  /// ID. The main window is listed too, and counts as disabled while no window has the keyboard. It
+  /// calls JavaFX by reflection, because the JDK that compiles this file has none.
   public static final class Probe {
-    private static boolean isRaised;
+    private static Object main;
+    private static int fullScreenChanges;
 
     public static void premain(String port) {
       // Maven and the compiler load the agent too.
@@ -297,17 +392,52 @@ public final class FirstDemo {
 
     private static String describeWindows() throws ReflectiveOperationException {
       var lines = new StringBuilder();
+      boolean hasKeyboard = false;
       for (var window : (List<?>) call(null, "stage.Window", "getWindows")) {
-        if (!isRaised && type("stage.Stage").isInstance(window)) {
-          // A window that a background job opens may start behind others.
-          var onTop = type("stage.Stage").getMethod("setAlwaysOnTop", boolean.class);
-          onTop.invoke(window, true);
-          onTop.invoke(window, false);
-          isRaised = true;
+        if (main == null && type("stage.Stage").isInstance(window)) {
+          adopt(window);
         }
-        describe(call(call(window, "stage.Window", "getScene"), "scene.Scene", "getRoot"), lines);
+        hasKeyboard |= (Boolean) call(window, "stage.Window", "isFocused");
+        describe(root(window), lines);
+      }
+      if (main != null) {
+        var state = (Boolean) call(main, "stage.Stage", "isFullScreen") ? "full screen" : "framed";
+        lines.append(
+            line(WINDOW, root(main), !hasKeyboard, state + ", changes: " + fullScreenChanges));
       }
       return lines.toString();
+    }
+
+    private static void adopt(Object window) throws ReflectiveOperationException {
+      main = window;
+      // A window that a background job opens may start behind others.
+      var onTop = type("stage.Stage").getMethod("setAlwaysOnTop", boolean.class);
+      onTop.invoke(window, true);
+      onTop.invoke(window, false);
+
+      // The window could leave full screen and return to it between two questions.
+      Runnable count = () -> fullScreenChanges++;
+      type("beans.Observable")
+          .getMethod("subscribe", Runnable.class)
+          .invoke(call(window, "stage.Stage", "fullScreenProperty"), count);
+    }
+
+    private static Object root(Object window) throws ReflectiveOperationException {
+      return call(call(window, "stage.Window", "getScene"), "scene.Scene", "getRoot");
+    }
+
+    private static String line(String id, Object node, boolean isDisabled, String text)
+        throws ReflectiveOperationException {
+      var bounds =
+          type("scene.Node")
+              .getMethod("localToScreen", type("geometry.Bounds"))
+              .invoke(node, call(node, "scene.Node", "getLayoutBounds"));
+      var line = new StringBuilder(id);
+      for (var getter : List.of("getMinX", "getMinY", "getWidth", "getHeight")) {
+        var value = bounds == null ? 0 : (Double) call(bounds, "geometry.Bounds", getter);
+        line.append('\t').append(Math.round(value));
+      }
+      return line + "\t" + isDisabled + "\t" + text.replaceAll("\\s", " ") + "\n";
     }
 
     private static void describe(Object node, StringBuilder lines)
@@ -316,17 +446,7 @@ public final class FirstDemo {
         return;
       }
       if (call(node, "scene.Node", "getId") instanceof String id) {
-        var bounds =
-            type("scene.Node")
-                .getMethod("localToScreen", type("geometry.Bounds"))
-                .invoke(node, call(node, "scene.Node", "getLayoutBounds"));
-        lines.append(id);
-        for (var getter : List.of("getMinX", "getMinY", "getWidth", "getHeight")) {
-          var value = bounds == null ? 0 : (Double) call(bounds, "geometry.Bounds", getter);
-          lines.append('\t').append(Math.round(value));
-        }
-        lines.append('\t').append(call(node, "scene.Node", "isDisabled"));
-        lines.append('\t').append(text(node).replaceAll("\\s", " ")).append('\n');
+        lines.append(line(id, node, (Boolean) call(node, "scene.Node", "isDisabled"), text(node)));
       }
       if (type("scene.Parent").isInstance(node)) {
         for (var child : (List<?>) call(node, "scene.Parent", "getChildrenUnmodifiable")) {
@@ -338,6 +458,15 @@ public final class FirstDemo {
     private static String text(Object node) throws ReflectiveOperationException {
       if (type("scene.control.Labeled").isInstance(node)) {
         return String.valueOf(call(node, "scene.control.Labeled", "getText"));
+      }
+      if (type("scene.Group").isInstance(node)) {
+        var words = new StringBuilder();
+        for (var child : (List<?>) call(node, "scene.Parent", "getChildrenUnmodifiable")) {
+          if (type("scene.text.Text").isInstance(child)) {
+            words.append(call(child, "scene.text.Text", "getText"));
+          }
+        }
+        return words.toString();
       }
       var attribute = type("scene.AccessibleAttribute");
       return String.valueOf(
