@@ -94,6 +94,7 @@ final class NotesWindow {
   private Stage create() {
     var window = new Stage();
     var scene = new Scene(new StackPane(content.get()));
+    scene.getRoot().getStyleClass().add("lab");
     LabTheme.apply(scene, appearance);
     scene.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> returnFocus());
     window.setScene(scene);

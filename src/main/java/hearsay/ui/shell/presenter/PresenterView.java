@@ -29,7 +29,7 @@ public final class PresenterView extends BorderPane {
   public PresenterView(LabViewModel lab, Projection projection) {
     this.lab = lab;
     this.projection = projection;
-    getStyleClass().addAll("lab", "presenter-view");
+    getStyleClass().add("presenter-view");
     var notes = lab.notes();
     var status = Visibility.whileShown(this, lab.verdict().verdictProperty());
     var words =
