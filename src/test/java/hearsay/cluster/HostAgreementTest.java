@@ -3,6 +3,7 @@ package hearsay.cluster;
 import static hearsay.cluster.RunFacts.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Seeds;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
@@ -60,7 +61,7 @@ class HostAgreementTest {
   @ParameterizedTest
   @EnumSource
   void randomStoryRunsAlike(RunKind kind) throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.from(0, SEEDS).toArray()) {
       var settings = kind.settings().withSeed(seed);
       try (var author = Cluster.start(settings.withHost(new MemoryHost()))) {
         var steps = new RandomSteps(author, new SplittableRandom(seed * 37L + kind.ordinal()));

@@ -4,6 +4,7 @@ import static hearsay.cluster.RunFacts.events;
 import static hearsay.cluster.RunFacts.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Seeds;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.Journal;
@@ -37,7 +38,7 @@ class ResumePropertyTest {
   @ParameterizedTest
   @EnumSource
   void resumingBeforeAnyStepGivesTheSameRun(RunKind setup) throws Exception {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : Seeds.from(0, SEEDS).toArray()) {
       check(setup, seed);
     }
   }

@@ -2,6 +2,7 @@ package hearsay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Seeds;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
@@ -35,7 +36,7 @@ class RoundsPropertyTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Integer.getInteger("seeds", 12));
+    return Seeds.from(1, Integer.getInteger("seeds", 12));
   }
 
   @ParameterizedTest
