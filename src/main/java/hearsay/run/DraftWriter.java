@@ -1,6 +1,8 @@
 package hearsay.run;
 
 import hearsay.base.text.Texts;
+import hearsay.story.Cue;
+import hearsay.story.Insertion;
 import hearsay.story.Lecture;
 import hearsay.story.LectureWriter;
 import hearsay.story.Press;
@@ -10,17 +12,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// Writes a [StoryDraft]. The story's own text stays whole. Steps that the user took after the end
-/// of a scene extend it, and all other runs become scenes of their own.
+/// Writes a [StoryDraft]. The story's own text stays whole. Steps that the user took in one of its
+/// scenes are inserted there, and all other runs become scenes of their own.
 final class DraftWriter {
   private static final Texts TEXTS = Texts.of(DraftWriter.class);
 
   private final OpenStory open;
   private final List<Story> stories = new ArrayList<>();
   private final Set<String> omissions = new LinkedHashSet<>();
+  private final Set<StoryDraft.Extension> extended = new LinkedHashSet<>();
+  private final Set<String> obstacles = new LinkedHashSet<>();
 
   /// How many of the lecture's stories are in [#stories], and how many others.
   private int copied;
@@ -33,10 +38,27 @@ final class DraftWriter {
   private int improvised;
   private boolean dependsOnTiming;
 
-  // The place shown
-  private int scene;
-  private int taken;
-  private int said;
+  private @Nullable Inserted latest;
+  private Place shown = new Place(0, 0, 0);
+
+  /// The place at which the user inserted the step that is shown, if any.
+  private @Nullable Place interrupted;
+
+  /// A scene of the draft, and how many of its steps and of the words after them have been shown.
+  private record Place(int scene, int taken, int said) {
+    Lecture.Position in(Lecture lecture) {
+      var presses = lecture.scenes().get(scene).presses();
+      return new Lecture.Position(scene, Press.indexAt(presses, taken, said));
+    }
+
+    boolean revealsAnswer(Lecture lecture) {
+      var question = lecture.scenes().get(scene).presses().get(in(lecture).press()).question();
+      return question != null && question.isRevealed();
+    }
+  }
+
+  /// A scene that has received the steps of a run, and its story without them.
+  private record Inserted(Lecture.Part source, Story before, Story run) {}
 
   private DraftWriter(OpenStory open) {
     this.open = open;
@@ -53,54 +75,96 @@ final class DraftWriter {
   private void add(Slot slot, Script script) {
     var place = script.place();
     boolean isShown = place.run().slot.equals(slot);
+    boolean isAfterClicks = isShown && place.taken() > place.run().planned();
     var run = script.runOf(slot);
     var planned = slot.scene();
     var source = planned.source();
-    int index = open.scenes.stream().map(Scene::source).toList().indexOf(source);
     if (source != null) {
       copyUpTo(source.story() + 1);
       if (isShown) {
         int reached = Math.min(place.taken(), place.run().planned());
-        mark(
-            index + addedBefore,
-            isAtQuestion(script) ? reached : place.taken(),
-            isAtQuestion(script) ? slot.said(reached) : script.said());
+        int words = isAfterClicks ? slot.said(reached) : script.said();
+        mark(indexOf(source) + addedBefore, reached, words);
       }
     }
     if (!isShown && planned.steps().isEmpty() && run.filter(it -> it.taken() == 0).isPresent()) {
       return;
     }
-    switch (run.isPresent() ? WrittenRun.of(run.get()) : slot.written()) {
+    var written =
+        run.isEmpty()
+            ? slot.written()
+            : isAfterClicks ? WrittenRun.of(run.get(), true) : WrittenRun.of(run.get());
+    switch (written) {
       case null -> {}
       case WrittenRun.Refused(var reason) -> omissions.add(reason);
-      case WrittenRun.Text(var story, int steps, boolean isTimed) -> {
-        dependsOnTiming |= isTimed;
-        var extended =
-            source == null || added > addedBefore
-                ? Optional.<Story>empty()
-                : LectureWriter.extend(stories.getLast(), story);
-        if (extended.isPresent()) {
-          stories.set(stories.size() - 1, extended.get());
-          return;
-        }
-        if (endsInEmptyScene() && !story.entries().isEmpty()) {
-          stories.set(stories.size() - 1, story);
-        } else if (!repeatsLast(planned, story)
-            && (!story.entries().isEmpty() || (isShown && copied == 0))) {
-          stories.add(story);
-          added++;
-          improvised += source != null || (slot.isDetour() && copied > 0) ? 1 : 0;
-        }
-        if (isShown
-            && !stories.isEmpty()
-            && (source == null
-                || (place.taken() > place.run().planned() && !isAtQuestion(script)))) {
-          mark(
-              new Lecture(stories).scenes().size() - 1,
-              place.taken() - steps + story.entries().size(),
-              0);
+      case WrittenRun.Text text -> {
+        dependsOnTiming |= text.dependsOnTiming();
+        int unseen = text.taken() - place.taken();
+        var end = source == null ? OptionalInt.empty() : insert(source, text);
+        if (end.isPresent()) {
+          if (isAfterClicks && end.getAsInt() - unseen > shown.taken()) {
+            interrupted = shown;
+            mark(shown.scene(), end.getAsInt() - unseen, 0);
+          }
+        } else {
+          append(slot, text.story(), isShown);
+          if (!stories.isEmpty()
+              && (source == null ? isShown : isAfterClicks && !isAtQuestion(script))) {
+            mark(
+                new Lecture(stories).scenes().size() - 1,
+                text.story().entries().size() - unseen,
+                0);
+          }
         }
       }
+    }
+  }
+
+  private int indexOf(Lecture.Part source) {
+    return open.scenes.stream().map(Scene::source).toList().indexOf(source);
+  }
+
+  /// Inserts the user's steps in a scene of the story that was copied last. Returns how many of the
+  /// scene's steps lead to the last of them, or nothing if they need a scene of their own.
+  private OptionalInt insert(Lecture.Part source, WrittenRun.Text run) {
+    var insertion = run.insertion();
+    int at = copied + addedBefore - 1;
+    // A comparison plays the scene again, with the same steps and then further ones.
+    var earlier = latest != null && latest.source().equals(source) ? latest : null;
+    if (endsInEmptyScene() && !stories.getLast().opening().equals(run.story().opening())) {
+      return OptionalInt.empty();
+    } else if (insertion == null || (earlier != null && !startsWith(run.story(), earlier.run()))) {
+      obstacles.add(Texts.of(Insertion.class, "insertion").get("repeated"));
+      return OptionalInt.empty();
+    }
+    var before = earlier == null ? stories.get(at) : earlier.before();
+    int first = new Lecture(open.lecture.stories().subList(0, source.story())).scenes().size();
+    try {
+      var after =
+          insertion.into(before, indexOf(source) - first, open.scenes.get(first).setup().rule());
+      stories.set(at, after);
+      latest = new Inserted(source, before, run.story());
+      boolean isInside =
+          insertion.steps() < source.steps().size()
+              || source.cues().stream().filter(it -> it.content() instanceof Cue.Words).count()
+                  > insertion.words();
+      extended.add(new StoryDraft.Extension(indexOf(source) + addedBefore + 1, isInside));
+      return OptionalInt.of(insertion.steps() + after.entries().size() - before.entries().size());
+    } catch (StoryException invalid) {
+      obstacles.add(String.valueOf(invalid.getMessage()));
+      return OptionalInt.empty();
+    }
+  }
+
+  private void append(Slot slot, Story story, boolean isShown) {
+    var planned = slot.scene();
+    if (endsInEmptyScene() && !story.entries().isEmpty()) {
+      stories.set(stories.size() - 1, story);
+    } else if (!repeatsLast(planned, story)
+        && (!story.entries().isEmpty() || (isShown && copied == 0))) {
+      stories.add(story);
+      added++;
+      improvised += planned.source() != null || (slot.isDetour() && copied > 0) ? 1 : 0;
     }
   }
 
@@ -126,13 +190,16 @@ final class DraftWriter {
 
   /// Whether a comparison has only played the previous scene again.
   private boolean repeatsLast(Scene planned, Story story) {
-    if (planned.steps().isEmpty() || planned.source() != null || stories.isEmpty()) {
-      return false;
-    }
-    var last = stories.getLast();
-    return last.rule() == story.rule()
-        && last.opening().equals(story.opening())
-        && Collections.indexOfSubList(notation(last), notation(story)) == 0;
+    return !planned.steps().isEmpty()
+        && planned.source() == null
+        && !stories.isEmpty()
+        && startsWith(stories.getLast(), story);
+  }
+
+  private static boolean startsWith(Story story, Story start) {
+    return story.rule() == start.rule()
+        && story.opening().equals(start.opening())
+        && Collections.indexOfSubList(notation(story), notation(start)) == 0;
   }
 
   private static List<String> notation(Story story) {
@@ -140,9 +207,7 @@ final class DraftWriter {
   }
 
   private void mark(int scene, int taken, int said) {
-    this.scene = scene;
-    this.taken = taken;
-    this.said = said;
+    shown = new Place(scene, taken, said);
   }
 
   private void copyUpTo(int count) {
@@ -168,13 +233,20 @@ final class DraftWriter {
     try {
       lecture = LectureWriter.join(stories);
       if (!stories.isEmpty()) {
-        position =
-            new Lecture.Position(
-                scene, Press.indexAt(lecture.scenes().get(scene).presses(), taken, said));
+        // A step that has become the scene's last press would mark the answer to its question.
+        var place = interrupted != null && shown.revealsAnswer(lecture) ? interrupted : shown;
+        position = place.in(lecture);
       }
     } catch (StoryException tooLarge) {
       omissions.add(String.valueOf(tooLarge.getMessage()));
     }
-    return new StoryDraft(lecture, position, List.copyOf(omissions), improvised, dependsOnTiming);
+    return new StoryDraft(
+        lecture,
+        position,
+        List.copyOf(omissions),
+        List.copyOf(extended),
+        List.copyOf(obstacles),
+        improvised,
+        dependsOnTiming);
   }
 }

@@ -2,11 +2,8 @@ package hearsay.story;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.event.Command;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Joins the texts of stories, and changes no line of them.
 public final class LectureWriter {
@@ -49,33 +46,6 @@ public final class LectureWriter {
             0);
     stories.add(Story.parse(String.join("\n", opening)));
     return join(stories);
-  }
-
-  /// Adds the further steps of `longer` to a story. Returns nothing if the result would be another
-  /// run than `longer`, which [StoryWriter] has written.
-  public static Optional<Story> extend(Story story, Story longer) {
-    int known = story.entries().size();
-    if (longer.entries().size() <= known) {
-      return Optional.empty();
-    }
-    var more =
-        longer
-            .prose()
-            .text()
-            .lines()
-            .skip(longer.sources().get(known).place().line() - 1L)
-            .collect(Collectors.joining("\n", "", "\n"));
-    try {
-      return Optional.of(Story.parse(insert(story.prose().text(), more)))
-          .filter(
-              it -> it.opening().equals(longer.opening()) && commands(it).equals(commands(longer)));
-    } catch (StoryException _) {
-      return Optional.empty();
-    }
-  }
-
-  private static List<Command> commands(Story story) {
-    return story.entries().stream().map(Story.Entry::command).toList();
   }
 
   /// Adds lines before the comments at the end of a text, which introduce the next scene.

@@ -4,71 +4,135 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Follows a position through an edit, by aligning first the scenes and then the presses.
+/// Follows a position through an edit.
+///
+/// - Another story starts at its title. It differs in more than a few presses, and has a new
+///   beginning or lacks most of what had been shown.
+/// - Otherwise the scenes are aligned, and then the presses of the scene shown.
+/// - The result is never past a question that the user had not passed.
 final class PositionMatch {
-  /// What identifies a press, wherever it stands.
+  /// The most presses that a correction changes.
+  private static final int FEW = 2;
+
+  /// What identifies a press or the lecture's title, wherever it stands.
   private record Key(Press.Kind kind, String text) {
     int likeness(Key other) {
       return equals(other) ? 4 : kind == other.kind ? 1 : 0;
     }
   }
 
+  /// The keys of a lecture's presses, by scene.
+  private record Keys(Lecture lecture, List<List<Key>> scenes) {
+    static Keys of(Lecture lecture) {
+      return new Keys(
+          lecture,
+          lecture.scenes().stream()
+              .map(scene -> scene.presses().stream().map(it -> key(lecture, scene, it)).toList())
+              .toList());
+    }
+
+    List<Key> all() {
+      return withTitle(scenes.stream().flatMap(List::stream));
+    }
+
+    List<Key> before(Lecture.Position position) {
+      return withTitle(
+          Stream.concat(
+              scenes.stream().limit(position.scene()).flatMap(List::stream),
+              scenes.get(position.scene()).stream().limit(position.press())));
+    }
+
+    private List<Key> withTitle(Stream<Key> keys) {
+      return Stream.concat(Stream.of(new Key(Press.Kind.SCENE, lecture.title())), keys)
+          .filter(it -> !it.text().isEmpty())
+          .toList();
+    }
+
+    List<Key> questionsBefore(Lecture.Position position) {
+      return before(position).stream().filter(it -> it.kind() == Press.Kind.ASK).toList();
+    }
+
+    /// Whether steps have followed a question whose answer is still to be marked.
+    boolean awaitsAnswer(Lecture.Position position) {
+      var press = lecture.scenes().get(position.scene()).presses().get(position.press());
+      var question = press.question();
+      return press.kind() == Press.Kind.STEP && question != null && !question.isRevealed();
+    }
+
+    Lecture.Position question(int index) {
+      for (int scene = 0, left = index; ; scene++) {
+        for (int press = 0; press < scenes.get(scene).size(); press++) {
+          if (scenes.get(scene).get(press).kind() == Press.Kind.ASK && left-- == 0) {
+            return new Lecture.Position(scene, press);
+          }
+        }
+      }
+    }
+  }
+
   private PositionMatch() {}
 
   static Lecture.Position find(Lecture before, Lecture.Position position, Lecture after) {
-    var old = keys(before);
-    var edited = keys(after);
-    var known = old.stream().flatMap(List::stream).collect(Collectors.toSet());
-    boolean isSingleStep =
-        Stream.of(old, edited).allMatch(it -> it.size() == 1 && it.getFirst().size() == 2);
-    if (!isSingleStep
-        && edited.stream()
-            .flatMap(List::stream)
-            .noneMatch(it -> !it.text().isEmpty() && known.contains(it))) {
-      return new Lecture.Position(0, 0); // another story was pasted
+    var old = Keys.of(before);
+    var edited = Keys.of(after);
+    var oldKeys = old.all();
+    var keys = edited.all();
+    var shown = old.before(position);
+    boolean isCorrection = Math.max(missing(oldKeys, keys), missing(keys, oldKeys)) <= FEW;
+    boolean beginsAlike = oldKeys.stream().findFirst().equals(keys.stream().findFirst());
+    if (!isCorrection && (!beginsAlike || 2 * missing(shown, keys) > shown.size())) {
+      return new Lecture.Position(0, 0);
     }
+    var found = align(old.scenes(), position, edited.scenes());
+    var passed = old.questionsBefore(position);
+    if (old.awaitsAnswer(position) && !edited.awaitsAnswer(found)) {
+      passed = passed.subList(0, passed.size() - 1);
+    }
+    var asked = edited.questionsBefore(found);
+    for (int index = 0; index < asked.size(); index++) {
+      var question = asked.get(index);
+      boolean isReworded =
+          isCorrection && asked.size() == passed.size() && !oldKeys.contains(question);
+      if (!isReworded
+          && Collections.frequency(asked.subList(0, index + 1), question)
+              > Collections.frequency(passed, question)) {
+        return edited.question(index);
+      }
+    }
+    return found;
+  }
+
+  /// Counts the keys that `others` lacks.
+  private static long missing(List<Key> keys, List<Key> others) {
+    var known = Set.copyOf(others);
+    return keys.stream().filter(it -> !known.contains(it)).count();
+  }
+
+  private static Key key(Lecture lecture, Lecture.Part scene, Press press) {
+    var sources = lecture.stories().get(scene.story()).sources();
+    return new Key(
+        press.kind(),
+        press.kind() == Press.Kind.STEP
+            ? sources.get(scene.first() + press.taken() - 1).toString()
+            : press.text());
+  }
+
+  private static Lecture.Position align(
+      List<List<Key>> old, Lecture.Position position, List<List<Key>> edited) {
     var shown = old.get(position.scene());
     boolean isIntact =
         Collections.frequency(old, shown) == 1 && Collections.frequency(edited, shown) == 1;
     int scene =
         isIntact
             ? edited.indexOf(shown)
-            : align(
-                sets(old),
-                position.scene(),
-                sets(edited),
-                (a, b) -> (int) a.stream().filter(b::contains).count());
+            : align(old, position.scene(), edited, (a, b) -> a.size() - (int) missing(a, b));
     int press =
         position.press() == 0
             ? 0
             : align(shown, position.press(), edited.get(scene), Key::likeness);
     return new Lecture.Position(scene, press);
-  }
-
-  private static List<Set<Key>> sets(List<List<Key>> scenes) {
-    return scenes.stream().<Set<Key>>map(Set::copyOf).toList();
-  }
-
-  /// Describes each press of each scene.
-  private static List<List<Key>> keys(Lecture lecture) {
-    return lecture.scenes().stream()
-        .map(
-            scene ->
-                scene.presses().stream()
-                    .map(press -> key(lecture.stories().get(scene.story()), scene, press))
-                    .toList())
-        .toList();
-  }
-
-  private static Key key(Story story, Lecture.Part scene, Press press) {
-    return new Key(
-        press.kind(),
-        press.kind() == Press.Kind.STEP
-            ? story.sources().get(scene.first() + press.taken() - 1).toString()
-            : press.text());
   }
 
   /// Returns an item's partner in the best alignment, or its predecessor's if it was deleted. Items

@@ -9,18 +9,22 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.steps.ExplicitRounds;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
 import hearsay.journal.verdict.Settling;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,10 @@ public final class StoryWriter {
   /// The messages to keep, by their receivers. An empty list stands for all neighbours.
   private final Map<List<String>, List<String>> kept = new LinkedHashMap<>();
 
+  /// The names under which messages are written, if they differ from those in the journal.
+  private final Map<String, String> renamed = new HashMap<>();
+
+  private boolean omitsTimes;
   private boolean dependsOnTiming;
   private boolean hasUnnamed;
   private int position;
@@ -79,6 +87,87 @@ public final class StoryWriter {
     } catch (StoryException tooLarge) {
       throw StoryException.of("run.large", String.valueOf(tooLarge.getMessage()));
     }
+  }
+
+  /// Writes the steps that the user took in a scene, with names and times that suit the rest of it.
+  /// The run must fit in a story; see [#of].
+  ///
+  /// @param all the journal's steps, up to the last one to write
+  /// @param first the index of the first one to write
+  /// @param steps see [Insertion], also for `words`
+  public static Insertion insertion(
+      Journal journal, List<TakenStep> all, int first, Lecture.Part scene, int steps, int words) {
+    int context = Math.min(first, 1); // rounds may have passed since the step before
+    var taken =
+        ExplicitRounds.among(all.subList(first - context, all.size()), journal).stream()
+            .skip(context)
+            .toList();
+    var planned = scene.steps().stream().map(it -> (Step) it.command()).toList();
+    var own = taken.stream().map(TakenStep::step).toList();
+    var later = planned.subList(steps, planned.size());
+    var start = journal.snapshotAt(taken.getFirst().begin());
+    var end = journal.snapshotAt(taken.getLast().end(), start);
+    var writer = new StoryWriter(journal, taken);
+    writer.position = scene.first() + steps;
+    // The window's clock is far ahead of the default times, so later updates would lose.
+    writer.omitsTimes =
+        later.stream().anyMatch(it -> !it.updates().isEmpty())
+            && hasDefaultTimes(planned, scene.first())
+            && own.stream().noneMatch(Step.SetClock.class::isInstance);
+    writer.rename(own, later, Stream.concat(sentBy(planned).stream(), waiting(end).stream()));
+    writer.writeSteps();
+    var known =
+        Stream.of(sentBy(planned), sentBy(own), waiting(start)).flatMap(List::stream).toList();
+    boolean takesNumbers =
+        !sentBy(own).isEmpty() || usesOthers(own, known) || !known.containsAll(waiting(end));
+    boolean renumbers =
+        (!writer.renamed.isEmpty() && usesOthers(own, known))
+            || (takesNumbers && usesOthers(later, known));
+    var lines = writer.lines.stream().map(it -> end.names().in(it.command())).toList();
+    return new Insertion(steps, words, lines, renumbers);
+  }
+
+  private static boolean hasDefaultTimes(List<Step> steps, int before) {
+    return IntStream.range(0, steps.size())
+        .allMatch(
+            index -> {
+              Long time = before + index + 1L;
+              return switch (steps.get(index)) {
+                case Step.Update it -> time.equals(it.timeMillis());
+                case Step.Operate it -> time.equals(it.clockMillis());
+                case Step.Together it -> time.equals(it.clockMillis());
+                case Step other -> !(other instanceof Step.SetClock);
+              };
+            });
+  }
+
+  /// Finds new names for the messages of `own` whose names the `later` steps give to others.
+  private void rename(List<Step> own, List<Step> later, Stream<String> used) {
+    var wanted = sentBy(later);
+    long number =
+        Stream.concat(used, sentBy(own).stream())
+            .mapToLong(it -> Long.parseLong(it.substring(1)))
+            .max()
+            .orElse(0);
+    for (var message : sentBy(own)) {
+      if (wanted.contains(message)) {
+        renamed.put(message, "m" + ++number);
+      }
+    }
+  }
+
+  private static List<String> sentBy(List<Step> steps) {
+    return steps.stream().map(LookAhead::sent).filter(Objects::nonNull).toList();
+  }
+
+  private static List<String> waiting(ClusterSnapshot cluster) {
+    return cluster.waiting().stream().map(InFlightMessage::name).filter(Objects::nonNull).toList();
+  }
+
+  /// Whether the steps act on a message that the cluster has yet to number, as those of a quorum.
+  private static boolean usesOthers(List<Step> steps, List<String> known) {
+    return steps.stream()
+        .anyMatch(step -> step instanceof Step.OnMessage it && !known.contains(it.message()));
   }
 
   /// Counts the first steps, which become the setup. A cluster that was resized for rounds starts
@@ -143,22 +232,14 @@ public final class StoryWriter {
     hasUnnamed =
         !setup.consistency().isEventual()
             || taken.stream().anyMatch(it -> LookAhead.leavesNamesOpen(it.step(), isManual(it)));
-    int first = 0;
-    for (int i = 0; i < taken.size(); i++) {
-      var it = taken.get(i);
-      if (it.step().equals(new Step.SetManual(false))
-          && journal.snapshotAt(it.begin()).waitsForUser()) {
-        writeSteps(taken.subList(first, i));
-        first = i;
-      }
-    }
-    writeSteps(taken.subList(first, taken.size()));
+    writeSteps();
     var rule = start.rule().isCustom() ? null : start.rule();
     var opening = Opening.write(rule, needsSeed(setup) ? seed : null, setup, highestNode);
     // A file always states its nodes, so that correcting a step cannot resize the cluster.
     var file =
         Stream.concat(
-                Opening.write(rule, needsSeed(setup) ? seed : null, setup, 0).stream(),
+                Opening.write(rule, needsSeed(setup) ? seed : null, setup, Integer.MAX_VALUE)
+                    .stream(),
                 lines.stream().map(Line::command))
             .map(it -> end.names().in(it) + "\n")
             .collect(Collectors.joining());
@@ -178,9 +259,22 @@ public final class StoryWriter {
     return journal.snapshotAt(step.begin()).isManual();
   }
 
+  private void writeSteps() {
+    int first = 0;
+    for (int i = 0; i < taken.size(); i++) {
+      var it = taken.get(i);
+      if (it.step().equals(new Step.SetManual(false))
+          && journal.snapshotAt(it.begin()).waitsForUser()) {
+        writeSteps(taken.subList(first, i));
+        first = i;
+      }
+    }
+    writeSteps(taken.subList(first, taken.size()));
+  }
+
   /// Writes steps that share the names of their messages.
   private void writeSteps(List<TakenStep> part) {
-    var steps = part.stream().map(TakenStep::step).toList();
+    var steps = part.stream().map(it -> withNewName(it.step())).toList();
     var after = ClusterSnapshot.EMPTY;
     for (int i = 0; i < steps.size(); i++) {
       var step = steps.get(i);
@@ -215,8 +309,21 @@ public final class StoryWriter {
     kept.clear();
   }
 
-  private void add(Step step, String name, boolean isConcurrent) {
+  private Step withNewName(Step step) {
+    UnaryOperator<String> name = it -> renamed.getOrDefault(it, it);
+    var sent = LookAhead.sent(step);
+    return switch (step) {
+      case Step.Deliver(var message, var to) -> new Step.Deliver(name.apply(message), to);
+      case Step.Drop(var message, var to) -> new Step.Drop(name.apply(message), to);
+      case Step.Duplicate(var message, var to) -> new Step.Duplicate(name.apply(message), to);
+      case Step.DeliverCopy(var message, var to) -> new Step.DeliverCopy(name.apply(message), to);
+      case Step _ when sent != null ->
+          LookAhead.sending(step, name.apply(sent), LookAhead.receivers(step));
+      case Step _ -> step;
+    };
+  }
 
+  private void add(Step step, String name, boolean isConcurrent) {
     if (!(step instanceof Step.Join)) {
       highestNode = Math.max(highestNode, StoryBuilder.highestNode(step.nodes()));
     }
@@ -256,7 +363,7 @@ public final class StoryWriter {
   /// Returns the time of the next step if the rule's state may hold it, and it is not the default.
   private @Nullable Long ifNeeded(@Nullable Long timeMillis, long offsetMillis, Rule rule) {
     boolean isDefault = Objects.equals(timeMillis, position + 1 + offsetMillis);
-    return rule.usesClocks() && !isDefault ? timeMillis : null;
+    return rule.usesClocks() && !isDefault && !omitsTimes ? timeMillis : null;
   }
 
   private static long offsetMillis(String node, ClusterSnapshot cluster) {

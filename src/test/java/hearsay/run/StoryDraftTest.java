@@ -87,23 +87,6 @@ class StoryDraftTest {
   }
 
   @Test
-  void anImprovisedStepLosesNeitherItselfNorTheScript() throws StoryException {
-    lecturer.open(Lecturer.EXAMPLE);
-    lecturer.next(1);
-    add(7);
-
-    var draft = run.draft();
-    lecturer.revise(draft.text());
-
-    assertThat(draft.text())
-        .isEqualTo(
-            Lecturer.EXAMPLE.replace(
-                "on 2.\n", "on 2.\n\nscene:\nrule versioned\nnodes 3\nmanual off\nn1+7\n"));
-    assertThat(draft.improvised()).isOne();
-    assertThat(lecturer.shown()).isEqualTo("1 STEP [7, 7, 7]");
-  }
-
-  @Test
   void anEmptySceneTakesTheSetupThatTheUserChoosesInIt() throws StoryException {
     lecturer.open("scene:\nn1+1\nscene:\nnodes 2");
     lecturer.playAll();
@@ -168,11 +151,11 @@ class StoryDraftTest {
   }
 
   @Test
-  void aQuestionAndACorrectionInOneEditKeepThePlace() throws StoryException {
+  void newWordsAndACorrectionInOneEditKeepThePlace() throws StoryException {
     lecturer.open("n1+1\nn1+2\nn1+4");
     lecturer.next(2);
 
-    lecturer.revise("n1+1\nask: And now?\nn1+20\nn1+4");
+    lecturer.revise("n1+1\nsay: And now.\nn1+20\nn1+4");
 
     assertThat(lecturer.shown()).isEqualTo("0 STEP [21]");
   }
@@ -207,20 +190,5 @@ class StoryDraftTest {
     lecturer.revise("n2+1 n2>n1 n2+1");
 
     assertThat(lecturer.shown()).isEqualTo("0 SCENE [0, 0]");
-  }
-
-  @Test
-  void savingAnImprovisationLeavesThePresenterAtTheOpenQuestion() throws StoryException {
-    try (var user = new Lecturer()) {
-      user.open("scene: A\nnodes 2; n1+1\nask: Well?\nn2+1\nscene: B");
-      user.next(2);
-      user.take(new Step.Crash("n2"));
-
-      var draft = user.run.draft();
-      user.revise(draft.text());
-
-      assertThat(draft.lecture().scenes()).hasSize(3);
-      assertThat(user.shown()).isEqualTo("0 ASK Well? [1, 0]");
-    }
   }
 }

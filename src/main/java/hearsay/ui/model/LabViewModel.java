@@ -20,6 +20,7 @@ import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.PartitionOffers;
 import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.model.editor.StoryFiles;
+import hearsay.ui.model.editor.WarningNotice;
 import hearsay.ui.model.gossip.GossipViewModel;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
@@ -222,7 +223,9 @@ public final class LabViewModel implements AutoCloseable {
     var whatIf = new LessonComparison(timeline, sessions, twin);
     lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
-    editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt);
+    editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
+    storyPlayer.setOnOpened(
+        new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
     steps = new Steps(run, modes, presentation, afterLast, lessons, editor::keepingClicks);
     var current = new CurrentSetup(appearance, choice);

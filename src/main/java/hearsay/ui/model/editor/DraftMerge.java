@@ -2,6 +2,8 @@ package hearsay.ui.model.editor;
 
 import static hearsay.ui.model.editor.LineAlignment.NONE;
 
+import hearsay.story.Lecture;
+import hearsay.story.StoryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -11,12 +13,15 @@ import java.util.stream.IntStream;
 ///
 /// It has no conflicts. A line that the user typed or changed always stays, and so does a line that
 /// the run added. Where both add lines, the typed ones come first, except that clicked steps stay
-/// before a typed `scene:` line, in the scene in which they were taken.
+/// before a typed `scene:` line, in the scene in which they were taken, and before typed words
+/// after which they would not be valid.
 public final class DraftMerge {
   private static final Pattern SCENE = Pattern.compile("(?i)\\h*scene\\h*[:：]");
 
   private final List<String> base;
   private final List<String> typed;
+  private final String typedText;
+  private final boolean isTypedFirst;
 
   /// The index in [#typed] of each line of [#base].
   private final int[] kept;
@@ -26,18 +31,40 @@ public final class DraftMerge {
   /// How many lines of [#typed] have been copied to [#merged] or left out.
   private int copied;
 
-  private DraftMerge(String base, String typed) {
+  private DraftMerge(String base, String typed, boolean isTypedFirst) {
+    this.isTypedFirst = isTypedFirst;
+    typedText = typed;
     this.base = base.lines().toList();
     this.typed = typed.lines().toList();
     kept = LineAlignment.partners(this.base, this.typed);
   }
 
   /// Returns `typed`, which is an edit of `base`, with the change from `base` to `draft`.
-  static String merge(String base, String typed, String draft) {
-    var merge = new DraftMerge(base, typed);
-    var lines = merge.with(draft.lines().toList());
-    return lines.equals(merge.typed)
-        ? typed
+  ///
+  /// @param place the line of the draft that is shown, counted from 1, or 0 if it is unknown
+  static String merge(String base, String typed, String draft, int place) {
+    var usual = new DraftMerge(base, typed, /* isTypedFirst= */ true).with(draft, place);
+    if (isValid(usual) || !isValid(typed)) {
+      return usual;
+    }
+    // A step that did not wait for the one before cannot follow words.
+    var other = new DraftMerge(base, typed, /* isTypedFirst= */ false).with(draft, place);
+    return isValid(other) ? other : usual;
+  }
+
+  private static boolean isValid(String text) {
+    try {
+      var _ = Lecture.parse(text);
+      return true;
+    } catch (StoryException _) {
+      return false;
+    }
+  }
+
+  private String with(String draft, int place) {
+    var lines = with(draft.lines().toList(), place);
+    return lines.equals(typed)
+        ? typedText
         : String.join("\n", lines) + (lines.isEmpty() ? "" : "\n");
   }
 
@@ -57,11 +84,13 @@ public final class DraftMerge {
     return 0;
   }
 
-  private List<String> with(List<String> draft) {
-    var partners = LineAlignment.partners(stripped(base), stripped(draft));
+  private List<String> with(List<String> draft, int place) {
+    var partners = LineAlignment.partners(stripped(base), stripped(draft), place - 1);
     int next = 0;
     for (int line = 0; line < base.size(); line++) {
-      if (partners[line] != NONE) {
+      // `keep` lines follow the clicked steps, and so move with them below the typed lines.
+      boolean moves = partners[line] > next && base.get(line).startsWith("keep ");
+      if (partners[line] != NONE && !moves) {
         insert(line, draft.subList(next, partners[line]));
         next = partners[line] + 1;
       } else if (kept[line] != NONE) {
@@ -93,7 +122,10 @@ public final class DraftMerge {
     int nextScene =
         scenes(typed, from, to).skip(scenes(base, first, line).count()).findFirst().orElse(to);
     if (line > 0 || base.isEmpty()) {
-      copyUpTo(Math.min(nextScene, to - (last - line)));
+      copyUpTo(
+          isTypedFirst
+              ? Math.min(nextScene, to - (last - line))
+              : from + Math.min(line - first, to - from));
     } else if (nextScene < to && !isScene(base.getFirst())) {
       // The first scene needs a heading once a second follows, but the user has typed one.
       copyUpTo(nextScene + 1);

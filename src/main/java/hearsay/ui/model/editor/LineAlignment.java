@@ -1,5 +1,6 @@
 package hearsay.ui.model.editor;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -14,6 +15,23 @@ final class LineAlignment {
   private static final long MAX_PAIRS = 4_000_000;
 
   private LineAlignment() {}
+
+  /// Like the other overload, but prefers that the line at index `added` of `after` is new, and so
+  /// tells a new line from an equal one beside it.
+  static int[] partners(List<String> before, List<String> after, int added) {
+    var usual = partners(before, after);
+    if (added < 0 || after.size() <= before.size()) {
+      return usual;
+    }
+    var hidden = new ArrayList<>(after);
+    hidden.set(added, "\n");
+    var other = partners(before, hidden);
+    return count(other) == count(usual) ? other : usual;
+  }
+
+  private static long count(int[] partners) {
+    return Arrays.stream(partners).filter(it -> it != NONE).count();
+  }
 
   /// Returns for each line of `before` its index in `after`, or [#NONE].
   static int[] partners(List<String> before, List<String> after) {

@@ -3,10 +3,12 @@ package hearsay.ui.model.editor;
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.run.OpenStory;
+import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.story.Lecture;
 import hearsay.story.LectureWriter;
 import hearsay.story.StoryException;
+import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.UnsavedWork;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -44,12 +47,14 @@ public final class StoryEditor {
   private final ModeSwitch modes;
   private final ShownPresentation presentation;
   private final Confirmation confirmation;
+  private final Captions captions;
   private final Map<OpenStory, StoryDocument> documents = new WeakHashMap<>();
   private final ReadOnlyBooleanWrapper shown = new ReadOnlyBooleanWrapper();
   private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
   private final ReadOnlyIntegerWrapper line = new ReadOnlyIntegerWrapper(1);
   private final ReadOnlyStringWrapper status = new ReadOnlyStringWrapper("");
   private final ReadOnlyObjectWrapper<@Nullable Mistake> mistake = new ReadOnlyObjectWrapper<>();
+  private final ReadOnlyStringWrapper warnings = new ReadOnlyStringWrapper("");
   private boolean isOpen;
 
   /// Whether the text was just applied, which leaves the caret where the user is working.
@@ -62,6 +67,7 @@ public final class StoryEditor {
   private String original = "";
 
   private List<String> omissions = List.of();
+  private List<String> obstacles = List.of();
 
   /// The state of the run that [#original] describes. Writing a story is too slow for each frame.
   private List<Object> followed = List.of();
@@ -71,7 +77,9 @@ public final class StoryEditor {
       StoryPlayer player,
       ModeSwitch modes,
       ShownPresentation presentation,
-      Confirmation confirmation) {
+      Confirmation confirmation,
+      Captions captions) {
+    this.captions = captions;
     this.run = run;
     this.player = player;
     this.modes = modes;
@@ -100,6 +108,11 @@ public final class StoryEditor {
   /// What [#apply] has found; null once the text changes.
   public ReadOnlyObjectProperty<@Nullable Mistake> mistakeProperty() {
     return mistake.getReadOnlyProperty();
+  }
+
+  /// The warnings of the text, one on each line; empty while it has typing that is not checked.
+  public ReadOnlyStringProperty warningsProperty() {
+    return warnings.getReadOnlyProperty();
   }
 
   /// Whether the editor may be shown, which a lesson or a practice problem forbids.
@@ -131,16 +144,24 @@ public final class StoryEditor {
 
   /// Closes the editor. Asks first if that loses text; what was applied stays in the story.
   public void close() {
-    modes.protect(new UnsavedWork.StoryText(/* isTyped= */ true)::equals, this::closeNow);
+    modes.protect(
+        new UnsavedWork.StoryText(/* isTyped= */ true)::equals,
+        () -> {
+          hide();
+          revert();
+        });
   }
 
-  private void closeNow() {
-    hide();
-    revert();
-  }
-
-  /// Takes the editor out of sight. What was typed is there when it opens again.
+  /// Takes the editor out of sight. What was typed is there when it opens again, and what was
+  /// clicked becomes a part of the story, unlike the steps that are improvised from now on.
   public void hide() {
+    if (shown.get()) {
+      run.submit(
+          () -> {
+            follow();
+            clickedStory().filter(_ -> canAdopt()).ifPresent(this::adopt);
+          });
+    }
     isOpen = false;
     shown.set(false);
   }
@@ -149,6 +170,7 @@ public final class StoryEditor {
   public void type(String typed) {
     text.set(typed);
     mistake.set(null);
+    warnings.set("");
   }
 
   /// Whether the text has changes that are not applied.
@@ -174,7 +196,9 @@ public final class StoryEditor {
 
   /// Gives up all edits. It also closes the editor, which would show the next story's answers.
   public void forgetEdits() {
-    closeNow();
+    isOpen = false;
+    shown.set(false);
+    revert();
     documents.values().forEach(StoryDocument::giveUp);
   }
 
@@ -184,16 +208,50 @@ public final class StoryEditor {
     if (isOpen) {
       update();
     }
-    var edited = shownDocument().edited().filter(_ -> run.script().outline().isAside());
-    move.run();
-    edited.ifPresent(
-        story ->
-            run.submit(
-                () -> {
-                  if (!run.draft().text().equals(story.text())) {
-                    player.start(story, /* isRevision= */ true, () -> {});
-                  }
-                }));
+    var script = run.script();
+    boolean isAside = script.outline().isAside();
+    var story =
+        clickedStory()
+            .filter(_ -> isAside || (!script.place().run().isImprovised() && canAdopt()))
+            .orElse(null);
+    if (story == null) {
+      move.run();
+    } else if (story.scenes().size() == script.story().scenes().size()) {
+      adopt(story);
+      run.submit(move);
+    } else {
+      // The move concerns the scenes as they are listed, so further ones are added after it.
+      var why = run.draft().obstacles();
+      if (isAside && script.place().taken() >= script.steps().size()) {
+        run.returnToStory();
+      }
+      run.submit(move);
+      run.submit(() -> adopt(story, why));
+    }
+  }
+
+  /// The story shown with the steps that the editor has added to it, if there are any.
+  private Optional<Lecture> clickedStory() {
+    var known = run.script().story().text();
+    return shownDocument().edited().filter(it -> !known.isEmpty() && !known.equals(it.text()));
+  }
+
+  /// Whether playing the story again from its text would lose nothing.
+  boolean canAdopt() {
+    return isAvailable()
+        && run.draft().omissions().isEmpty()
+        && run.script().runs().stream().noneMatch(Run::hasUnsavedBookmarks);
+  }
+
+  private void adopt(Lecture story) {
+    adopt(story, run.draft().obstacles());
+  }
+
+  private void adopt(Lecture story, List<String> whyApart) {
+    player.start(
+        story,
+        /* isRevision= */ true,
+        () -> whyApart.forEach(why -> captions.showText(TEXTS.phrase("apart", why))));
   }
 
   private void revert() {
@@ -212,8 +270,8 @@ public final class StoryEditor {
         run.script().story(), story -> new StoryDocument(story.text()));
   }
 
-  /// Plays the text up to the place shown, or lists its mistakes. Asks first if the run has a part
-  /// that a story cannot hold.
+  /// Plays the text up to the place shown, or from its title if it is another story, or lists its
+  /// mistakes. Asks first if the run has a part that a story cannot hold.
   public void apply() {
     apply(() -> {});
   }
@@ -273,11 +331,19 @@ public final class StoryEditor {
     try {
       var story = Lecture.parse(text.get());
       player.check(story, /* isRevision= */ owner.equals(shownDocument()));
+      warn(story);
       return Optional.of(story);
     } catch (StoryException wrong) {
       mark(wrong);
       return Optional.empty();
     }
+  }
+
+  private void warn(Lecture story) {
+    warnings.set(
+        story.warnings().stream()
+            .map(it -> TEXTS.get("warning", it.message()))
+            .collect(Collectors.joining("\n")));
   }
 
   private void mark(StoryException wrong) {
@@ -295,7 +361,6 @@ public final class StoryEditor {
     Runnable done =
         () -> {
           if (!applied.equals(original)) {
-
             document.isFileAhead = false;
           }
           documents.values().remove(document);
@@ -317,7 +382,7 @@ public final class StoryEditor {
 
   private void update() {
     boolean isShown = isOpen && isAvailable();
-    if (isShown && document().equals(shownDocument())) {
+    if (isShown) {
       follow();
     }
     status.set(describe());
@@ -335,17 +400,19 @@ public final class StoryEditor {
             place.run().journal().latest().waiting().size(),
             place.taken(),
             script.outline().pressIndex());
-    if (!state.equals(followed)) {
+    if (isAvailable() && document().equals(shownDocument()) && !state.equals(followed)) {
       followed = state;
       var draft = run.draft();
       owner = shownDocument();
       omissions = draft.omissions();
+      obstacles = draft.obstacles();
       owner.setEdited(draft.lecture(), /* hasText= */ !script.story().text().isEmpty());
       if (isEdited()) {
-        merge(draft.text());
+        merge(draft.text(), draft.line());
       } else {
         original = draft.text();
         type(original);
+        warn(draft.lecture());
         if (!keepsCaret) {
           line.set(draft.line());
         }
@@ -354,18 +421,20 @@ public final class StoryEditor {
     }
   }
 
-  private void merge(String draft) {
+  private void merge(String draft, int place) {
     // A scene that outgrows a story leaves the draft, but the typed lines still need its steps.
     boolean hasLostScene = !omissions.isEmpty() && draft.length() < original.length();
     if (!hasLostScene && !draft.equals(original)) {
-      var merged = DraftMerge.merge(original, text.get(), draft);
+      var merged = DraftMerge.merge(original, text.get(), draft, place);
       original = draft;
       type(merged);
     }
   }
 
   private String describe() {
-    if (isEdited()) {
+    if (!obstacles.isEmpty()) {
+      return TEXTS.get("apart", obstacles.getFirst());
+    } else if (isEdited()) {
       return TEXTS.get("status.edited");
     } else if (!omissions.isEmpty()) {
       return TEXTS.get("status.omitted", omissions.getFirst());

@@ -195,8 +195,24 @@ public record StoryFiles(
     confirmation.ask(why, TEXTS.phrase("save.recording"), () -> sessions.save(dialogs));
   }
 
-  /// Applies edited text first if nothing speaks against it, so that the stage matches the file.
+  /// Asks before steps that the editor has not shown change the middle of a scene in the file.
   private void write(Request request) {
+    var inside =
+        run.draft().extended().stream()
+            .filter(StoryDraft.Extension::isInside)
+            .filter(_ -> !request.mayReplace && !editor.shownProperty().get() && !editor.isEdited())
+            .findFirst();
+    inside.ifPresentOrElse(
+        it ->
+            confirmation.ask(
+                TEXTS.phrase("save.insert", it.scene(), name(request.file)),
+                TEXTS.phrase("save.insert.yes"),
+                () -> run.submit(() -> writeShown(request))),
+        () -> writeShown(request));
+  }
+
+  /// Applies edited text first if nothing speaks against it, so that the stage matches the file.
+  private void writeShown(Request request) {
     if (hasText(request.dialogs)) {
       if (editor.isEdited() && editor.loss().isEmpty()) {
         editor.apply();
@@ -224,10 +240,7 @@ public record StoryFiles(
   /// Makes saved clicks part of the story. *Return to story* would discard them as improvised, and
   /// the next save would take them out of the file.
   private void adopt(StoryDraft draft) {
-    if (run.script().story().isExtendedBy(draft)
-        && !editor.isEdited()
-        && draft.omissions().isEmpty()
-        && sessions.unsavedBookmarks().isEmpty()) {
+    if (run.script().story().isExtendedBy(draft) && !editor.isEdited() && editor.canAdopt()) {
       player.start(draft.lecture(), /* isRevision= */ true, () -> {});
     }
   }
@@ -283,6 +296,11 @@ public record StoryFiles(
     if (draft.improvised() > 0) {
       parts.add(TEXTS.get("saved.improvised", draft.improvised()));
     }
+    var scenes = draft.extended().stream().map(it -> "" + it.scene()).distinct().toList();
+    if (!scenes.isEmpty()) {
+      parts.add(TEXTS.get("saved.inserted", scenes.size(), String.join(", ", scenes)));
+    }
+    draft.obstacles().forEach(why -> parts.add(TEXTS.get("apart", why)));
     if (draft.dependsOnTiming()) {
       parts.add(Texts.of(StoryPlayer.class).get("story.timing"));
     }

@@ -41,6 +41,8 @@ public final class StoryPlayer {
   /// The window's seed when each story began, which a scene's own seed may since have replaced.
   private final Map<OpenStory, Long> seeds = new WeakHashMap<>();
 
+  private Consumer<Lecture> onOpened = _ -> {};
+
   public StoryPlayer(
       RunController run,
       ModeSwitch modes,
@@ -56,6 +58,11 @@ public final class StoryPlayer {
     this.choice = choice;
     this.notices = notices;
     this.captions = captions;
+  }
+
+  /// Sets what hears of each story that has been opened, as opposed to revised.
+  public void setOnOpened(Consumer<Lecture> listener) {
+    onOpened = listener;
   }
 
   /// Checks that each scene suits the rule on which [#start] would play it.
@@ -107,7 +114,13 @@ public final class StoryPlayer {
             modes.startNew(
                 () -> {
                   prepare.run();
-                  start(story, /* isRevision= */ false, opened);
+                  start(
+                      story,
+                      /* isRevision= */ false,
+                      () -> {
+                        onOpened.accept(story);
+                        opened.run();
+                      });
                 });
           } catch (StoryException wrong) {
             unsuited.accept(wrong);

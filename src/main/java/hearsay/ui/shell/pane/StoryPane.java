@@ -3,6 +3,7 @@ package hearsay.ui.shell.pane;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.Visibility;
 import hearsay.ui.model.editor.DraftMerge;
 import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.shell.action.Shortcut;
@@ -141,7 +142,6 @@ public final class StoryPane extends VBox {
   private Node status() {
     var status = FormControls.label("", "story-status");
     status.setId("storyStatus");
-
     status.setMinHeight(USE_PREF_SIZE);
     LocalizedBindings.bind(
         status.textProperty(),
@@ -153,9 +153,19 @@ public final class StoryPane extends VBox {
         },
         editor.mistakeProperty(),
         editor.statusProperty());
-    area.accessibleHelpProperty().bind(status.textProperty());
+    var warnings = FormControls.label("", "story-warnings");
+    warnings.setId("storyWarnings");
+    warnings.setMinHeight(USE_PREF_SIZE);
+    warnings.setMaxWidth(Double.MAX_VALUE);
+    warnings.textProperty().bind(editor.warningsProperty());
+    warnings.textProperty().subscribe(text -> Visibility.set(warnings, !text.isEmpty()));
+    var remarks = new VBox(status, warnings);
+    remarks.getStyleClass().add("story-remarks");
+    area.accessibleHelpProperty()
+        .bind(
+            status.textProperty().concat("\n").concat(warnings.textProperty()).map(String::strip));
     // A long list of wrong lines must leave room for the text.
-    var list = new ScrollPane(status);
+    var list = new ScrollPane(remarks);
     list.getStyleClass().add("story-mistakes");
     list.setFitToWidth(true);
     list.setFocusTraversable(false);
@@ -163,7 +173,7 @@ public final class StoryPane extends VBox {
     list.setMinHeight(USE_PREF_SIZE);
     list.prefHeightProperty()
         .bind(
-            Bindings.min(status.heightProperty(), heightProperty().multiply(MAX_STATUS_FRACTION)));
+            Bindings.min(remarks.heightProperty(), heightProperty().multiply(MAX_STATUS_FRACTION)));
     return list;
   }
 

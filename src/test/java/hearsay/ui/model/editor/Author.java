@@ -18,16 +18,22 @@ import java.util.List;
 
 /// Prepares a story in the window's model, and waits for the consequences of each action.
 final class Author implements AutoCloseable {
-  final PulsedLab lab =
-      new PulsedLab(
-          new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1).withHost(new MemoryHost()));
-  final LabViewModel model = lab.model();
-  final StoryEditor editor = model.editor();
+  final PulsedLab lab;
+  final LabViewModel model;
+  final StoryEditor editor;
 
   /// The dialogs that have opened: "story" or "recording".
   final List<String> dialogs = new ArrayList<>();
 
-  Author() throws IOException {}
+  Author() throws IOException {
+    this(new MemoryHost());
+  }
+
+  Author(MemoryHost host) throws IOException {
+    lab = new PulsedLab(new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1).withHost(host));
+    model = lab.model();
+    editor = model.editor();
+  }
 
   void act(Runnable action) {
     action.run();

@@ -33,6 +33,7 @@ class DraftMergeTest {
           steps taken back       | a/b/c/ | a/b/X/c/ | a/       | a/X/
           step replaced          | a/b/   | a/b/X/   | a/c/     | a/X/c/
           changed and taken back | a/b/   | a/bX/    | a/       | a/bX/
+          waiting message | a/keep m1/ | a/keep m1/X/ | a/b/keep m1/ | a/X/b/keep m1/
           changed setup          | a/b/   | a/b/X/   | c/b/     | c/b/X/
           new scene          | a/b/       | X/a/b/Y/      | scene:/a/b/scene:/a/b/ | scene:/X/a/b/Y/scene:/a/b/
           typed first title  | a/         | scene: T/a/   | scene:/a/scene:/b/     | scene: T/a/scene:/b/
@@ -43,9 +44,23 @@ class DraftMergeTest {
           """)
   void keepsTheTypingAndTheChangeOfTheDraft(
       String style, String base, String typed, String draft, String expected) {
-    assertThat(DraftMerge.merge(text(base), text(typed), text(draft)))
+    assertThat(DraftMerge.merge(text(base), text(typed), text(draft), 0))
         .as(style)
         .isEqualTo(text(expected));
+  }
+
+  @Test
+  void insertedStepIsToldFromAnEqualLineAfterIt() {
+    assertThat(DraftMerge.merge(text("a/b/"), text("a/b/X/"), text("a/b/b/"), 2))
+        .isEqualTo(text("a/b/b/X/"));
+  }
+
+  @Test
+  void concurrentStepStaysAboveTypedWords() {
+    var base = "manual off\nn1+1\n";
+
+    assertThat(DraftMerge.merge(base, base + "say: Hi\n", base + "meanwhile n2+1\n", 3))
+        .isEqualTo(base + "meanwhile n2+1\nsay: Hi\n");
   }
 
   @Test
@@ -54,7 +69,7 @@ class DraftMergeTest {
 
     assertThat(
             DraftMerge.merge(
-                half + "a\n" + half, "X\n" + half + "a\n" + half, half + "a\nb\n" + half))
+                half + "a\n" + half, "X\n" + half + "a\n" + half, half + "a\nb\n" + half, 0))
         .isEqualTo("X\n" + half + "a\nb\n" + half);
   }
 

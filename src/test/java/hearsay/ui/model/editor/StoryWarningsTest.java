@@ -1,0 +1,86 @@
+package hearsay.ui.model.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.story.Lecture;
+import hearsay.story.StoryException;
+import hearsay.ui.model.message.Notice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoryWarningsTest {
+  private static final String STORY = "nodes 3; manual off\nsay: First n1 crashes,\ncrash n1\n";
+
+  @AutoClose private final Author user = new Author();
+  private final List<Notice> notices = user.model.notices().shown();
+  private final String warning = Lecture.parse(STORY).warnings().getFirst().message();
+  @TempDir private Path directory;
+
+  StoryWarningsTest() throws IOException, StoryException {}
+
+  private void openFile() throws IOException {
+    var file = Files.writeString(directory.resolve("mine.story"), STORY);
+    user.act(() -> user.model.storyFiles().open(file));
+  }
+
+  private void project(boolean isOn) {
+    user.model.appearance().projectorProperty().set(isOn);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void applyAndSaveListWarningsAndGoAhead(boolean isSaved) {
+    var file = directory.resolve("new.story");
+    user.act(user.editor::open);
+    user.act(() -> user.editor.type(STORY));
+    assertThat(user.editor.warningsProperty().get()).isEmpty();
+
+    if (isSaved) {
+      user.save(file);
+      assertThat(file).hasContent(STORY);
+    } else {
+      user.act(user.editor::apply);
+    }
+
+    assertThat(user.editor.warningsProperty().get()).contains(warning);
+    assertThat(user.editor.mistakeProperty().get()).isNull();
+    assertThat(user.editor.isEdited()).isFalse();
+  }
+
+  @Test
+  void openedFileWarnsAndLeadsToTheEditor() throws IOException {
+    openFile();
+    assertThat(notices).singleElement().extracting(Notice::text).asString().contains(warning);
+
+    user.act(notices.getFirst().action());
+
+    assertThat(notices).isEmpty();
+    assertThat(user.editor.warningsProperty().get()).contains(warning);
+  }
+
+  @Test
+  void presentingEndsTheNoticeForGood() throws IOException {
+    openFile();
+
+    project(true);
+    assertThat(notices).isEmpty();
+    project(false);
+    assertThat(notices).isEmpty();
+  }
+
+  @Test
+  void fileThatOpensBeforeAClassShowsNoWarning() throws IOException {
+    project(true);
+
+    openFile();
+
+    assertThat(notices).isEmpty();
+  }
+}
