@@ -95,7 +95,32 @@ final class RandomEdits {
 
   private void take(String name, Runnable action) {
     log.add(name);
-    user.act(action);
+    action.run();
+    user.lab.pulse();
+    // A run that continues from a paused moment is paused too.
+    user.act(() -> setPaused(false));
+    repairCaptions();
+  }
+
+  private void setPaused(boolean isPaused) {
+    if (user.model.cluster().journal().latest().isPaused() != isPaused) {
+      user.model.pace().togglePause();
+    }
+  }
+
+  /// Turns a caption into a note if its steps have left the scene, as after *Back*. The editor
+  /// keeps such a line and lists it as a mistake.
+  private void repairCaptions() {
+    try {
+      var _ = Lecture.parse(user.text());
+    } catch (StoryException wrong) {
+      var lines = new ArrayList<>(user.text().lines().toList());
+      for (var mistake : wrong.each()) {
+        int index = Math.max(0, mistake.line() - 1);
+        lines.set(index, lines.get(index).replaceFirst("^caption: Word", "note: Word"));
+      }
+      user.editor.type(String.join("\n", lines) + "\n");
+    }
   }
 
   private <T> T any(List<T> all) {
@@ -121,12 +146,14 @@ final class RandomEdits {
     var now = user.lab.now();
     var nodes = NodeNames.sorted(now.nodes().keySet());
     var node = any(nodes);
-    var other = any(nodes.stream().filter(it -> !it.equals(node)).toList());
+    var other = any(nodes);
     var clicks = new LinkedHashMap<String, Runnable>();
     clicks.put(node + "+1", () -> model.operations().operate(node, 1));
     clicks.put(other + "-1", () -> model.operations().operate(other, -1));
     clicks.put(node + "+1, words and " + other + "+1 in haste", () -> hurry(node, other));
-    clicks.put("link " + node + "-" + other, () -> model.links().toggle(new Link(node, other)));
+    if (!node.equals(other)) {
+      clicks.put("link " + node + "-" + other, () -> model.links().toggle(new Link(node, other)));
+    }
     clicks.put("side " + node, () -> model.links().makeSide(Set.of(node)));
     clicks.put("heal all", model.links()::healAll);
     if (now.node(node).filter(NodeSnapshot::isRunning).isPresent()) {
@@ -149,14 +176,11 @@ final class RandomEdits {
 
   /// Takes a second step while the gossip of the first still moves.
   private void hurry(String first, String second) {
-    var pace = user.model.pace();
-    pace.togglePause();
+    setPaused(true);
     user.model.operations().operate(first, 1);
     user.lab.pulse();
     type("say: %s", Integer.MAX_VALUE);
     user.model.operations().operate(second, 1);
-    user.lab.pulse();
-    pace.togglePause();
   }
 
   private void type() {
