@@ -60,6 +60,7 @@ class InsertedClicksTest {
           steps and words  | cut n1-n3; say: a; b/                | 1 | cut n1-n3/n2+1/say: a; b/
           before a restart | n1+1; start over; n1+2/              | 1 | n1+1/n2+1/start over; n1+2/
           after a restart  | n1+1/start over/n1+2/say: s/         | 3 | n1+1/start over/n1+2/n2+1/say: s/
+          names and a step | names Ana Ben Cem; Ana+1/            | 0 | names Ana Ben Cem/Ben+1/Ana+1/
           named nodes      | names Ana Ben Cem/Ana+1/say: s/      | 1 | names Ana Ben Cem/Ana+1/Ben+1/say: s/
           """)
   void stepFollowsThePressShown(String kind, String story, int presses, String expected) {

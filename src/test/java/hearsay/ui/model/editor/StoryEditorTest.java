@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Press;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,21 @@ class StoryEditorTest {
     user.next();
     assertThat(user.lab.value("n2")).isEqualTo(1);
     assertThat(editor.lineProperty().get()).isEqualTo(7);
+  }
+
+  @Test
+  void manualsLecturePastedOverClickedStepsStartsAtItsTitle() throws IOException {
+    var lecture = Files.readString(Path.of("docs/lectures.md")).split("```(text\\R)?", -1)[1];
+    user.increment("n1");
+    user.act(() -> user.model.links().isolate("n2"));
+    user.act(user.model.links()::healAll);
+    user.act(editor::open);
+
+    editor.type(lecture);
+    user.act(editor::apply);
+
+    assertThat(user.model.timeline().script().outline().press().map(Press::shownText))
+        .contains("Counting likes");
   }
 
   @ParameterizedTest
