@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// @param lines their notation
 /// @param renumbers whether a step would act on another message than it does without them
 public record Insertion(int steps, int words, List<String> lines, boolean renumbers) {
-  private static final Texts TEXTS = Texts.of(Insertion.class, "insertion");
+  private static final Texts REASONS = Texts.of(Insertion.class, "insertion");
 
   /// A line that applies with the next press.
   private static final Pattern STAGE = Pattern.compile("(?i)\\h*(board\\h*[:：]|show\\h)");
@@ -38,7 +38,7 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
   /// @throws StoryException with the reason, if the rest of the story would not be valid
   public Story into(Story story, int scene, Rule rule) throws StoryException {
     if (renumbers) {
-      throw new StoryException(TEXTS.get("renumbers"));
+      throw new StoryException(REASONS.get("renumbers"));
     }
     var gap = gapIn(story.prose().text().lines().toList(), scene);
     gap = gap.above() == gap.below() ? divided(gap, scene) : gap;
@@ -67,7 +67,7 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
 
   private static StoryException invalid(List<String> text, int line) {
     var quoted = Printable.shortened(text.get(Math.clamp(line, 1, text.size()) - 1).strip());
-    return new StoryException(TEXTS.get("invalid", quoted));
+    return new StoryException(REASONS.get("invalid", quoted));
   }
 
   /// The place of the steps in a story's text, whose lines are counted from 1.

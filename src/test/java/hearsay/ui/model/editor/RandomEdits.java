@@ -3,6 +3,7 @@ package hearsay.ui.model.editor;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Settling;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import java.util.ArrayList;
@@ -98,12 +99,17 @@ final class RandomEdits {
     action.run();
     user.lab.pulse();
     // A run that continues from a paused moment is paused too.
-    user.act(() -> setPaused(false));
+    setPaused(false);
+    user.lab.until(
+        () ->
+            !user.model.timeline().isLive()
+                || Settling.isSettled(user.model.cluster().journal().latest()));
     repairCaptions();
   }
 
   private void setPaused(boolean isPaused) {
-    if (user.model.cluster().journal().latest().isPaused() != isPaused) {
+    if (user.model.timeline().isLive()
+        && user.model.cluster().journal().latest().isPaused() != isPaused) {
       user.model.pace().togglePause();
     }
   }
