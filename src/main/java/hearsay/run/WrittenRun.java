@@ -25,6 +25,8 @@ sealed interface WrittenRun {
     return of(run, run.exit().isPresent());
   }
 
+  /// Like the other overload, for a run of which more is known.
+  ///
   /// @param isAfterClicks whether the run is shown, or was left, after an improvised step
   static @Nullable WrittenRun of(Run run, boolean isAfterClicks) {
     if (!run.isImprovised() && (run.scene().source() != null || run.journal().end() == 0)) {
