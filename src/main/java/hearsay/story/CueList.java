@@ -17,6 +17,8 @@ final class CueList {
   private static final int MIN_CHOICES = 2;
   private static final int MAX_CHOICES = 5;
 
+  private static final Cue.Words NO_WORDS = new Cue.Words("", false, List.of());
+
   /// The story's entries so far.
   private final List<Story.Source> sources;
 
@@ -122,43 +124,37 @@ final class CueList {
   }
 
   /// Adds a press where none would mark the right choice of a question, or show a scene's last
-  /// board. It repeats the words before it.
+  /// board. It repeats the words before it, if any.
   private List<Cue> withAddedPresses() {
     var all = new ArrayList<Cue>();
-    Cue.Words said = null; // since the last step
-    boolean needsAnswer = false;
-    boolean changesStage = false;
+    int first = 0; // the last words, or else the first cue after the last step
     for (int index = 0; index < cues.size(); index++) {
       var cue = cues.get(index);
       all.add(cue);
-      switch (cue.content()) {
-        case Cue.Words words -> {
-          said = words;
-          needsAnswer = !words.choices().isEmpty();
-          changesStage = false;
-        }
-        case Cue.Board board -> changesStage |= !withoutMargins(board.lines()).isEmpty();
-        // Labels could answer the question. Anywhere else, a last `show` applies at once.
-        case Cue.Show _ -> changesStage |= said != null && said.isQuestion();
-        case Cue.Content _ -> {}
+      if (takesPress(cue) || (index > 0 && cues.get(index - 1).after() < cue.after())) {
+        first = index;
       }
-      int after = cue.after();
-      var next = index + 1 < cues.size() ? cues.get(index + 1) : null;
-      boolean isLast = next == null || next.after() > after;
-      boolean endsScene = isLast && endsScene(after);
-      boolean hasPress = said != null || !beginsScene(after);
-      if ((needsAnswer && (endsScene || (next != null && !isLast && isQuestion(next))))
-          || (changesStage && endsScene && hasPress)) {
-        var words = new Cue.Words(said == null ? "" : said.text(), false, List.of());
-        all.add(new Cue(after, words, cue.line()));
-      }
-      if (isLast) {
-        said = null;
-        needsAnswer = false;
-        changesStage = false;
+      var tail = cues.subList(first, index + 1);
+      var said = tail.getFirst().content() instanceof Cue.Words words ? words : NO_WORDS;
+      boolean isLast = index + 1 == cues.size() || cues.get(index + 1).after() > cue.after();
+      boolean endsScene = isLast && endsScene(cue.after());
+      boolean lacksAnswer =
+          !said.choices().isEmpty() && (endsScene || (!isLast && isQuestion(cues.get(index + 1))));
+      boolean followsPress = !said.text().isEmpty() || !beginsScene(cue.after());
+      if (lacksAnswer
+          || (endsScene && followsPress && tail.stream().anyMatch(it -> needsPress(it, said)))) {
+        var again = new Cue.Words(said.text(), false, List.of());
+        all.add(new Cue(cue.after(), again, tail.getFirst().line()));
       }
     }
     return all;
+  }
+
+  /// A last `show` applies at once, unless its labels could answer the question before it.
+  private static boolean needsPress(Cue cue, Cue.Words before) {
+    return cue.content() instanceof Cue.Board board
+        ? !withoutMargins(board.lines()).isEmpty()
+        : cue.content() instanceof Cue.Show && before.isQuestion();
   }
 
   private static boolean isQuestion(Cue cue) {

@@ -6,7 +6,6 @@ import hearsay.engine.crdt.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Steps that the user has clicked in a scene, and their place in it. [StoryWriter] writes them.
@@ -20,9 +19,6 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
 
   /// A line that applies with the next press.
   private static final Pattern STAGE = Pattern.compile("(?i)\\h*(board\\h*[:：]|show\\h)");
-
-  /// The one command of a setup that [Prose#setupLines] lacks.
-  private static final Pattern NAMES = Pattern.compile("(?i)(?:[^#:：]*[;；])?\\h*names\\h");
 
   /// Where a line may be divided between two commands.
   private static final Pattern GAP = Pattern.compile("[;；\\h]++");
@@ -112,14 +108,11 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
         Stream.of(
                 said.stream().map(Cue::line),
                 story.sources().stream().limit(index).map(it -> it.place().line()),
-                prose.setupLines().values().stream(),
-                IntStream.rangeClosed(1, text.size())
-                    .filter(it -> NAMES.matcher(text.get(it - 1)).lookingAt())
-                    .boxed())
+                prose.setupLines().values().stream())
             .flatMap(it -> it);
     var later =
         Stream.of(
-                // A press that was added to reveal an answer has the line of its question.
+                // An added press has the line of the words that it repeats.
                 spoken.stream()
                     .skip(words)
                     .map(Cue::line)

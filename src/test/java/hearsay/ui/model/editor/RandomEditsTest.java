@@ -2,6 +2,7 @@ package hearsay.ui.model.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Seeds;
 import hearsay.cluster.MemoryHost;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.TakenStep;
@@ -36,12 +37,11 @@ class RandomEditsTest {
   private static final Pattern MESSAGE = Pattern.compile("\\bm\\d+");
 
   static LongStream quickSeeds() {
-    long first = Long.getLong("firstSeed", 1);
-    return LongStream.range(first, first + Long.getLong("sequences", 2));
+    return Seeds.from(1, Long.getLong("sequences", 2));
   }
 
   static LongStream furtherSeeds() {
-    return LongStream.range(1001, 1041);
+    return Seeds.from(1001, 40);
   }
 
   @ParameterizedTest(name = "seed {0}")
