@@ -86,7 +86,7 @@ public final class LinkEditor {
 
   private void set(Map<Link, LinkFaults> after) {
     links.require(after);
-    // The order determines the letters of a partition's sides.
+    // The order determines the letters of a partition's sides, unless a split does.
     var changed = new TreeMap<Link, LinkFaults>(NodeNames.LINK_ORDER);
     after.forEach(
         (link, wanted) -> {

@@ -5,8 +5,11 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.LinkSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,17 @@ public final class Partitions {
 
     public Cut among(Collection<Link> others) {
       return cut(others, rule, caption, partition);
+    }
+
+    /// Lists the sides of a split as their nodes stand, so that the cards have short paths.
+    public Cut inOrderOf(List<String> leftToRight) {
+      if (!(partition instanceof Step.Split split)) {
+        return this;
+      }
+      ToDoubleFunction<Set<String>> middle =
+          side -> side.stream().mapToInt(leftToRight::indexOf).average().orElse(0);
+      var sides = split.groups().stream().sorted(Comparator.comparingDouble(middle)).toList();
+      return new Cut(links, caption, rule, new Step.Split(sides));
     }
 
     public Step step() {
@@ -111,6 +126,30 @@ public final class Partitions {
   public static boolean areConnected(Set<String> nodes, List<Link> links, Predicate<Link> isOpen) {
     var inner = links.stream().filter(link -> isWithin(link, nodes)).toList();
     return nodes.size() < 2 || new Sides(inner, isOpen).isOneSide(nodes);
+  }
+
+  /// Like [#makeSide(Set,Map)], but a split lists the sides that already stand apart before the new
+  /// one, so that they keep their letters.
+  public static Step makeSide(Set<String> side, ClusterSnapshot now) {
+    var faults = new HashMap<Link, LinkFaults>();
+    now.links().forEach((link, state) -> faults.put(link, state.faults()));
+    var step = makeSide(side, faults);
+    var sides = new ArrayList<Set<String>>();
+    for (var group : now.groups()) {
+      var rest = new HashSet<>(group.members());
+      rest.removeAll(side);
+      sides.add(rest);
+    }
+    sides.removeIf(Set::isEmpty);
+    sides.add(side);
+    var cutsNoMore =
+        now.links().values().stream()
+            .filter(state -> !state.faults().isSevered())
+            .map(LinkSnapshot::link)
+            .noneMatch(crossing(sides).and(crossing(List.of(side)).negate()));
+    return step instanceof Step.Split && sides.size() > 2 && cutsNoMore
+        ? new Step.Split(sides)
+        : step;
   }
 
   /// Returns the one step that makes `side` a side of its own. That is a split, unless cuts keep

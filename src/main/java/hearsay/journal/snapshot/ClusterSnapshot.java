@@ -334,6 +334,12 @@ public record ClusterSnapshot(
     return reachability.groups();
   }
 
+  /// Returns the indices of the [#groups] in the order in which a `split` listed them, from that
+  /// step until every link is open again. It is empty at any other time.
+  public List<Integer> sideOrder() {
+    return reachability.sideOrder();
+  }
+
   public Knowledge knowledge() {
     return new Knowledge(this);
   }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,12 +19,15 @@ import org.pcollections.TreePVector;
 ///
 /// @param list the partition sides, ordered by index
 /// @param indexOf the index of each running node's partition side
-record Groups(PVector<Group> list, Map<String, Integer> indexOf) {
-  static final Groups NONE = new Groups(TreePVector.empty(), Map.of());
+/// @param placeOf the position of each node's group in the latest `split`; empty if there has been
+///   none since all links were open
+record Groups(PVector<Group> list, Map<String, Integer> indexOf, Map<String, Integer> placeOf) {
+  static final Groups NONE = new Groups(TreePVector.empty(), Map.of(), Map.of());
 
   private static final int MAX_INDEX = 100_000;
 
   /// Restores groups from a recording, and throws [IllegalArgumentException] for an invalid index.
+  /// A recording does not store the places, so the letters stand in for them.
   static Groups of(PVector<Group> list) {
     var indexes = new HashMap<String, Integer>();
     for (var group : list) {
@@ -32,7 +36,35 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf) {
       }
       group.members().forEach(member -> indexes.put(member, group.index()));
     }
-    return new Groups(list, Map.copyOf(indexes));
+    return new Groups(list, Map.copyOf(indexes), list.size() > 1 ? Map.copyOf(indexes) : Map.of());
+  }
+
+  /// Returns the start for [#next] after a `split`, in which no side keeps its earlier letter.
+  /// Those of the `nodes` that it does not list come last.
+  static Groups ofSplit(List<Set<String>> split, List<String> nodes) {
+    var places = new HashMap<String, Integer>();
+    for (int i = 0; i < split.size(); i++) {
+      for (var node : split.get(i)) {
+        places.put(node, i);
+      }
+    }
+    nodes.forEach(node -> places.putIfAbsent(node, split.size()));
+    return new Groups(TreePVector.empty(), Map.of(), Map.copyOf(places));
+  }
+
+  /// Returns the sides' indices in the order of the latest `split`, or none without one. The
+  /// fragments of one of its groups stand together.
+  List<Integer> order() {
+    return placeOf.isEmpty()
+        ? List.of()
+        : list.stream()
+            .sorted(Comparator.comparingInt(it -> place(it.members()).orElse(Integer.MAX_VALUE)))
+            .map(Group::index)
+            .toList();
+  }
+
+  private OptionalInt place(Set<String> members) {
+    return members.stream().filter(placeOf::containsKey).mapToInt(placeOf::get).min();
   }
 
   boolean areTogether(String one, String other) {
@@ -41,8 +73,8 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf) {
   }
 
   /// Labels the new partition sides with letters. An unchanged side keeps its letter. If a side has
-  /// split, its largest fragment keeps the letter. The remaining sides get unused letters in order
-  /// of decreasing size.
+  /// split, its largest fragment keeps the letter. The remaining sides, in order of decreasing
+  /// size, get the letter of their place in the latest `split`, or else an unused one.
   Groups next(List<Reachability.Component> components) {
     var letters = letters(components);
     var indexes = new HashMap<String, Integer>();
@@ -60,7 +92,9 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf) {
     }
     groups.sort(Comparator.comparingInt(Group::index));
     // Views compare the list by identity to skip redrawing.
-    return groups.equals(list) ? this : new Groups(TreePVector.from(groups), Map.copyOf(indexes));
+    return groups.equals(list)
+        ? this
+        : new Groups(TreePVector.from(groups), Map.copyOf(indexes), placeOf);
   }
 
   private static Map<Integer, Set<Integer>> reachableFrom(
@@ -100,13 +134,15 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf) {
         taken.set(claim.letter());
       }
     }
-    largestFirst(components)
-        .filter(component -> letters[component] < 0)
-        .forEach(
-            component -> {
-              letters[component] = taken.nextClearBit(0);
-              taken.set(letters[component]);
-            });
+    int reserved = placeOf.values().stream().mapToInt(place -> place + 1).max().orElse(0);
+    for (int component : largestFirst(components).filter(it -> letters[it] < 0).toList()) {
+      var place = place(components.get(component).members());
+      letters[component] =
+          place.isPresent() && !taken.get(place.getAsInt())
+              ? place.getAsInt()
+              : taken.nextClearBit(reserved);
+      taken.set(letters[component]);
+    }
     return letters;
   }
 

@@ -122,8 +122,25 @@ public final class Reachability {
             running,
             reaches,
             groups);
+    if (isPassable && Arrays.equals(linked, changed.out)) {
+      return changed.relabelled(Groups.NONE);
+    }
     boolean isInside = groups.areTogether(link.from(), link.to());
     return isPassable && isInside ? changed : changed.regrouped();
+  }
+
+  /// Gives the sides the letters and the order of the groups of a `split`.
+  Reachability withSplit(List<Set<String>> split) {
+    return relabelled(Groups.ofSplit(split, names));
+  }
+
+  private Reachability relabelled(Groups start) {
+    return new Reachability(names, indexes, linked, out, in, running, reaches, start)
+        .grouped(reaches());
+  }
+
+  List<Integer> sideOrder() {
+    return groups.order();
   }
 
   PVector<Group> groups() {
@@ -231,12 +248,12 @@ public final class Reachability {
         && Arrays.equals(linked, that.linked)
         && Arrays.equals(out, that.out)
         && running.equals(that.running)
-        && groups.equals(that.groups);
+        && groups().equals(that.groups());
   }
 
   @Override
   public int hashCode() {
-    return groups.hashCode();
+    return groups().hashCode();
   }
 
   @Override

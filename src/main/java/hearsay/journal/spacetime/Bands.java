@@ -89,8 +89,8 @@ public final class Bands {
           changed(entry, false);
       case JournalEvent.NodeStarted _, JournalEvent.NodeCrashed _, JournalEvent.NodeFailed _ ->
           changed(entry, true);
-      case JournalEvent.Stepped(Step.Split split, _) when split.names() != null -> {
-        // The step may name sides that exist, and then changes no link.
+      case JournalEvent.Stepped(Step.Split _, _) -> {
+        // The step orders the sides that its cuts have made, and may name those that exist.
         changed(entry, false);
         completeChange();
       }
@@ -129,8 +129,10 @@ public final class Bands {
   }
 
   private boolean isSeparateChange(JournalEntry entry) {
-    return entry.event() instanceof JournalEvent.Stepped
-        || entry.wallMillis() - changeMillis > CHANGE_MILLIS
+    if (entry.event() instanceof JournalEvent.Stepped(var step, _)) {
+      return !(step instanceof Step.Split);
+    }
+    return entry.wallMillis() - changeMillis > CHANGE_MILLIS
         || entry.atNanos() - changeNanos > CHANGE_NANOS;
   }
 

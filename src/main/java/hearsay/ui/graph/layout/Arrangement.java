@@ -25,10 +25,12 @@ import java.util.Set;
 /// leave room above them. The cards keep their neighbours, and never grow.
 ///
 /// @param sides the cards on each island, by the side's index; empty for no islands
+/// @param order the sides' indices from left to right or top to bottom; empty to follow the cards
 /// @param notes the number of lines that each island needs under its name
 /// @param top the height to leave free above the cards, in pixels
-public record Arrangement(Map<Integer, Set<String>> sides, int notes, double top) {
-  static final Arrangement USUAL = new Arrangement(Map.of(), 0, 0);
+public record Arrangement(
+    Map<Integer, Set<String>> sides, List<Integer> order, int notes, double top) {
+  static final Arrangement USUAL = new Arrangement(Map.of(), List.of(), 0, 0);
 
   /// Cards stand one above the other unless a slant makes their link longer by this factor.
   private static final double UPRIGHT_BONUS = 1.6;
@@ -37,7 +39,7 @@ public record Arrangement(Map<Integer, Set<String>> sides, int notes, double top
   public static Arrangement of(ClusterSnapshot snapshot, CardPlan usual, double top) {
     var count = snapshot.groups().size();
     if (count < 2 || count > Island.MAX_SIDES || !usual.collapsed().members().isEmpty()) {
-      return new Arrangement(Map.of(), 0, top);
+      return new Arrangement(Map.of(), List.of(), 0, top);
     }
     var groups = snapshot.external().addToGroups(snapshot.groups());
     var sides = new HashMap<Integer, Set<String>>();
@@ -46,7 +48,7 @@ public record Arrangement(Map<Integer, Set<String>> sides, int notes, double top
     }
     var isOneWay = groups.stream().anyMatch(side -> !side.reachableFrom().isEmpty());
     var notes = 1 + (isOneWay ? 1 : 0) + (snapshot.consistency().isEventual() ? 0 : 1);
-    return new Arrangement(Map.copyOf(sides), notes, top);
+    return new Arrangement(Map.copyOf(sides), snapshot.sideOrder(), notes, top);
   }
 
   /// A node of no side, such as a crashed one, stands with the side from which it is not cut off.
@@ -74,7 +76,7 @@ public record Arrangement(Map<Integer, Set<String>> sides, int notes, double top
 
   /// Whether two arrangements differ at most in their sizes.
   boolean isLike(Arrangement other) {
-    return sides.equals(other.sides) && (top > 0) == (other.top > 0);
+    return sides.equals(other.sides) && order.equals(other.order) && (top > 0) == (other.top > 0);
   }
 
   /// Rearranges the cards of `usual`, which fill an area of `width` × `height` pixels.
@@ -94,7 +96,7 @@ public record Arrangement(Map<Integer, Set<String>> sides, int notes, double top
     var free = new Box(0, top, width, Math.max(1, height - top));
     var topology = snapshot.topology().toLowerCase(Locale.ROOT);
     var plans = new ArrayList<CardPlan>();
-    for (var islands : IslandFrames.candidates(sides, notes, usual, free)) {
+    for (var islands : IslandFrames.candidates(this, usual, free)) {
       var parts =
           islands.isEmpty()
               ? List.of(whole(usual, free, topology))

@@ -76,7 +76,12 @@ public final class CardPositions {
     var animated =
         animation.toward(
             whole,
-            List.of(snapshot.topology(), snapshot.nodes().keySet(), arrangement.sides(), top > 0),
+            List.of(
+                snapshot.topology(),
+                snapshot.nodes().keySet(),
+                arrangement.sides(),
+                arrangement.order(),
+                top > 0),
             now.isJump(),
             realNanos);
     var zoom = camera.viewport().zoom();

@@ -27,18 +27,19 @@ final class IslandFrames {
   private IslandFrames() {}
 
   /// Returns the divisions that are worth trying: for cards in two rows, and in one. Each lists its
-  /// islands in the order in which their cards usually stand, so that cards move little.
-  static List<List<Island>> candidates(
-      Map<Integer, Set<String>> sides, int notes, CardPlan usual, Box area) {
+  /// islands in the arrangement's order, or else as their cards usually stand, so that they move
+  /// little.
+  static List<List<Island>> candidates(Arrangement wanted, CardPlan usual, Box area) {
     var isStacked = area.height() > area.width();
     ToDoubleFunction<Point> along = isStacked ? Point::y : Point::x;
     var order =
-        Comparator.comparingLong(
-                (Map.Entry<Integer, Set<String>> side) -> middle(side.getValue(), usual, along))
+        Comparator.comparingInt(
+                (Map.Entry<Integer, Set<String>> side) -> wanted.order().indexOf(side.getKey()))
+            .thenComparingLong(side -> middle(side.getValue(), usual, along))
             .thenComparing(Map.Entry::getKey);
-    var sorted = sides.entrySet().stream().sorted(order).toList();
+    var sorted = wanted.sides().entrySet().stream().sorted(order).toList();
     return Stream.<IntUnaryOperator>of(cards -> Math.ceilDiv(cards, 2), cards -> cards)
-        .map(weight -> divide(sorted, notes, area, isStacked, weight))
+        .map(weight -> divide(sorted, wanted.notes(), area, isStacked, weight))
         .distinct()
         .toList();
   }

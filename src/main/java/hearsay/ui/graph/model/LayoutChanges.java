@@ -31,6 +31,7 @@ public final class LayoutChanges {
   public static boolean differImplicitly(ClusterSnapshot one, ClusterSnapshot other) {
     return one.links().size() != other.links().size()
         || !one.groups().equals(other.groups())
+        || (other.groups().size() > 1 && !one.sideOrder().equals(other.sideOrder()))
         || !one.rounds().mode().equals(other.rounds().mode())
         || !one.consistency().equals(other.consistency())
         || (one.trackedRequests() == null) != (other.trackedRequests() == null)

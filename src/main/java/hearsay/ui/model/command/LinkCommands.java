@@ -114,9 +114,7 @@ public final class LinkCommands {
   }
 
   private static Step sideStep(Set<String> side, Engine cluster) {
-    var faults = new HashMap<Link, LinkFaults>();
-    cluster.journal().latest().links().forEach((link, now) -> faults.put(link, now.faults()));
-    return Partitions.makeSide(side, faults);
+    return Partitions.makeSide(side, cluster.journal().latest());
   }
 
   public void isolate(String node) {

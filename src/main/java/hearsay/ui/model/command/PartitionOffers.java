@@ -66,8 +66,8 @@ public final class PartitionOffers {
   /// Returns a new random partition on every call.
   public PartitionOffer random() {
     seed++;
-    return new PartitionOffer(
-        TEXTS.get("partition.random"), Partitions.random(byAngle(), links(), seed));
+    var cut = Partitions.random(byAngle(), links(), seed);
+    return new PartitionOffer(TEXTS.get("partition.random"), cut.inOrderOf(leftToRight()));
   }
 
   public List<PartitionOffer> isolations() {

@@ -3,6 +3,7 @@ package hearsay.ui.model.history;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.HashSet;
@@ -167,11 +168,15 @@ public final class Playback {
     return entry.atNanos() <= clusterNanos && entry.wallMillis() * 1e6 <= wallNanos;
   }
 
-  /// Whether an entry changes a node or a link. Links cut or healed together count as one change.
+  /// Whether an entry changes a node or a link. Links cut or healed together count as one change,
+  /// and so does the `split` that orders their sides.
   private static boolean isChange(JournalEntry entry, JournalEntry next) {
-    return StepSize.STATE.stopsAt(entry.event())
-        || (entry.event() instanceof JournalEvent.LinkFaultsChanged
-            && !(next.event() instanceof JournalEvent.LinkFaultsChanged));
+    return StepSize.STATE.stopsAt(entry.event()) || (changesSides(entry) && !changesSides(next));
+  }
+
+  private static boolean changesSides(JournalEntry entry) {
+    return entry.event() instanceof JournalEvent.LinkFaultsChanged
+        || entry.event() instanceof JournalEvent.Stepped(Step.Split _, _);
   }
 
   private List<JournalEntry> byClock(List<JournalEntry> ahead, double elapsedNanos, long limit) {
