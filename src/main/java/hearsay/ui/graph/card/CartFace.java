@@ -47,7 +47,7 @@ final class CartFace implements CardFace {
   }
 
   private final Pane pane = Styles.styled(new Pane(), "face", "cart-face");
-  private final Label name = Styles.styled(new Label(), "name", "name-chip");
+  private final NameChip name = new NameChip();
   private final Label state = Styles.styled(new Label(), "node-state");
   private final Label clock = Styles.styled(new Label(), "clock");
   private final Label recovery = Styles.styled(new Label(), "node-aside");
@@ -108,7 +108,7 @@ final class CartFace implements CardFace {
             && cart.time().isEmpty()
             && cart.clock().isEmpty()
             && !model.isDown();
-    name.setText(model.shortTitle(hasRoom ? ROOMY_NAME_CHARACTERS : NAME_CHARACTERS));
+    name.show(model, metrics, hasRoom ? ROOMY_NAME_CHARACTERS : NAME_CHARACTERS);
     port.show(metrics.size() == CardSize.FULL ? model.port() : 0);
     state.setText(model.statusText());
     clock.setText(cart.time().isEmpty() ? cart.clock() : cart.time());

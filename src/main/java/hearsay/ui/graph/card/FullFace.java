@@ -32,12 +32,10 @@ final class FullFace implements CardFace {
   /// The fraction of the card's width available for the name, assuming a font size of 1 em.
   private static final double NAME_FRACTION = 0.7;
 
-  private static final double CHARACTER_EM = 0.6;
-
   private static final int SHORT_VERSION = 3;
 
   private final VBox box = Styles.styled(new VBox(), "face");
-  private final Label name = Styles.styled(new Label(), "name", "name-chip");
+  private final NameChip name = new NameChip();
   private final Label state = Styles.styled(new Label(), "node-state");
   private final Label version = Styles.styled(new Label(), "version");
   private final PortLabel port;
@@ -133,7 +131,7 @@ final class FullFace implements CardFace {
     // Only the names of external nodes are set in the smaller font.
     var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
     var beside = model.isDown() ? model.statusText() : model.isExternal() ? "" : model.version();
-    name.setText(model.shortTitle(Math.max(CardTitles.MIN_WIDTH, room - beside.length())));
+    name.show(model, metrics, Math.max(CardTitles.MIN_WIDTH, room - beside.length()));
     state.setText(model.statusText());
     // A long value takes priority, since the dashed border also marks the node as external.
     Visibility.set(state, !model.isExternal() || model.value().length() < 2);
@@ -178,6 +176,6 @@ final class FullFace implements CardFace {
   }
 
   private static int maxNameLength(CardMetrics metrics) {
-    return (int) (NAME_FRACTION * metrics.width() / (CHARACTER_EM * metrics.em()));
+    return (int) (NAME_FRACTION * metrics.width() / (NameChip.CHARACTER_EM * metrics.em()));
   }
 }

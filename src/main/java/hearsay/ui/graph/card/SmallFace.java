@@ -33,7 +33,7 @@ final class SmallFace implements CardFace {
 
   private final Label version = Styles.styled(new Label(), "version");
   private final HBox buttons = Styles.styled(new HBox(), "buttons");
-  private final Label name = Styles.styled(new Label(), "name", "name-chip");
+  private final NameChip name = new NameChip();
   private final Region down = Styles.styled(new Region(), "down-sign");
   private final Button restart = new Button("", down);
   private final StateRow entries;
@@ -79,7 +79,7 @@ final class SmallFace implements CardFace {
 
   @Override
   public void show(CardModel model, CardMetrics metrics) {
-    name.setText(model.shortTitle(NAME_CHARACTERS));
+    name.show(model, metrics, NAME_CHARACTERS);
     var em = metrics.em();
     var versionWidth = Math.ceil(em * (0.2 + VERSION_CHARACTER_EM * model.version().length()));
     version.setText(model.version());

@@ -87,9 +87,8 @@ public record MergePainter(MergeTable table, Palette palette) {
       var y = bounds.center().y();
       var left = bounds.x() + PADDING * font;
       var room = (layout.nameWidth() - PADDING) * font;
-      var fitting = TextWidth.fittingSize(row.name(), NAME_FONT * font, room);
-      var size = Math.max(HEADING_FONT * font, fitting);
-      text(shortened(row.name(), size, room), left, y, Anchor.START, size, palette.ink());
+      var size = TextWidth.fittingSize(row.name(), NAME_FONT * font, room);
+      text(row.name(), left, y, Anchor.START, size, palette.ink());
       left += layout.nameWidth() * font;
       if (layout.hasColumns()) {
         sum(row, left, bounds.right() - PADDING * font, y);
