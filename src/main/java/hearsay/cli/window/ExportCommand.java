@@ -1,6 +1,8 @@
 package hearsay.cli.window;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.text.Direction;
+import hearsay.base.text.Texts;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.InputFile;
@@ -22,10 +24,13 @@ import hearsay.journal.file.Session;
 import hearsay.journal.file.SessionException;
 import hearsay.journal.importer.SessionLoader;
 import hearsay.journal.spacetime.EventLabels;
+import hearsay.journal.steps.StepLog;
+import hearsay.journal.steps.StoryBookmarks;
 import hearsay.run.RecordedScene;
 import hearsay.run.StoryRecorder;
 import hearsay.story.Cue;
 import hearsay.story.FileKind;
+import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -41,6 +46,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -109,6 +115,9 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   private double scale = 1;
 
   private @Nullable FileKind kind;
+
+  /// The titles of the lecture and the scene that have been read; empty if there are none.
+  private String storyTitle = "";
 
   @Override
   public void declare(CommandFiles files) {
@@ -267,8 +276,18 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   private Session read() throws IOException {
     try {
       if (isStory()) {
-        var story = scene.choose(StoryArgument.read(spec, file));
+        var lecture = StoryArgument.read(spec, file);
+        var story = scene.choose(lecture);
+        var part = scene.scenes(lecture).getLast();
+        storyTitle =
+            Stream.of(lecture.title(), part.title())
+                .filter(it -> !it.isEmpty())
+                .map(Direction::isolated)
+                .collect(Collectors.joining(" · "));
         var played = StoryRecorder.record(story, settings(story));
+        if (format != ExportFormat.HTML && hasWords(part)) {
+          note(Texts.of(ExportCommand.class, "export").get("words", format.word()));
+        }
         // A bookmark marks the end of a step, so in a picture its name would cover the next one.
         return format.isPicture()
             ? new Session(played.journal(), List.of(), played.layout(), played.savedMillis())
@@ -287,6 +306,17 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     } catch (SessionException e) {
       throw new IOException(CommandTexts.get("unreadable", file, e.getMessage()), e);
     }
+  }
+
+  private static boolean hasWords(Lecture.Part part) {
+    return part.cues().stream()
+        .anyMatch(
+            cue ->
+                switch (cue.content()) {
+                  case Cue.Words _, Cue.Caption _ -> true;
+                  case Cue.Board board -> !board.lines().isEmpty();
+                  case Cue.Title _, Cue.Note _, Cue.Show _ -> false;
+                });
   }
 
   private Path target() {
@@ -340,12 +370,20 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
             last,
             OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(
                 Labelling.of(labels == null ? EventLabels.NONE : labels, isBlank)),
-            isPlain ? null : baseName());
+            isPlain ? null : storyTitle.isEmpty() ? baseName() : storyTitle,
+            isStory() || isRecordedStory(session));
     var drawn = view == Cue.Stage.DIAGRAM ? PictureExport.View.DIAGRAM : PictureExport.View.GRAPH;
     var note = PictureExport.write(session, format.picture(), drawn, options, target, part -> {});
     if (!note.isEmpty()) {
       note(note);
     }
+  }
+
+  private static boolean isRecordedStory(Session session) {
+    var journal = session.journal();
+    return !session.bookmarks().isEmpty()
+        && !StoryBookmarks.among(session.bookmarks(), StepLog.of(journal), journal.latest().names())
+            .isEmpty();
   }
 
   private void note(String text) {

@@ -28,7 +28,7 @@ import hearsay.ui.spacetime.layout.Viewport;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Rectangle2D;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 
 /// An offscreen space–time diagram for exporting a range of the journal. The caller must place
@@ -215,7 +215,7 @@ public final class OffscreenDiagramView {
   }
 
   public static Region legend(FrameFilter filter, DiagramIndex index) {
-    var legend = new HBox();
+    var legend = new FlowPane();
     legend.getStyleClass().add("diagram-legend");
     legend
         .getChildren()

@@ -12,14 +12,17 @@ import hearsay.ui.model.history.Playback;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.scene.image.Image;
 
 /// The renderer of animated exports. Recordings play in real time, except that long recordings are
-/// sped up and quick gossip rounds and a [QuickRun] are slowed down.
+/// sped up and quick gossip rounds and a [QuickRun] are slowed down. A story plays one [StepShot]
+/// after another, and takes as long as they need.
 final class AnimationExport {
   static final long MAX_MILLIS = 20_000;
 
@@ -28,6 +31,14 @@ final class AnimationExport {
 
   /// How long the last frame is shown before the animation repeats.
   static final int LAST_CENTIS = 150;
+
+  private static final long FRAME_NANOS = 10_000_000L * FRAME_CENTIS;
+
+  /// The frames after a step's gossip, in which cards finish moving and effects fade.
+  private static final int TAIL_FRAMES = 10;
+
+  /// How long the picture then stands still before the next step.
+  static final int HOLD_CENTIS = 120;
 
   /// The maximum playback duration of an idle period. The timeline uses the same limit.
   private static final long MAX_IDLE_MILLIS = 2_000;
@@ -47,6 +58,10 @@ final class AnimationExport {
   private final PictureExport.View view;
   private final PictureExport.Options options;
   private final long from;
+
+  /// Empty unless the animation goes step by step.
+  private final List<StepShot> shots;
+
   private final List<Long> changes;
   private final long millis;
   private final long playedMillis;
@@ -56,8 +71,13 @@ final class AnimationExport {
     this.session = session;
     this.view = view;
     this.options = options;
+    shots =
+        options.isStory()
+            ? StepShot.within(session.journal(), options.from(), options.to())
+            : List.of();
     // Skip the empty start, because previews show the first frame.
-    var start = RunStart.position(session.journal());
+    var start =
+        shots.isEmpty() ? RunStart.position(session.journal()) : shots.getFirst().step().begin();
     from = start < options.to() ? Math.max(options.from(), start) : options.from();
     changes = QuickRun.changes(session.journal(), from, options.to());
     millis =
@@ -99,85 +119,161 @@ final class AnimationExport {
   }
 
   private byte[] render(PictureExport.Format format, DoubleConsumer progress) throws IOException {
-    try (var file =
-        format == PictureExport.Format.GIF ? new GifWriter(palette()) : new ApngWriter()) {
-      switch (view) {
-        case GRAPH -> renderGraph(file, progress);
-        case DIAGRAM -> renderDiagram(file, progress);
+    return switch (view) {
+      case GRAPH -> renderGraph(format, progress);
+      case DIAGRAM -> renderDiagram(format, progress);
+    };
+  }
+
+  private byte[] renderGraph(PictureExport.Format format, DoubleConsumer progress)
+      throws IOException {
+    var graph = FxThread.get(() -> new OffscreenGraph(session, options));
+    // A rehearsal without the graph is quick, and finds the longest words and the frame count.
+    var words = new ArrayList<PictureFrame.Words>();
+    play(graph, _ -> words.add(FxThread.get(graph::words)));
+    FxThread.run(() -> graph.open(words));
+    LongFunction<Scene> moment =
+        position -> {
+          graph.seek(position, 0);
+          return graph.scene();
+        };
+    try (var file = writer(format, moment, samplePositions())) {
+      var done = new AtomicInteger();
+      play(
+          graph,
+          centis -> {
+            add(file, FxThread.get(() -> graph.scene().snapshot(null)), centis);
+            progress.accept(Math.min(1, (double) done.getAndIncrement() / words.size()));
+          });
+      return file.bytes();
+    }
+  }
+
+  /// Takes a frame of the graph as it is.
+  private interface Camera {
+    /// @param centis how long the frame is shown, in hundredths of a second
+    void take(int centis) throws IOException;
+  }
+
+  private void play(OffscreenGraph graph, Camera camera) throws IOException {
+    FxThread.run(() -> graph.seek(from, 0));
+    camera.take(shots.isEmpty() ? FRAME_CENTIS : HOLD_CENTIS);
+    if (shots.isEmpty()) {
+      playByClock(graph, camera);
+    }
+    for (var shot : shots) {
+      play(shot, graph, camera);
+    }
+    FxThread.run(() -> graph.seek(options.to(), 0));
+    camera.take(shots.isEmpty() ? LAST_CENTIS : HOLD_CENTIS + LAST_CENTIS);
+  }
+
+  private void playByClock(OffscreenGraph graph, Camera camera) throws IOException {
+    var speed = changes.isEmpty() ? (double) millis / playedMillis : Playback.ONE_BY_ONE;
+    // If not all changes fit anyway, show the first ones at normal speed.
+    var speedup =
+        changes.size() == QuickRun.MAX_CHANGES ? 1 : 1 + changes.size() / CHANGES_AT_NORMAL_SPEED;
+    FxThread.run(() -> graph.setSpeed(speed));
+    FxThread.run(graph::play);
+    for (var frame = 1; frame < frames && graph.position() < options.to(); frame++) {
+      FxThread.run(() -> graph.advance(speedup * FRAME_NANOS));
+      camera.take(FRAME_CENTIS);
+    }
+  }
+
+  private void play(StepShot shot, OffscreenGraph graph, Camera camera) throws IOException {
+    FxThread.run(() -> graph.play(shot.step()));
+    long gossipFrames = shot.playedMillis() / (10 * FRAME_CENTIS);
+    var slow = (double) shot.recordedMillis() / shot.playedMillis();
+    int tailFrames = 0;
+    for (int frame = 0; tailFrames < TAIL_FRAMES; frame++) {
+      boolean isGossip = frame < gossipFrames && graph.position() < shot.settled();
+      tailFrames += isGossip ? 0 : 1;
+      FxThread.run(() -> graph.setSpeed(isGossip ? slow : 1));
+      FxThread.run(() -> graph.advance(FRAME_NANOS));
+      if (graph.position() >= from && graph.position() <= options.to()) {
+        camera.take(FRAME_CENTIS);
+      }
+    }
+    FxThread.run(graph::finishStep);
+    if (shot.next() < options.to()) {
+      camera.take(HOLD_CENTIS);
+    }
+  }
+
+  /// A frame of the diagram.
+  private record Still(long position, int centis) {}
+
+  private byte[] renderDiagram(PictureExport.Format format, DoubleConsumer progress)
+      throws IOException {
+    var stills = stills();
+    var samples = samplePositions();
+    var positions = Stream.concat(stills.stream().map(Still::position), samples.stream()).toList();
+    var diagram = FxThread.get(() -> new OffscreenDiagram(session, options, positions));
+    try (var file = writer(format, diagram::at, samples)) {
+      for (var frame = 0; frame < stills.size(); frame++) {
+        var still = stills.get(frame);
+        add(file, FxThread.get(() -> diagram.at(still.position()).snapshot(null)), still.centis());
+        progress.accept((double) frame / stills.size());
       }
       return file.bytes();
     }
   }
 
-  private void renderGraph(AnimationWriter file, DoubleConsumer progress) throws IOException {
-    var offscreen = FxThread.get(() -> new OffscreenGraph(session, options));
-    var speed = changes.isEmpty() ? (double) millis / playedMillis : Playback.ONE_BY_ONE;
-    // If not all changes fit anyway, show the first ones at normal speed.
-    var speedup =
-        changes.size() == QuickRun.MAX_CHANGES ? 1 : 1 + changes.size() / CHANGES_AT_NORMAL_SPEED;
-    var first = FxThread.get(() -> offscreen.at(from).snapshot(null));
-    add(file, first, FRAME_CENTIS);
-    FxThread.run(() -> offscreen.play(speed));
-    for (var frame = 1; frame < frames && offscreen.position() < options.to(); frame++) {
-      add(
-          file,
-          FxThread.get(() -> offscreen.after(10_000_000L * speedup * FRAME_CENTIS).snapshot(null)),
-          FRAME_CENTIS);
-      progress.accept((double) frame / frames);
+  private List<Still> stills() {
+    var stills = new ArrayList<Still>();
+    if (!shots.isEmpty()) {
+      stills.add(new Still(from, HOLD_CENTIS));
+      for (var shot : shots) {
+        long gossipFrames = shot.playedMillis() / (10 * FRAME_CENTIS);
+        stills.addAll(byClock(Math.max(from, shot.step().begin()), shot.settled(), gossipFrames));
+        stills.add(new Still(shot.next(), TAIL_FRAMES * FRAME_CENTIS + HOLD_CENTIS));
+      }
+    } else if (changes.isEmpty()) {
+      stills.addAll(byClock(from, options.to(), frames));
+    } else {
+      var centis = (int) Math.min(100, MAX_MILLIS / 10 / (changes.size() + 2));
+      stills.add(new Still(from, centis));
+      changes.forEach(position -> stills.add(new Still(position, centis)));
     }
-    add(file, FxThread.get(() -> offscreen.at(options.to()).snapshot(null)), LAST_CENTIS);
+    stills.add(new Still(options.to(), LAST_CENTIS));
+    return stills;
   }
 
-  private void renderDiagram(AnimationWriter file, DoubleConsumer progress) throws IOException {
-    var offscreen = FxThread.get(() -> new OffscreenDiagram(session, options));
-    var framePositions =
-        changes.isEmpty()
-            ? framePositions()
-            : Stream.of(List.of(from), changes, List.of(options.to()))
-                .flatMap(List::stream)
-                .toList();
-    var centis =
-        changes.isEmpty()
-            ? FRAME_CENTIS
-            : (int) Math.min(100, MAX_MILLIS / 10 / framePositions.size());
-    for (var frame = 0; frame < framePositions.size(); frame++) {
-      var at = framePositions.get(frame);
-      var image = FxThread.get(() -> offscreen.at(at).snapshot(null));
-      add(file, image, frame == framePositions.size() - 1 ? LAST_CENTIS : centis);
-      progress.accept((double) frame / framePositions.size());
-    }
-  }
-
-  /// The journal position of each frame, evenly spaced in time.
-  private List<Long> framePositions() {
-    var journal = session.journal();
-    var entries = journal.read(from, (int) (options.to() - from));
-    var framePositions = new ArrayList<Long>();
+  /// Returns `count` frames of a journal range, evenly spaced in time.
+  private List<Still> byClock(long first, long end, long count) {
+    var entries = session.journal().read(first, (int) (end - first));
+    long total = Math.max(1, duration(session.journal(), first, end));
+    var stills = new ArrayList<Still>();
     var passed = 0L;
     for (var i = 0; i < entries.size(); i++) {
       var gap = i == 0 ? 0 : entries.get(i).wallMillis() - entries.get(i - 1).wallMillis();
       passed += Math.clamp(gap, 0, MAX_IDLE_MILLIS);
-      while (framePositions.size() < frames && passed * frames >= framePositions.size() * millis) {
-        framePositions.add(from + i + 1);
+      while (stills.size() < count && passed * count >= stills.size() * total) {
+        stills.add(new Still(first + i + 1, FRAME_CENTIS));
       }
     }
-    framePositions.add(options.to());
-    return framePositions;
+    return stills;
   }
 
-  /// Chooses one palette for all frames, to avoid flicker.
-  private GifPalette palette() {
+  private List<Long> samplePositions() {
+    return LongStream.range(0, SAMPLES)
+        .mapToObj(i -> from + (options.to() - from) * i / (SAMPLES - 1))
+        .toList();
+  }
+
+  /// A GIF has one palette for all frames, to avoid flicker.
+  private AnimationWriter writer(
+      PictureExport.Format format, LongFunction<Scene> moment, List<Long> positions)
+      throws IOException {
+    if (format != PictureExport.Format.GIF) {
+      return new ApngWriter();
+    }
     var samples = new ArrayList<int[]>();
-    LongFunction<Scene> moment =
-        switch (view) {
-          case GRAPH -> FxThread.get(() -> new OffscreenGraph(session, options))::at;
-          case DIAGRAM -> FxThread.get(() -> new OffscreenDiagram(session, options))::at;
-        };
-    for (var i = 0; i < SAMPLES; i++) {
-      var at = from + (options.to() - from) * i / (SAMPLES - 1);
+    for (long at : positions) {
       samples.add(PngWriter.pixels(FxThread.get(() -> moment.apply(at).snapshot(null))));
     }
-    return GifPalette.of(samples, fades(Palette.of(options.isDark())));
+    return new GifWriter(GifPalette.of(samples, fades(Palette.of(options.isDark()))));
   }
 
   /// Generates the colours of fading effects. Few of these colours occur in the sampled frames.

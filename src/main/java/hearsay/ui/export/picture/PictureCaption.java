@@ -9,14 +9,16 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /// The title and timestamp above an exported image. JavaFX thread only.
-final class PictureCaption extends HBox {
+final class PictureCaption extends VBox {
   private static final Texts TEXTS = Texts.of(PictureCaption.class);
 
   /// The earliest timestamp that is shown with a date. Simulations and many traces start at time
@@ -28,28 +30,43 @@ final class PictureCaption extends HBox {
   /// The journal's end position when the export began. A live journal keeps growing after that.
   private final long end;
 
+  private final Label name;
   private final Label moment = new Label();
 
   PictureCaption(String title, Journal journal) {
     this.journal = journal;
     end = journal.end();
-    var name = new Label(ClusterChoice.titled(title, journal.latest()));
+    name = new Label(ClusterChoice.titled(title, journal.latest()));
     name.getStyleClass().add("picture-title");
-    var space = new Region();
-    HBox.setHgrow(space, Priority.ALWAYS);
-    moment.setMinWidth(Region.USE_PREF_SIZE);
+    name.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(name, Priority.ALWAYS);
+    for (var label : List.of(name, moment)) {
+      label.setWrapText(true);
+      label.setMinHeight(Region.USE_PREF_SIZE);
+    }
     getStyleClass().add("picture-caption");
-    getChildren().addAll(name, space, moment);
+    setStacked(false);
   }
 
-  /// Shows the epoch time `nowMillis` or the time of the journal entry before `position`, whichever
-  /// is later.
-  void show(long position, long nowMillis) {
+  /// Puts the time below the title, or beside it.
+  void setStacked(boolean isStacked) {
+    var both = isStacked ? new VBox(name, moment) : new HBox(name, moment);
+    both.getStyleClass().add("picture-heading");
+    getChildren().setAll(both);
+  }
+
+  void show(String words) {
+    moment.setText(words);
+  }
+
+  /// Describes the epoch time `nowMillis` or the time of the journal entry before `position`,
+  /// whichever is later.
+  String moment(long position, long nowMillis) {
     long last = Math.clamp(position - 1, journal.begin(), end - 1);
     long wallMillis = Math.max(nowMillis, journal.entry(last).wallMillis());
     var since = TimeFormat.since(Math.max(0, wallMillis - journal.originMillis()), 100);
     var words = TEXTS.get("moment", since, last + 1, end);
-    moment.setText(wallMillis < FIRST_DATE_MILLIS ? words : words + " · " + date(wallMillis));
+    return wallMillis < FIRST_DATE_MILLIS ? words : words + " · " + date(wallMillis);
   }
 
   private static String date(long wallMillis) {

@@ -15,10 +15,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleConsumer;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.SnapshotParameters;
+import javafx.scene.control.Labeled;
 import javafx.scene.image.Image;
 import javafx.scene.transform.Scale;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +63,7 @@ public final class PictureExport {
   /// @param from the first position of a diagram or animation
   /// @param to the end position, exclusive
   /// @param title the caption's title; null for no caption and no added legend
+  /// @param isStory whether an animation gives each step time, instead of following the clock
   public record Options(
       double width,
       double height,
@@ -70,7 +74,8 @@ public final class PictureExport {
       long from,
       long to,
       OffscreenDiagramView.DisplayOptions look,
-      @Nullable String title) {
+      @Nullable String title,
+      boolean isStory) {
     /// Throws [IllegalArgumentException] if the size is out of range or `from` is after `to`.
     public Options {
       if (!isSide(width) || !isSide(height)) {
@@ -93,7 +98,8 @@ public final class PictureExport {
           from,
           to,
           OffscreenDiagramView.DisplayOptions.DEFAULT,
-          null);
+          null,
+          false);
     }
 
     private static boolean isSide(double length) {
@@ -106,8 +112,8 @@ public final class PictureExport {
   /// Renders the export and replaces the file atomically. Must not run on the JavaFX thread.
   ///
   /// @param progress receives values from 0 to 1
-  /// @return a notice for the user if the positions were clamped or a figure will not print well;
-  ///   otherwise empty
+  /// @return a notice for the user if the positions were clamped, names were abbreviated or a
+  ///   figure will not print well; otherwise empty
   /// @throws IOException if the recording is empty, or rendering or writing fails
   public static String write(
       Session session, Format format, View view, Options options, Path out, DoubleConsumer progress)
@@ -133,6 +139,9 @@ public final class PictureExport {
                         () -> image(scene(session, view, kept.options(), notes), options.scale())));
             case GIF, APNG -> AnimationExport.of(session, format, view, kept.options(), progress);
           };
+      if (view == View.GRAPH && FxThread.get(() -> abbreviatesNames(session, kept.options()))) {
+        notes.add(TEXTS.get("names.shortened"));
+      }
       AtomicFile.write(out, file -> file.write(bytes));
     } catch (FxThread.Failure e) {
       throw new IOException(e.getMessage(), e);
@@ -140,6 +149,21 @@ public final class PictureExport {
     progress.accept(1);
     notes.removeIf(String::isEmpty);
     return String.join(" · ", notes);
+  }
+
+  /// Whether the cards are too small for one of the names that a story gave to the nodes.
+  private static boolean abbreviatesNames(Session session, Options options) {
+    if (session.journal().latest().environment().names() == null) {
+      return false;
+    }
+    var root = OffscreenGraph.still(session, options).getRoot();
+    var shown =
+        Stream.of(".name", ".disc-name")
+            .flatMap(selector -> root.lookupAll(selector).stream())
+            .filter(Node::isVisible)
+            .map(label -> ((Labeled) label).getText())
+            .toList();
+    return shown.isEmpty() || shown.stream().anyMatch(name -> name.contains("…"));
   }
 
   private static Image image(Scene scene, double scale) {
@@ -158,9 +182,9 @@ public final class PictureExport {
 
   private static Scene scene(Session session, View view, Options options, List<String> notes) {
     return switch (view) {
-      case GRAPH -> new OffscreenGraph(session, options).at(options.at(), options.atMillis());
+      case GRAPH -> OffscreenGraph.still(session, options);
       case DIAGRAM -> {
-        var diagram = new OffscreenDiagram(session, options);
+        var diagram = new OffscreenDiagram(session, options, List.of(options.at()));
         notes.add(diagram.warning());
         yield diagram.at(options.at());
       }
@@ -181,7 +205,8 @@ public final class PictureExport {
               Math.clamp(wished.from(), begin, end - 1),
               Math.clamp(wished.to(), begin + 1, end),
               wished.look(),
-              wished.title());
+              wished.title(),
+              wished.isStory());
       var note = options.equals(wished) ? "" : TEXTS.get("kept", begin, end);
       return new PictureRange(options, note);
     }

@@ -116,10 +116,15 @@ record ExportMenu(
                 }));
   }
 
-  /// An animation ends at the time shown, and begins ten seconds earlier or at a bookmark.
-  private List<FileFormat> animations() {
+  /// An animation ends at the time shown, and begins ten seconds earlier, at a bookmark, or at the
+  /// start of a story's scene.
+  List<FileFormat> animations() {
     var formats = new ArrayList<FileFormat>();
     var shown = timeline.positionProperty().get();
+    if (isStory()) {
+      var label = Texts.of(PictureExport.class).get("steps");
+      formats.addAll(animationsFrom(timeline.beginProperty().get(), label));
+    }
     formats.addAll(animationsFrom(secondsBefore(shown), TEXTS.get("film.last", ANIMATION_SECONDS)));
     int number = 0; // the dialog tells filters apart by their labels, and names may repeat
     for (Bookmark mark : timeline.bookmarks()) {
@@ -129,6 +134,10 @@ record ExportMenu(
       }
     }
     return formats;
+  }
+
+  private boolean isStory() {
+    return timeline.run().scene().isStory() || timeline.isRecordedStory();
   }
 
   private List<FileFormat> animationsFrom(long from, String label) {
@@ -195,7 +204,8 @@ record ExportMenu(
             from,
             range.to(),
             range.options(),
-            title);
+            title,
+            isStory());
     return new FileFormat(
         label,
         view + " from " + from,

@@ -237,7 +237,8 @@ class PictureExportTest {
             0,
             end,
             OffscreenDiagramView.DisplayOptions.DEFAULT,
-            "lesson <1>");
+            "lesson <1>",
+            false);
 
     var document = parsed(write(Format.SVG, view, options));
 
