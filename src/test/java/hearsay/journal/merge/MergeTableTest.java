@@ -56,7 +56,7 @@ class MergeTableTest {
 
     assertThat(new MergeHistory(journal).at(journal.latest()).orElseThrow().sides())
         .map(Row::name)
-        .containsExactlyInAnyOrder("Ana", Texts.of(SideNames.class).get("side", "A"));
+        .containsExactlyInAnyOrder("Ana", Texts.of(SideNames.class).get("side", "B"));
   }
 
   @Test
