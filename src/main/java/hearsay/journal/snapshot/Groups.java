@@ -27,7 +27,7 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf, Map<String, Int
   private static final int MAX_INDEX = 100_000;
 
   /// Restores groups from a recording, and throws [IllegalArgumentException] for an invalid index.
-  /// A recording does not store the places, so the letters stand in for them.
+  /// A recording does not store the places, so all nodes share one and the letters give the order.
   static Groups of(PVector<Group> list) {
     var indexes = new HashMap<String, Integer>();
     for (var group : list) {
@@ -36,7 +36,8 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf, Map<String, Int
       }
       group.members().forEach(member -> indexes.put(member, group.index()));
     }
-    return new Groups(list, Map.copyOf(indexes), list.size() > 1 ? Map.copyOf(indexes) : Map.of());
+    var nodes = list.size() > 1 ? List.copyOf(indexes.keySet()) : List.<String>of();
+    return new Groups(list, Map.copyOf(indexes), ofSplit(List.of(), nodes).placeOf);
   }
 
   /// Returns the start for [#next] after a `split`, in which no side keeps its earlier letter.
@@ -134,7 +135,9 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf, Map<String, Int
         taken.set(claim.letter());
       }
     }
-    int reserved = placeOf.values().stream().mapToInt(place -> place + 1).max().orElse(0);
+    // Each of several places keeps its letter free, even while all its nodes are down.
+    int reserved =
+        placeOf.values().stream().filter(it -> it > 0).mapToInt(it -> it + 1).max().orElse(0);
     for (int component : largestFirst(components).filter(it -> letters[it] < 0).toList()) {
       var place = place(components.get(component).members());
       letters[component] =
