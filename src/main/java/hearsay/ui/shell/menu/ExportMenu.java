@@ -122,7 +122,7 @@ record ExportMenu(
     var formats = new ArrayList<FileFormat>();
     var shown = timeline.positionProperty().get();
     if (isStory()) {
-      var label = Texts.of(PictureExport.class).get("steps");
+      var label = Texts.of(ExportMenu.class, "animation").get("steps");
       formats.addAll(animationsFrom(timeline.beginProperty().get(), label));
     }
     formats.addAll(animationsFrom(secondsBefore(shown), TEXTS.get("film.last", ANIMATION_SECONDS)));

@@ -1,0 +1,51 @@
+package hearsay.ui.shell.menu;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.ui.model.TypedStory;
+import hearsay.ui.shell.LabOnScreen;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class StoryAnimationOnScreenTest {
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+
+  @Test
+  void quickPressesEachHaveTheirFrames(@TempDir Path folder) throws IOException {
+    var model = lab.viewModel();
+    lab.run(() -> TypedStory.open(model, "nodes 2; n1+1; n2+1; n1>n2"));
+    lab.until(() -> model.timeline().run().scene().isStory() && !model.isBusy());
+    for (int press = 0; press < 3; press++) {
+      lab.run(model.steps()::next);
+    }
+    lab.until(() -> lab.values().contains(2L) && !model.isBusy());
+    lab.until(() -> model.timeline().positionProperty().get() == model.timeline().journal().end());
+    var exports =
+        new FileMenu(
+                model.sessions(),
+                model.storyFiles(),
+                model.lessons(),
+                model.presentation(),
+                model.timeline(),
+                model.appearance(),
+                model.momentLinks())
+            .exports(lab.stage());
+    var gif = folder.resolve("story.gif");
+
+    lab.run(() -> exports.animations().getFirst().write().accept(gif));
+
+    lab.until(() -> Files.exists(gif));
+    try (var input = ImageIO.createImageInputStream(gif.toFile())) {
+      var reader = ImageIO.getImageReadersByFormatName("gif").next();
+      reader.setInput(input);
+      assertThat(reader.getNumImages(true)).isGreaterThan(30);
+    }
+  }
+}
