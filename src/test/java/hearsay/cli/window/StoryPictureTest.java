@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
+import hearsay.ui.export.picture.GifFrames;
 import hearsay.ui.export.picture.PictureExport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.imageio.ImageIO;
-import javax.imageio.metadata.IIOMetadataNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,22 +42,6 @@ class StoryPictureTest {
     return folder.resolve("talk." + format);
   }
 
-  /// Returns the duration of each frame, in hundredths of a second.
-  private static List<Integer> delays(Path gif) throws IOException {
-    var reader = ImageIO.getImageReadersByFormatName("gif").next();
-    try (var input = ImageIO.createImageInputStream(gif.toFile())) {
-      reader.setInput(input);
-      var delays = new ArrayList<Integer>();
-      for (int i = 0; i < reader.getNumImages(true); i++) {
-        var data = reader.getImageMetadata(i);
-        var tree = (IIOMetadataNode) data.getAsTree(data.getNativeMetadataFormatName());
-        var control = tree.getElementsByTagName("GraphicControlExtension").item(0);
-        delays.add(Integer.parseInt(((IIOMetadataNode) control).getAttribute("delayTime")));
-      }
-      return delays;
-    }
-  }
-
   /// Returns all text of a picture, without the spaces at which it may wrap.
   private static String text(Path svg) throws IOException {
     return TEXT.matcher(Files.readString(svg))
@@ -77,7 +60,9 @@ class StoryPictureTest {
   void animationRestsBeforeAndAfterEachOfThreeSteps(String story, String view) throws IOException {
     var gif = export(story, "gif", "--view=" + view, "--width=400", "--height=300");
 
-    assertThat(delays(gif)).filteredOn(centis -> centis >= 100).hasSizeGreaterThanOrEqualTo(4);
+    assertThat(GifFrames.delays(gif))
+        .filteredOn(centis -> centis >= 100)
+        .hasSizeGreaterThanOrEqualTo(4);
   }
 
   @Test
@@ -88,7 +73,7 @@ class StoryPictureTest {
     for (var option : List.of("--from=", "--to=")) {
       var gif = export(story, "gif", option + middle, "--width=400", "--height=300");
 
-      assertThat(delays(gif)).filteredOn(centis -> centis >= 100).hasSizeBetween(2, 6);
+      assertThat(GifFrames.delays(gif)).filteredOn(centis -> centis >= 100).hasSizeBetween(2, 6);
     }
   }
 

@@ -2,12 +2,12 @@ package hearsay.ui.shell.menu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.ui.export.picture.GifFrames;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.shell.LabOnScreen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +18,7 @@ class StoryAnimationOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
-  void quickPressesEachHaveTheirFrames(@TempDir Path folder) throws IOException {
+  void quickPressesAreEachFollowedByARest(@TempDir Path folder) throws IOException {
     var model = lab.viewModel();
     lab.run(() -> TypedStory.open(model, "nodes 2; n1+1; n2+1; n1>n2"));
     lab.until(() -> model.timeline().run().scene().isStory() && !model.isBusy());
@@ -42,10 +42,6 @@ class StoryAnimationOnScreenTest {
     lab.run(() -> exports.animations().getFirst().write().accept(gif));
 
     lab.until(() -> Files.exists(gif));
-    try (var input = ImageIO.createImageInputStream(gif.toFile())) {
-      var reader = ImageIO.getImageReadersByFormatName("gif").next();
-      reader.setInput(input);
-      assertThat(reader.getNumImages(true)).isGreaterThan(30);
-    }
+    assertThat(GifFrames.delays(gif)).filteredOn(centis -> centis >= 100).hasSize(4);
   }
 }
