@@ -33,7 +33,6 @@ final class PageCaptions {
   private final Track captions = new Track();
   private final List<JournalEntry> fresh = new ArrayList<>();
   private @Nullable ClusterSnapshot before;
-  private long wallMillis;
   private long changedMillis;
 
   PageCaptions(Journal journal) {
@@ -42,7 +41,6 @@ final class PageCaptions {
 
   void add(JournalEntry entry) {
     fresh.add(entry);
-    wallMillis = entry.wallMillis();
   }
 
   /// Returns the status after the entries so far.
@@ -62,7 +60,7 @@ final class PageCaptions {
             before == null,
             true,
             isRead ? MUCH_LATER_NANOS : now.atNanos(),
-            wallMillis * 1_000_000);
+            /* wallNanos= */ 0);
     before = now;
     if (fresh.stream().anyMatch(entry -> StepSize.STATE.stopsAt(entry.event()))) {
       changedMillis = millis;

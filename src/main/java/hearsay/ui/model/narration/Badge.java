@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// The request that is shown at a node.
 ///
-/// @param isFaded whether the request ended so long ago that it is shown as an earlier result
+/// @param isFaded whether a step has followed the result, which is then shown as an earlier one
 /// @param isNewThenOld whether a read returned an older value than an earlier read
 /// @param timerStartNanos the cluster time from which a waiting request's timeout counts; empty if
 ///   the request cannot time out

@@ -55,9 +55,7 @@ public final class StatusFollower {
   /// Returns that status for a diagram whose labels may have an event to describe.
   public static Status at(Journal journal, long position, Optional<LabelledEvent> event) {
     var now = journal.snapshotAt(position);
-    var millis = journal.find(position - 1).map(entry -> entry.wallMillis()).orElse(0L);
-    var moment =
-        new ShownMoment(now, now, List.of(), true, false, Long.MAX_VALUE / 2, millis * 1_000_000);
+    var moment = new ShownMoment(now, now, List.of(), true, false, Long.MAX_VALUE / 2, 0);
     return new StatusFollower(() -> journal)
         .onFrame(moment, Audience.VIEWER, ShownMessages.ALL, event);
   }
@@ -101,7 +99,6 @@ public final class StatusFollower {
     var isChanged = follow(showing);
     var inTurn = arrivals.onFrame(showing).filter(it -> isSeen(it, messages));
     var arrival = now.isManual() ? stepArrival : inTurn;
-    var millis = showing.wallNanos() / 1_000_000;
     if (audience.isAsked() && (last == null || !last.audience().isAsked())) {
       askedAt = now.position();
     }
@@ -109,8 +106,7 @@ public final class StatusFollower {
         || last == null
         || !last.audience().equals(audience)
         || !last.event().equals(event)
-        || !last.arrival().equals(arrival)
-        || (last.wallMillis() / 1_000 != showing.second() && !status.badges().isEmpty())) {
+        || !last.arrival().equals(arrival)) {
       last =
           new StatusInput(
               now,
@@ -119,7 +115,6 @@ public final class StatusFollower {
               updates.externalUpdates(),
               arrival,
               step,
-              millis,
               askedAt,
               audience,
               event);

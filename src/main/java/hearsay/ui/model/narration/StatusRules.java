@@ -43,9 +43,6 @@ import java.util.stream.Stream;
 /// The pure function from a [StatusInput] to its [Status]. It says when the claim of each [Topic]
 /// holds.
 final class StatusRules {
-  /// How long a finished request stays prominent, in real time.
-  static final long FADE_MILLIS = 8_000;
-
   private final ClusterSnapshot now;
   private final RecentEvents recent;
   private final Audience audience;
@@ -106,20 +103,26 @@ final class StatusRules {
         .orElseGet(() -> rule.isCustom() ? new CustomNarrator(situation, ofType) : ofType);
   }
 
-  /// The snapshot has already dropped the results from before a change of the network or the level.
+  /// A result stays prominent until the next step, however late that comes. The snapshot has
+  /// already dropped those from before a change of the network or the level.
   private static Map<String, Badge> badges(StatusInput situation) {
     var now = situation.now();
+    var recent = situation.recent();
     var hasAsked = situation.audience().isAsked() || situation.askedAt() <= now.position();
     var badges = new HashMap<String, Badge>();
     for (var request : now.requests().current().values()) {
-      var end = situation.recent().requestEntry(request.node());
-      var isBeforeQuestion =
-          hasAsked && end.map(JournalEntry::position).orElse(0L) < situation.askedAt();
-      var isRecent = end.filter(it -> situation.wallMillis() - it.wallMillis() < FADE_MILLIS);
+      long end = recent.requestEntry(request.node()).map(JournalEntry::position).orElse(0L);
+      var isBeforeQuestion = hasAsked && end < situation.askedAt();
+      // An old recording has no steps, so there only the latest request counts.
+      boolean isEarlier =
+          recent
+              .step()
+              .map(it -> it.begin() > end)
+              .orElseGet(() -> recent.request().filter(it -> it.id() == request.id()).isEmpty());
       if (now.node(request.node()).filter(NodeSnapshot::isRunning).isPresent()
           && (request.isWaiting() || !isBeforeQuestion)) {
-        var isFaded = !request.isWaiting() && isRecent.isEmpty();
-        badges.put(request.node(), Badge.of(request, isFaded, now, situation.recent()));
+        var isFaded = !request.isWaiting() && isEarlier;
+        badges.put(request.node(), Badge.of(request, isFaded, now, recent));
       }
     }
     return Map.copyOf(badges);
@@ -312,7 +315,6 @@ final class StatusRules {
     return claim.change().effect() == LinkChanges.Effect.OPENED;
   }
 
-  /// During manual delivery, a result stays until the next step, however soon or late that comes.
   private Stream<ClientRequest> recentResults() {
     if (now.isManual()) {
       return step.flatMap(ManualStep::request).filter(it -> !it.isWaiting()).stream();

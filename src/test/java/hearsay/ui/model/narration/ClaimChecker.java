@@ -44,7 +44,7 @@ final class ClaimChecker {
   private long levelChangedAt = -1;
   private long networkChangedAt = -1;
   private long updatedAt = -1;
-  private long wallMillis;
+  private long stepBeganAt = -1;
 
   static Stream<Claim> claims(Status status) {
     return Stream.concat(
@@ -62,9 +62,9 @@ final class ClaimChecker {
   }
 
   void accept(JournalEntry entry) {
-    wallMillis = entry.wallMillis();
     switch (entry.event()) {
       case JournalEvent.RequestEvent event -> requests.put(event.request().id(), entry);
+      case JournalEvent.Stepped(_, long begin) -> stepBeganAt = begin;
       case JournalEvent.FrameDelivered delivery -> deliveries.add(delivery);
       case JournalEvent.OperationsApplied _ -> updatedAt = entry.position();
       case JournalEvent.ConsistencyChanged(var changed) when !changed.equals(level) -> {
@@ -110,8 +110,9 @@ final class ClaimChecker {
     assertThat(badge.request().node()).isEqualTo(node);
     assertThat(now.running()).map(NodeSnapshot::name).contains(node);
     var isFinished = !badge.request().isWaiting();
-    assertThat(badge.isFaded())
-        .isEqualTo(isFinished && wallMillis - last.wallMillis() >= StatusRules.FADE_MILLIS);
+    if (stepBeganAt >= 0 || !isFinished) {
+      assertThat(badge.isFaded()).isEqualTo(isFinished && stepBeganAt > last.position());
+    }
     if (isFinished) {
       assertThat(last.position()).isGreaterThan(Math.max(networkChangedAt, levelChangedAt));
     }

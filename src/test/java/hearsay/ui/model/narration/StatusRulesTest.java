@@ -8,6 +8,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.QuorumStory;
@@ -102,13 +103,18 @@ class StatusRulesTest {
   }
 
   @Test
-  void aTimeoutIsTheHeadlineUntilItsBadgeFades() {
+  void aTimeoutIsTheHeadlineUntilTheNextStep() {
     story = QuorumStory.waiting().tell("n3", "n1").tell("n3", "n2").happens(QuorumStory.timeout());
     var status = frame();
     assertThat(status.headline()).isInstanceOf(ClusterClaim.Unsatisfied.class);
     assertThat(status.line()).containsInstanceOf(ClusterClaim.CountedAnyway.class);
 
-    status = frame(Audience.VIEWER, StatusRules.FADE_MILLIS);
+    status = frame(Audience.VIEWER, 3_600_000);
+    assertThat(status.badges().get("n3").isFaded()).isFalse();
+    assertThat(status.headline()).isInstanceOf(ClusterClaim.Unsatisfied.class);
+
+    story.happens(new JournalEvent.Stepped(new Step.Local("n1", "a"), story.entries().size()));
+    status = frame();
     assertThat(status.badges().get("n3").isFaded()).isTrue();
     assertThat(status.text().tone()).isEqualTo(Tone.GOOD);
   }

@@ -13,7 +13,6 @@ import java.util.Optional;
 ///
 /// @param arrival the delivery whose turn it is to be read
 /// @param step the latest step of manual delivery, whose delivery is then the `arrival`
-/// @param wallMillis the time shown, since the epoch
 /// @param askedAt the journal position at which the latest lesson question opened, or 0
 /// @param event the diagram's latest event, if it shows clocks, versions or empty boxes
 public record StatusInput(
@@ -23,7 +22,6 @@ public record StatusInput(
     Optional<LatestUpdates.ExternalUpdates> external,
     Optional<Arrival> arrival,
     Optional<ManualStep> step,
-    long wallMillis,
     long askedAt,
     Audience audience,
     Optional<LabelledEvent> event) {
