@@ -60,18 +60,6 @@ final class Launcher {
         && variant.suits(setup);
   }
 
-  /// A comparison also ends at a `scene:` line, and where it would turn off a story's quorums.
-  boolean keepsComparison(Scene scene) {
-    var source = scene.source();
-    var running = script.live().scene().source();
-    if (variant == null || source == null || source.equals(running)) {
-      return keepsComparison(scene.setup());
-    }
-    return keepsComparison(scene.setup())
-        && variant.mainSettings(scene.setup()).consistency().equals(scene.setup().consistency())
-        && source.story() == (running == null ? 0 : running.story());
-  }
-
   void endComparison() {
     if (variant != null) {
       setVariant(null);
@@ -87,9 +75,17 @@ final class Launcher {
     }
   }
 
-  /// Describes the start of a scene with the present engine and comparison.
+  /// Describes the start of a scene with the present engine and comparison. Entering another scene
+  /// of a story ends the comparison.
   Launch launch(Slot slot, Replay replay, Consumer<Run> arrange) {
-    var kept = slot.comparison().orElse(keepsComparison(replay.scene()) ? variant : null);
+    var source = replay.scene().source();
+    return launch(
+        slot, replay, source == null || source.equals(script.live().scene().source()), arrange);
+  }
+
+  Launch launch(Slot slot, Replay replay, boolean mayCompare, Consumer<Run> arrange) {
+    boolean isKept = mayCompare && keepsComparison(replay.scene().setup());
+    var kept = slot.comparison().orElse(isKept ? variant : null);
     return new Launch(slot, replay, clusters.factory(), kept, arrange);
   }
 

@@ -22,7 +22,9 @@ record Navigator(
   void back() {
     var place = script.place();
     var run = place.run();
-    if (script.said() > 0) {
+    if (script.interlude().isPresent()) {
+      script.setInterlude(null);
+    } else if (script.said() > 0) {
       run.slot.setSaid(place.taken(), script.said() - 1);
     } else if (run.stepsBefore(place.position()) > 0) {
       int taken = run.pressBefore(place.taken());
@@ -102,6 +104,14 @@ record Navigator(
         });
   }
 
+  /// Tells the class of a [#returnToStory], unless it has failed.
+  void announce(Interlude.Return undone) {
+    if (!script.outline().returnsAtNext()) {
+      finishGossip(script.place());
+      queue.submit(() -> script.setInterlude(undone));
+    }
+  }
+
   /// Shows a press of a scene. If no run of it has come that far, it plays the steps up to there
   /// without the message delay.
   void jump(Slot slot, Press press) {
@@ -137,12 +147,7 @@ record Navigator(
     if (run == null || run.counterpart().isPresent()) {
       return Optional.ofNullable(run);
     }
-    boolean needsOtherSide =
-        slot.comparison().isPresent()
-            || (run.scene().isStory()
-                && !run.isImprovised()
-                && launcher.keepsComparison(run.scene()));
-    return (needsOtherSide || run.isAdapted()) && slot.keepStepsOf(run)
+    return (slot.comparison().isPresent() || run.isAdapted()) && slot.keepStepsOf(run)
         ? Optional.empty()
         : Optional.of(run);
   }
@@ -167,7 +172,11 @@ record Navigator(
     }
     int taken = place.taken();
     var scene = script.next(taken).orElse(null);
-    if (script.said() < script.wordsAfter(taken)) {
+    boolean endsScene = script.outline().endsSceneAtNext();
+    script.setInterlude(null);
+    if (endsScene) {
+      script.setInterlude(Interlude.End.OF_SCENE);
+    } else if (script.said() < script.wordsAfter(taken)) {
       run.slot.setSaid(taken, script.said() + 1);
       finishGossip(place);
     } else if (scene != null) {
@@ -240,10 +249,15 @@ record Navigator(
   }
 
   /// Returns to the replaced run if the action that was to replace it has been refused.
-  void returnIfRefused(Run run) {
+  ///
+  /// @param interlude the one that was shown before the action, after `taken` steps
+  void returnIfRefused(Run run, Optional<Interlude> interlude, int taken) {
     var replaced = run.replaced.remove(run.taken());
     if (replaced != null && script.isLive()) {
       show(replaced, run.taken());
+    }
+    if (run.taken() == taken) {
+      interlude.ifPresent(script::setInterlude);
     }
   }
 

@@ -6,6 +6,7 @@ import hearsay.story.StoryException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// The identity of the scenes that are listed, edited and saved together: those of a story's text,
 /// and those that the user has added. It stays the same when the text is edited.
@@ -18,6 +19,9 @@ public final class OpenStory {
 
   /// Whether the script has had to drop a scene that is not in the text.
   boolean hasLostScene;
+
+  /// The scene that the user has chosen to give alone, if any.
+  Lecture.@Nullable Part givenAlone;
 
   OpenStory() {}
 

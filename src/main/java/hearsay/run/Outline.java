@@ -62,6 +62,13 @@ public final class Outline {
         .anyMatch(it -> it.content() instanceof Cue.Words words && words.isQuestion());
   }
 
+  /// Whether any scene has a `say:` or an `ask:`.
+  public boolean hasWords() {
+    return scenes().stream()
+        .flatMap(it -> it.cues().stream())
+        .anyMatch(it -> it.content() instanceof Cue.Words);
+  }
+
   Slot slot(int scene) {
     return listed.get(scene);
   }
@@ -79,9 +86,23 @@ public final class Outline {
                 && script.hasPlanLeft()));
   }
 
-  /// Whether *Next* will discard what the user has improvised, and go on with the story.
-  public boolean resumesAtNext() {
+  /// Whether *Next* will discard what the user has improvised, and show where they left the story.
+  public boolean returnsAtNext() {
     return isAside() && !script.hasMore(place);
+  }
+
+  /// Whether *Next* will show the end of a scene that is given alone, before the one that follows.
+  public boolean endsSceneAtNext() {
+    var source = place.run().scene().source();
+    return source != null
+        && source.equals(script.story().givenAlone)
+        && nextScene().filter(Slot::isPlanned).isPresent()
+        && !script.interlude().equals(Optional.of(Interlude.End.OF_SCENE));
+  }
+
+  private Optional<Slot> nextScene() {
+    int taken = place.taken();
+    return script.next(taken).filter(_ -> script.said() == script.wordsAfter(taken));
   }
 
   /// Why the step that would come next has been refused, if it has. *Next* then skips it.
@@ -108,11 +129,23 @@ public final class Outline {
     return Press.indexAt(run.presses(), taken, run.slot.said(taken));
   }
 
+  /// The story's presses up to the one that is shown, or after which the user improvised, even if
+  /// that has led to another cluster.
+  public List<Press> pressesSoFar() {
+    if (left == null) {
+      return place.run().presses().subList(0, pressIndex() + 1);
+    }
+    var run = script.runOf(left);
+    var presses = run.map(Run::presses).orElseGet(left.scene()::presses);
+    int taken =
+        run.map(it -> Math.min(it.planned(), it.takenAtExit())).orElse(left.replay().planned());
+    return presses.subList(0, Press.indexAt(presses, taken, left.said(taken)) + 1);
+  }
+
   /// What *Next* will do, if a story has planned it. That may be to enter the next scene.
   public Optional<Press> nextPress() {
     int taken = place.taken();
-    var scene = script.next(taken).filter(_ -> script.said() == script.wordsAfter(taken));
-    return scene
+    return nextScene()
         .map(it -> it.scene().presses().getFirst())
         .or(
             () ->

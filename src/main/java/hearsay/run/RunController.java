@@ -20,7 +20,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /// The one owner of a run. The window, stories, lessons, comparisons and reruns all submit to it,
 /// and every press happens once, in the order in which it was made.
@@ -40,9 +39,6 @@ public final class RunController implements AutoCloseable {
   private final Launcher launcher;
   private final Navigator navigator;
   private RunListener listener = new RunListener() {};
-
-  /// The story in which the user began the latest comparison.
-  private @Nullable OpenStory comparedStory;
 
   /// Takes steps, or changes a setting. It runs on another thread, and may block.
   public interface Action<T> {
@@ -219,20 +215,22 @@ public final class RunController implements AutoCloseable {
             script.live().setExit(null);
             start(Job.Kind.STEP, label, action, callback);
           } else {
-            submit(
-                () ->
-                    launcher.continueHere(
-                        /* isReplacing= */ true,
-                        () -> {
-                          var run = script.live();
-                          run.setExit(null);
-                          start(
-                              Job.Kind.ALONE,
-                              label,
-                              action,
-                              callback.after(() -> navigator.returnIfRefused(run)));
-                        }));
+            submit(() -> actInPast(label, action, callback));
           }
+        });
+  }
+
+  private <T> void actInPast(
+      String label, Action<CompletableFuture<T>> action, Callback<T> callback) {
+    var interlude = script.interlude();
+    int taken = script.place().taken();
+    launcher.continueHere(
+        /* isReplacing= */ true,
+        () -> {
+          var run = script.live();
+          run.setExit(null);
+          var restoring = callback.after(() -> navigator.returnIfRefused(run, interlude, taken));
+          start(Job.Kind.ALONE, label, action, restoring);
         });
   }
 
@@ -262,20 +260,32 @@ public final class RunController implements AutoCloseable {
   }
 
   /// Goes on to the next words, step or scene. If there is none, it runs `atEnd`. After an
-  /// improvisation, it first does what [#returnToStory] does.
+  /// improvisation, it does what [#returnToStory] does instead, and says what it has undone.
   public void next(Runnable atEnd) {
     submit(
         () -> {
-          if (script.outline().resumesAtNext()) {
+          var outline = script.outline();
+          if (outline.returnsAtNext()) {
+            var undone =
+                outline.left().isPresent()
+                    ? new Interlude.Return(0, List.of(), isComparingStory())
+                    : Interlude.Return.from(script.place().run(), isComparingStory());
             returnToStory();
+            submit(() -> navigator.announce(undone));
+          } else if (!navigator.next()) {
+            atEnd.run();
           }
-          submit(
-              () -> {
-                if (!navigator.next()) {
-                  atEnd.run();
-                }
-              });
         });
+  }
+
+  /// Shows that the story has ended, until the next move or step.
+  public void showEnd() {
+    submit(() -> script.setInterlude(Interlude.End.OF_STORY));
+  }
+
+  /// Makes *Next* show the end of the scene that is now shown, before it goes on to the next one.
+  public void giveSceneAlone() {
+    submit(() -> script.story().givenAlone = script.place().run().scene().source());
   }
 
   /// Whether [#returnToStory] would change anything.
@@ -284,11 +294,12 @@ public final class RunController implements AutoCloseable {
   }
 
   private boolean isComparingStory() {
-    return script.story().equals(comparedStory) && script.place().run().counterpart().isPresent();
+    var run = script.place().run();
+    return run.counterpart().isPresent() && (run.scene().isStory() || script.outline().isAside());
   }
 
-  /// Discards the improvised steps and scenes, ends a comparison that was begun in the story, and
-  /// shows where the user left it.
+  /// Discards the improvised steps and scenes, ends a comparison, and shows where the user left the
+  /// story.
   public void returnToStory() {
     submit(
         () -> {
@@ -371,8 +382,7 @@ public final class RunController implements AutoCloseable {
                 callback));
   }
 
-  /// Adds the scenes of a story after the place shown, and begins the first. Only a story without
-  /// `scene:` lines is played on both sides of a comparison.
+  /// Adds the scenes of a story after the place shown, and begins the first without a comparison.
   ///
   /// @param base see [Story#setup]
   public void open(Lecture lecture, Function<Story, ClusterSettings> base, Callback<Run> callback) {
@@ -383,9 +393,7 @@ public final class RunController implements AutoCloseable {
     submit(
         () ->
             launcher.start(
-                lecture.hasSceneLines()
-                    ? new Launcher.Launch(first, first.replay(), clusters.factory(), null, arrange)
-                    : launcher.launch(first, first.replay(), arrange),
+                launcher.launch(first, first.replay(), /* mayCompare= */ false, arrange),
                 callback));
   }
 
@@ -409,7 +417,9 @@ public final class RunController implements AutoCloseable {
           var position = draft().positionIn(edited);
           var scene = scenes.get(position.scene());
           var replay = Replay.upTo(scene, scene.presses().get(position.press()));
-          launcher.start(launcher.launch(slots.get(position.scene()), replay, arrange), callback);
+          boolean isSameScene = position.scene() == script.outline().index();
+          launcher.start(
+              launcher.launch(slots.get(position.scene()), replay, isSameScene, arrange), callback);
         });
   }
 
@@ -501,8 +511,6 @@ public final class RunController implements AutoCloseable {
 
   private void startComparison(Replay replay, Variant variant) {
     var suited = variant.suits(replay.scene().setup()) ? variant : null;
-    boolean isInStory = script.place().run().scene().isStory() || script.outline().isAside();
-    comparedStory = isInStory ? script.story() : null;
     launcher.startAgain(
         new Launcher.Launch(
             slotToRepeat(replay.scene()), replay, clusters.factory(), suited, _ -> {}),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The scenes in their order, the runs that are kept of them, and the place that is shown. It is
 /// the only owner of that place, and starts no cluster. Not thread-safe.
@@ -29,6 +30,11 @@ public final class Script {
   /// The scene shown last. A run that is only being looked at, such as a practice problem, has
   /// none.
   private Slot current;
+
+  private @Nullable Interlude interlude;
+
+  /// The steps before the [#interlude]. A further step or a move on the timeline ends it.
+  private int takenAtInterlude;
 
   public Script(Run first) {
     live = first;
@@ -75,6 +81,7 @@ public final class Script {
     boolean isOther = !run.equals(shown);
     shown = run;
     position = to;
+    interlude = isOther ? null : interlude;
     if (isOther && slots.contains(run.slot)) {
       current = run.slot;
       kept.put(run);
@@ -84,7 +91,18 @@ public final class Script {
 
   /// Shows the last moment before a step, or the end.
   void moveBefore(Run run, int taken) {
+    interlude = null;
     moveTo(run, taken < run.taken() ? run.before(taken).position() : END);
+  }
+
+  /// What takes the place of the story's words, if anything.
+  public Optional<Interlude> interlude() {
+    return Optional.ofNullable(interlude).filter(_ -> place().taken() == takenAtInterlude);
+  }
+
+  void setInterlude(@Nullable Interlude next) {
+    interlude = next;
+    takenAtInterlude = place().taken();
   }
 
   /// Shows the run of a cluster that has just started. A new scene follows the place shown.

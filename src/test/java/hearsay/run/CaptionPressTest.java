@@ -64,7 +64,7 @@ class CaptionPressTest {
         .containsExactly(1L, 2L, 1L);
     lecturer.take(new Step.Crash("n3"));
 
-    lecturer.next();
+    lecturer.next(2);
 
     assertThat(lecturer.shown()).isEqualTo("0 ASK Well? [2, 2, 2]");
   }

@@ -4,6 +4,7 @@ import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.run.Scene;
+import hearsay.story.Press;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.practice.Marking;
 import hearsay.ui.model.lesson.LessonSpeech;
@@ -60,13 +61,14 @@ public final class Announcer {
   /// Announces a story's words and choices when their press is reached, even if they were also the
   /// last thing said. A board is announced when it changes.
   void follow(Presentation shown, Scene scene) {
-    var now = shown.press().<Object>map(it -> List.of(it, scene));
+    var heading = shown.words().filter(it -> it.kind() == Press.Kind.SCENE);
+    var now = shown.press().<Object>map(it -> List.of(it, scene, heading));
     if (!now.equals(pressShown) && shown.press().isPresent()) {
       var press = shown.press().get();
       int before = waiting.size();
       shown
           .words()
-          .filter(_ -> !press.shownText().isEmpty())
+          .filter(_ -> heading.isPresent() || !press.shownText().isEmpty())
           .ifPresent(it -> waiting.add(it.text()));
       shown.question().ifPresent(it -> waiting.addAll(ChoiceText.spoken(it, press.kind())));
       if (!shown.board().lines().equals(boardShown)) {

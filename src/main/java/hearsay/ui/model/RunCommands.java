@@ -63,12 +63,16 @@ public record RunCommands(LabViewModel lab) {
   }
 
   /// Presents a lecture from a scene, counted from 0, once the user has saved or discarded their
-  /// work. It has the view of the first screen, for which its words are written.
+  /// work. It has the view of the first screen, for which its words are written. Any scene but the
+  /// first, which is the title page, is given alone.
   public void present(BundledLecture bundled, int scene) {
     Runnable opened =
         () -> {
           lab.lessons().contents().tabProperty().set(CourseContents.PRESENT_TAB);
           lab.appearance().projectorProperty().set(true);
+          if (scene > 0) {
+            lab.steps().giveSceneAlone();
+          }
         };
     lab.sessions()
         .open(

@@ -65,6 +65,8 @@ class ChoicesOnScreenTest {
           var stage = hall.bounds("#stage");
 
           hall.press(PAGE_DOWN);
+          var question = hall.words();
+          assertThat(Visibility.isShowing(hall.root().lookup("#openQuestion"))).isFalse();
           assertThat(hall.speech()).contains("A: 2", "B: 1");
           assertThat(hall.model().steps().storyPage().orElseThrow().choices())
               .contains("✓ B: 1 – " + WHY);
@@ -72,12 +74,14 @@ class ChoicesOnScreenTest {
           hall.press(PAGE_DOWN, () -> assertThat(hall.allText()).doesNotContain("✓"));
           assertThat(hall.words()).startsWith("Ana and Ben");
           assertThat(hall.root().lookupAll(".story-choice")).hasSize(2);
+          assertThat(hall.allText()).contains(question);
 
           hall.press(PAGE_DOWN);
           assertThat(hall.root().lookupAll(".story-words:right"))
               .map(it -> ((Text) it).getText())
               .containsOnly("B", "1", "✓");
-          assertThat(hall.allText()).doesNotContain(WHY);
+          assertThat(Visibility.isShowing(hall.root().lookup("#openQuestion"))).isTrue();
+          assertThat(hall.allText()).contains(question).doesNotContain(WHY);
           assertThat(hall.bounds("#stage")).isEqualTo(stage);
           hall.press(PAGE_UP);
           assertThat(hall.allText()).doesNotContain("✓");
@@ -104,7 +108,7 @@ class ChoicesOnScreenTest {
           assertThat(cards).hasSize(5).allMatch(hall.bounds("#choices")::contains);
           assertThat(hall.root().lookupAll("#choices .story-words"))
               .map(it -> (ShapedText) it.getParent())
-              .filteredOn(it -> !it.text().isEmpty())
+              .filteredOn(it -> it.isVisible() && !it.text().isEmpty())
               .hasSize(10)
               .allMatch(text -> cards.stream().anyMatch(it -> it.contains(inScene(text))));
           assertThat(hall.root().lookupAll(".board-line"))

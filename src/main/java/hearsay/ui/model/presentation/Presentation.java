@@ -36,7 +36,7 @@ import java.util.Set;
 ///
 /// @param press the story's press; empty outside a story, and after an improvised step
 /// @param words what takes the place of the message bar
-/// @param question the one whose choices stand below the words
+/// @param question the one that stands below the words with its choices, until it is answered
 /// @param board what stands beside the stage, or in its place
 /// @param lesson the lesson whose pane is shown
 /// @param controls those that the user may use on the cluster
@@ -66,8 +66,8 @@ public record Presentation(
   /// What *Next* will do in a story.
   public enum Next {
     CONTINUES,
-    /// It discards what the user has improvised, and then continues.
-    RESUMES,
+    /// It discards what the user has improvised, and shows where they left the story.
+    RETURNS,
     UNPLANNED
   }
 
@@ -146,10 +146,14 @@ public record Presentation(
     return new Presentation(
         press,
         story
-            .refusal()
-            .map(why -> new Words(QUESTION.get("step.refused", why), Press.Kind.STEP))
+            .interlude()
+            .map(it -> new Words(it, Press.Kind.SCENE))
+            .or(() -> story.refusal().map(Presentation::refused))
             .or(() -> press.flatMap(it -> wordsOf(it, story.isAdapted()))),
-        press.filter(_ -> !story.isAdapted()).map(Press::question),
+        // The right choice may be wrong for what the user improvises.
+        story
+            .question()
+            .filter(it -> !story.isAdapted() && !(story.isImprovised() && it.isRevealed())),
         last.map(it -> boardOf(it, story.isImprovised())).orElse(Cue.Board.NONE),
         story.room(),
         story.next(),
@@ -160,6 +164,10 @@ public record Presentation(
             .orElse(StageLimits.ANY),
         ALL_CONTROLS,
         true);
+  }
+
+  private static Words refused(String why) {
+    return new Words(QUESTION.get("step.refused", why), Press.Kind.STEP);
   }
 
   /// A step that the user takes must be seen, even in a scene that has only a board.
@@ -249,6 +257,11 @@ public record Presentation(
 
   public boolean hides(Concealed part) {
     return concealed.contains(part);
+  }
+
+  /// Whether the words are those of the [#question], which then needs no line of its own.
+  public boolean isAsking() {
+    return words.filter(it -> it.kind() == Press.Kind.ASK).isPresent();
   }
 
   /// Whether the table of a merge may be shown. Even without its result, it names the rule.

@@ -2,9 +2,9 @@ package hearsay.ui.model.presentation;
 
 import hearsay.story.Press;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.IntStream;
 
-/// What a scene's choices and boards need at most. Views keep that room, so that the stage stays
+/// What a scene's questions and boards need at most. Views keep that room, so that the stage stays
 /// still from one to the next.
 ///
 /// @param questions only their size may be shown
@@ -21,7 +21,10 @@ public record SceneRoom(List<Press.Question> questions, List<String> boardLines,
   static SceneRoom of(List<Press> scene) {
     var boards = scene.stream().map(it -> it.board().lines()).distinct().toList();
     return new SceneRoom(
-        scene.stream().map(Press::question).filter(Objects::nonNull).distinct().toList(),
+        IntStream.range(0, scene.size())
+            .filter(it -> scene.get(it).kind() == Press.Kind.ASK)
+            .mapToObj(it -> ShownPlace.questionAfter(scene.subList(0, it + 1)).orElseThrow())
+            .toList(),
         boards.stream().flatMap(List::stream).toList(),
         boards.stream().mapToInt(List::size).max().orElse(0));
   }

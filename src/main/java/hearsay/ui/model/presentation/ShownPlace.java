@@ -17,21 +17,25 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   ///
   /// @param presses the press that is shown, or after which the user improvised, and the rest of
   ///   its scene; empty if the scene is no story's
+  /// @param question the one that is open at that press, or that it answers
   /// @param isImprovised whether the user's own steps follow that press
   /// @param isAdapted whether a comparison has changed the scene, so that its words may be false
   /// @param hasCues whether the scene has words, notes or `show` lines
   /// @param hasLaterQuestion whether a later scene asks a question
   /// @param next what *Next* will do
   /// @param refusal why the next step has been refused, if it has
+  /// @param interlude the text of the [hearsay.run.Interlude] shown, if any
   public record InStory(
       List<Press> presses,
+      Optional<Press.Question> question,
       SceneRoom room,
       boolean isImprovised,
       boolean isAdapted,
       boolean hasCues,
       boolean hasLaterQuestion,
       Presentation.Next next,
-      Optional<String> refusal) {
+      Optional<String> refusal,
+      Optional<String> interlude) {
 
     public InStory {
       presses = List.copyOf(presses);
@@ -41,20 +45,48 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
       var run = script.place().run();
       var outline = script.outline();
       var all = run.presses();
+      var question = questionAfter(outline.pressesSoFar());
       return new InStory(
           run.scene().isStory() ? all.subList(outline.pressIndex(), all.size()) : List.of(),
-          run.scene().cues().isEmpty() ? SceneRoom.NONE : SceneRoom.of(all),
+          question,
+          run.scene().cues().isEmpty()
+              ? new SceneRoom(
+                  question.filter(it -> !it.isRevealed()).stream().toList(), List.of(), 0)
+              : SceneRoom.of(all),
           outline.press().isEmpty(),
           run.isAdapted(),
           !run.scene().cues().isEmpty(),
           outline.hasLaterQuestion(),
-          outline.resumesAtNext()
-              ? Presentation.Next.RESUMES
+          outline.returnsAtNext()
+              ? Presentation.Next.RETURNS
               : outline.press().isPresent() && outline.nextPress().isPresent()
                   ? Presentation.Next.CONTINUES
                   : Presentation.Next.UNPLANNED,
-          outline.refusal());
+          outline.refusal(),
+          script
+              .interlude()
+              .map(
+                  it ->
+                      run.journal()
+                          .latest()
+                          .names()
+                          .in(() -> InterludeText.of(it, outline.hasWords()))));
     }
+  }
+
+  /// Returns the question that the last of some presses asks, tries out or answers. One without
+  /// choices is answered by the next `say:` too.
+  static Optional<Press.Question> questionAfter(List<Press> presses) {
+    var press = presses.getLast();
+    if (press.question() != null) {
+      return Optional.of(press.question());
+    }
+    return presses.reversed().stream()
+        .skip(press.kind() == Press.Kind.SAY ? 1 : 0)
+        .filter(Press::hasWords)
+        .findFirst()
+        .filter(it -> it.kind() == Press.Kind.ASK)
+        .map(it -> new Press.Question(it.text(), List.of(), press.kind() == Press.Kind.SAY));
   }
 
   /// Returns the place at one press of a scene that is played by itself, as on a web page.
@@ -62,12 +94,14 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
     var story =
         new InStory(
             scene.subList(press, scene.size()),
+            questionAfter(scene.subList(0, press + 1)),
             SceneRoom.of(scene),
             /* isImprovised= */ false,
             /* isAdapted= */ false,
             scene.stream().anyMatch(Press::hasWords),
             /* hasLaterQuestion= */ false,
             press + 1 < scene.size() ? Presentation.Next.CONTINUES : Presentation.Next.UNPLANNED,
+            Optional.empty(),
             Optional.empty());
     return new ShownPlace(story, new Lessons.View.Closed(), false, false);
   }

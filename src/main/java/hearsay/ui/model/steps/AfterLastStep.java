@@ -7,6 +7,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Settling;
+import hearsay.run.Interlude;
 import hearsay.run.StepTargets;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.MessageCommands;
@@ -15,6 +16,7 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Decides what *Next* does when no step, words or scene follow. Application thread only.
 public record AfterLastStep(
@@ -24,23 +26,26 @@ public record AfterLastStep(
   /// An action, and its description for the presenter's notes.
   record Move(Phrase description, Runnable action) {}
 
-  void play() {
+  /// @param showEnd shows that the story has ended
+  void play(Runnable showEnd) {
     if (!timeline.isAtEnd() && !Settling.isSettled(timeline.place().snapshot())) {
       timeline.playRest();
     } else {
       timeline.toEnd();
-      move().action().run();
+      move(showEnd).action().run();
     }
   }
 
   /// Returns what comes next by itself, or a move that says why nothing does.
-  Move move() {
+  Move move(Runnable showEnd) {
     var outline = timeline.script().outline();
-
+    boolean isLecture = timeline.run().scene().isStory() && outline.hasWords();
+    boolean hasEnded = timeline.script().interlude().equals(Optional.of(Interlude.End.OF_STORY));
+    var end = new Move(TEXTS.phrase(hasEnded ? "notes.ended" : "notes.end"), showEnd);
     var now = timeline.run().journal().latest();
     var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
-    if (outline.press().isPresent() && SceneList.of(outline, false).hasWords()) {
-      return say("next.end");
+    if (isLecture && outline.press().isPresent()) {
+      return end;
     } else if (now.rounds().isManual()) {
       return new Move(TEXTS.phrase("notes.round"), pace::playRound);
     } else if (oldest.isPresent()) {
@@ -50,15 +55,15 @@ public record AfterLastStep(
     } else if (!now.waiting().isEmpty()) {
       return say("next.blocked");
     } else if (now.isManual() && timeline.isLive() && player.ownsRun()) {
-      return new Move(TEXTS.phrase("next.end"), this::offerGossip);
+      return new Move(end.description(), () -> offerGossip(showEnd));
     } else if (now.isManual()) {
-      return say("next.manual");
+      return isLecture || outline.press().isPresent() ? end : say("next.manual");
     } else if (now.isPaused() && (timeline.isLive() || !Settling.isSettled(now))) {
       return new Move(TEXTS.phrase("notes.change"), pace::step);
     } else if (now.rounds().isOn() && !Settling.isSettled(now)) {
       return say("next.rounds");
     }
-    return say("next.none");
+    return isLecture || outline.press().isPresent() ? end : say("next.none");
   }
 
   private Move say(String key) {
@@ -67,7 +72,8 @@ public record AfterLastStep(
   }
 
   /// A broken law often gives a wrong value only once the nodes have merged.
-  private void offerGossip() {
+  private void offerGossip(Runnable showEnd) {
+    showEnd.run();
     Runnable resume = () -> gate.take(new Step.SetManual(false));
     captions.offer(
         TEXTS.phrase("story.end"), new Caption.Run(TEXTS.phrase("story.resume"), resume));

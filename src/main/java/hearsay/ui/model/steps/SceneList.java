@@ -65,10 +65,4 @@ public record SceneList(List<Scene> scenes, int index, boolean isAside, boolean 
   public String heading() {
     return Direction.isolated(name(index)) + " · " + position();
   }
-
-  boolean hasWords() {
-    return scenes.stream()
-        .flatMap(it -> it.cues().stream())
-        .anyMatch(it -> it.content() instanceof Cue.Words);
-  }
 }

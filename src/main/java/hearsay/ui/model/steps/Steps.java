@@ -141,7 +141,7 @@ public final class Steps {
           WindowMode.Practising _,
           WindowMode.Viewing _ -> {
         leaveMoment();
-        keepingEdits.accept(() -> run.next(afterLast::play));
+        keepingEdits.accept(() -> run.next(() -> afterLast.play(run::showEnd)));
       }
     }
   }
@@ -184,6 +184,11 @@ public final class Steps {
     jump(run::returnToStory);
   }
 
+  /// See [RunController#giveSceneAlone].
+  public void giveSceneAlone() {
+    run.giveSceneAlone();
+  }
+
   private void jump(Runnable move) {
     gate.press(
         () -> {
@@ -218,14 +223,16 @@ public final class Steps {
     int taken = list.get().taken();
 
     var next = outline.nextPress().orElse(null);
-    if (outline.resumesAtNext()) {
-      return TEXTS.get("notes.resume");
+    if (outline.returnsAtNext()) {
+      return TEXTS.get("notes.return");
+    } else if (outline.endsSceneAtNext()) {
+      return TEXTS.get("notes.end.scene");
     } else if (outline.refusal().isPresent()) {
       return TEXTS.get("notes.skip");
     } else if (next == null) {
       return taken < timeline.script().steps().size() || !timeline.script().upcoming().isEmpty()
           ? list.get().label(taken)
-          : afterLast.move().description().toString();
+          : afterLast.move(run::showEnd).description().toString();
     }
     return switch (next.kind()) {
       case SCENE ->

@@ -14,8 +14,9 @@ import javafx.geometry.Orientation;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.layout.Region;
 
-/// The lettered choices of a story's question, below its words. The bar has the height that its
-/// scene needs at most, so the stage does not move when they appear. JavaFX thread only.
+/// The lettered choices of a story's question, below its words. Once other words have taken the
+/// question's place, it stands above them in a smaller line. The bar has the height that its scene
+/// needs at most, so the stage does not move when they appear. JavaFX thread only.
 public final class ChoiceBar extends Region {
   private static final PseudoClass ASK = PseudoClass.getPseudoClass("ask");
   private static final PseudoClass RIGHT = PseudoClass.getPseudoClass("right");
@@ -28,6 +29,8 @@ public final class ChoiceBar extends Region {
   private static final double MARK_EM = 1.6;
   private static final double LARGEST_EM = 1.6;
   private static final double WIDEST_EM = 12;
+  private static final double QUESTION_EM = 1.25;
+  private static final double QUESTION_LINE_EM = 1.6;
 
   /// The font size at which a row holds two lines. Choices take further rows rather than shrink.
   private static final double SMALLEST_EM = 1.15;
@@ -38,6 +41,7 @@ public final class ChoiceBar extends Region {
   private record Card(Region back, FittedText letter, FittedText text, FittedText mark) {}
 
   private final ObservableDoubleValue em;
+  private final FittedText reminder = new FittedText();
   private final List<Card> cards = new ArrayList<>();
   private List<Press.Question> questionsOfScene = List.of();
   private Optional<Press.Question> shown = Optional.empty();
@@ -46,14 +50,15 @@ public final class ChoiceBar extends Region {
     this.em = em;
     setId("choices");
     getStyleClass().add("choice-bar");
+    reminder.setId("openQuestion");
+    reminder.face().getStyleClass().add("open-question");
     presentation.property().subscribe(this::show);
   }
 
   private void show(Presentation now) {
     pseudoClassStateChanged(
-        ASK,
-        now.press().filter(it -> it.kind() == Press.Kind.ASK).isPresent()
-            && now.question().isPresent());
+        ASK, now.isAsking() && now.question().filter(it -> !it.choices().isEmpty()).isPresent());
+    reminder.setVisible(!now.isAsking());
     if (questionsOfScene.equals(now.scene().questions()) && shown.equals(now.question())) {
       return;
     }
@@ -61,7 +66,12 @@ public final class ChoiceBar extends Region {
     shown = now.question();
     cards.clear();
     getChildren().clear();
-    shown.ifPresent(it -> it.choices().forEach(choice -> add(choice, it.isRevealed())));
+    shown.ifPresent(
+        question -> {
+          reminder.setWords(question.text());
+          getChildren().add(reminder);
+          question.choices().forEach(choice -> add(choice, question.isRevealed()));
+        });
     requestLayout();
   }
 
@@ -89,9 +99,19 @@ public final class ChoiceBar extends Region {
 
   private int rows(Press.Question question, double width) {
     int count = question.choices().size();
+    if (count == 0) {
+      return 0;
+    }
     double needed = textEms(question) * SMALLEST_EM / TWO_LINES + LETTER_EM + MARK_EM + GAP_EM;
     int columns = (int) ((width / em.get() - 2 * WordsBar.MARGIN_EM + GAP_EM) / needed);
     return Math.ceilDiv(count, Math.clamp(columns, Math.min(2, count), count));
+  }
+
+  /// A question takes a second line rather than shrink much.
+  private double reminderHeight(double width) {
+    double room = width / em.get() - 2 * WordsBar.MARGIN_EM;
+    boolean isLong = questionsOfScene.stream().anyMatch(it -> TextWidth.of(it.text(), 1) > room);
+    return Math.round((isLong ? 2 : 1) * QUESTION_LINE_EM * em.get());
   }
 
   @Override
@@ -102,7 +122,9 @@ public final class ChoiceBar extends Region {
   @Override
   protected double computePrefHeight(double width) {
     int rows = questionsOfScene.stream().mapToInt(it -> rows(it, width)).max().orElse(0);
-    return rows == 0 ? 0 : Math.round((rows * (ROW_EM + GAP_EM) + GAP_EM) * em.get());
+    return questionsOfScene.isEmpty()
+        ? 0
+        : reminderHeight(width) + Math.round((rows * (ROW_EM + GAP_EM) + GAP_EM) * em.get());
   }
 
   @Override
@@ -110,19 +132,31 @@ public final class ChoiceBar extends Region {
     if (shown.isEmpty()) {
       return;
     }
+    double margin = Math.round(WordsBar.MARGIN_EM * em.get());
+    double height = reminderHeight(getWidth());
+    var line =
+        new Rectangle2D(
+            margin, GAP_EM / 2 * em.get(), Math.max(1, getWidth() - 2 * margin), height);
+    reminder.place(line, reminder.fittingSize(line, QUESTION_EM * em.get()));
+    if (!cards.isEmpty()) {
+      layOutCards(shown.get(), height);
+    }
+  }
+
+  private void layOutCards(Press.Question question, double top) {
     double unit = em.get();
-    int columns = Math.ceilDiv(cards.size(), rows(shown.get(), getWidth()));
+    int columns = Math.ceilDiv(cards.size(), rows(question, getWidth()));
     double ems =
         Math.min(
             (getWidth() / unit - 2 * WordsBar.MARGIN_EM + GAP_EM) / columns - GAP_EM,
-            Math.max(WIDEST_EM, textEms(shown.get()) * LARGEST_EM + LETTER_EM + MARK_EM));
+            Math.max(WIDEST_EM, textEms(question) * LARGEST_EM + LETTER_EM + MARK_EM));
     var room = new Rectangle2D(0, 0, Math.max(1, ems - LETTER_EM - MARK_EM) * unit, ROW_EM * unit);
     int size =
         cards.stream().mapToInt(it -> it.text.fittingSize(room, LARGEST_EM * unit)).min().orElse(1);
     for (int index = 0; index < cards.size(); index++) {
       int row = index / columns;
       double x = Math.round((WordsBar.MARGIN_EM + (index % columns) * (ems + GAP_EM)) * unit);
-      double y = Math.round((GAP_EM / 2 + row * (ROW_EM + GAP_EM)) * unit);
+      double y = top + Math.round((GAP_EM / 2 + row * (ROW_EM + GAP_EM)) * unit);
       var card = cards.get(index);
       card.back.resizeRelocate(x, y, snapSizeX(ems * unit), snapSizeY(room.getHeight()));
       place(card.letter, x + unit / 1.5, y, LETTER_EM * unit, (int) (LARGEST_EM * unit));

@@ -116,6 +116,7 @@ public final class VerdictController {
             viewModel.races().resultProperty(),
             viewModel.verdict().comparedProperty(),
             viewModel.hints().dueProperty(),
+            viewModel.editor().shownProperty(),
             viewModel.lessons().viewProperty(),
             viewModel.appearance().projectorProperty(),
             viewModel.appearance().presenting(),
@@ -290,7 +291,9 @@ public final class VerdictController {
   /// A presenter is told the way back to the story. A hint for new users needs the graph and the
   /// whole toolbar, and is not meant for a class or beside a lesson.
   private String hintText() {
-    if (viewModel.presentation().get().next() == Presentation.Next.RESUMES && !isLecturing()) {
+    if (viewModel.presentation().get().next() == Presentation.Next.RETURNS
+        && !isLecturing()
+        && !viewModel.editor().shownProperty().get()) { // the editor keeps what is clicked
       return TEXTS.get("hint.resume");
     }
     var appearance = viewModel.appearance();

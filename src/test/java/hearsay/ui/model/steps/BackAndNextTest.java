@@ -173,6 +173,8 @@ class BackAndNextTest {
     user.increment("n3");
 
     user.next();
+    assertThat(user.taken()).containsExactly("add 1 at n1");
+    user.next();
 
     assertThat(user.taken()).containsExactly("add 1 at n1", "add 1 at n2");
   }

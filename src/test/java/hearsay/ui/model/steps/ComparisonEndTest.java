@@ -64,14 +64,12 @@ class ComparisonEndTest {
   }
 
   @Test
-  void returnToStoryKeepsAComparisonThatWasBegunBeforeTheStory() {
+  void openingAnyStoryEndsAComparison() {
     compareWithVersionedCounter();
+
     user.open("manual off; n1+1; n2+1");
-    user.increment("n3");
 
-    user.act(it -> it.steps().returnToStory());
-
-    assertThat(user.sides()).hasSize(2);
+    assertThat(user.sides()).hasSize(1);
   }
 
   @Test

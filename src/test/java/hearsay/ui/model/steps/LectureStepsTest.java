@@ -96,7 +96,7 @@ class LectureStepsTest {
     user.increment("n3");
 
     assertThat(row()).startsWith("n1+1 SAY (").endsWith("(n3+1) | SAY n2+1 n3+1");
-    assertThat(page().next()).isEqualTo(TEXTS.get("notes.resume"));
+    assertThat(page().next()).isEqualTo(TEXTS.get("notes.return"));
     click(2);
     assertThat(row()).endsWith(") | (n3+1) SAY n2+1 n3+1");
     assertThat(page().next()).isEqualTo("n3+1");
@@ -104,19 +104,6 @@ class LectureStepsTest {
     user.act(it -> it.steps().returnToStory());
     assertThat(row()).isEqualTo("n1+1 SAY | SAY n2+1 n3+1");
     assertThat(scenes().isAside()).isFalse();
-  }
-
-  @Test
-  void nextDiscardsAnImprovisationAndGoesOnWithTheStory() {
-    open(LECTURE, 2);
-    user.increment("n3");
-    assertThat(user.model.presentation().get().next()).isEqualTo(Presentation.Next.RESUMES);
-
-    user.next();
-
-    assertThat(user.values()).containsExactly(1L, 0L, 0L);
-    assertThat(user.model.presentation().get().words().orElseThrow().text())
-        .isEqualTo("Two more follow");
   }
 
   @Test
@@ -215,8 +202,8 @@ class LectureStepsTest {
     assertThat(row()).isEqualTo("n1+1 ASK r1 r2 | r3");
     pressQuickly(4, Steps::next);
     assertThat(row()).isEqualTo("n1+1 ASK r1 r2 r3 |");
-    assertThat(user.lab.caption().content()).isEqualTo(TEXTS.phrase("next.end"));
-    pressQuickly(9, Steps::back);
+    assertThat(page().next()).isEqualTo(TEXTS.get("notes.ended"));
+    pressQuickly(10, Steps::back);
     assertThat(row()).isEqualTo("n1+1 SAY | SAY n2+1 n3+1");
     pressQuickly(5, Steps::back);
     user.next();
@@ -255,7 +242,7 @@ class LectureStepsTest {
             GossipText.round(1),
             GossipText.round(2),
             GossipText.round(3),
-            TEXTS.get("next.end"));
+            TEXTS.get("notes.end"));
   }
 
   @Test

@@ -195,23 +195,16 @@ class ScenesTest {
   }
 
   @Test
-  void backAndNextKeepAComparisonThroughTheScenesOfAStory() {
-    user.open("nodes 2; manual off; n1+1; start over; n1+2; start over; n1+3");
-    next(5);
-    user.back();
-    user.back();
+  void aComparisonEndsAtAStartOverOfAStory() {
+    user.open("nodes 2; manual off; n1+1; start over; n1+2");
     user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.next();
+    assertThat(user.sides()).hasSize(2);
 
-    for (long value : List.of(0L, 1L, 0L)) {
-      user.back();
-      assertThat(user.values()).containsOnly(value);
-      assertThat(user.sides()).hasSize(2);
-    }
-    for (long value : List.of(1L, 0L, 2L, 0L, 3L)) {
-      user.next();
-      assertThat(user.values()).containsOnly(value);
-      assertThat(user.sides()).hasSize(2);
-    }
+    next(2);
+
+    assertThat(user.sides()).hasSize(1);
+    assertThat(user.values()).containsOnly(2L);
   }
 
   @Test

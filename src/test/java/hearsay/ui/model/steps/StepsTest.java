@@ -131,11 +131,10 @@ class StepsTest {
 
   @Test
   void comparedRulesShareStepsAndRefuseOneThatOnlyOneOfThemCanTake() {
-    model.choice().askFor(Rule.SIBLINGS);
+    TypedStory.open(model, "rule siblings; n1+milk n1>n2 n1-milk n2+eggs n2>n1");
     lab.pulse();
     model.choice().askFor(TwinVariant.of(Rule.OR_SET));
     lab.pulse();
-    TypedStory.open(model, "n1+milk n1>n2 n1-milk n2+eggs n2>n1");
     press(5);
     assertThat(model.twin().differingProperty().get()).containsExactly("n1");
 
