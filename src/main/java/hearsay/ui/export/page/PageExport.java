@@ -82,6 +82,7 @@ public final class PageExport {
           "pick.right",
           "pick.wrong",
           "pick.answer",
+          "end",
           "score",
           "score.total",
           "score.missed",

@@ -8,7 +8,7 @@ import java.util.Locale;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What the author has written for a scene of a page: words, boards and questions with choices.
+/// What the author has written for a scene of a page: words, boards and questions.
 final class PageWords {
   private final Pool<List<String>> boards = new Pool<>();
   private final ArrayNode questions = PageJson.object().arrayNode();
@@ -28,10 +28,16 @@ final class PageWords {
     }
     if (press.question().isPresent()) {
       var question = press.question().get();
-      if (words.filter(it -> it.kind() == Press.Kind.ASK).isPresent()) {
-        add(question);
+      boolean isAsking = words.filter(it -> it.kind() == Press.Kind.ASK).isPresent();
+      if (!isAsking) {
+        json.put("asked", Direction.marked(question.text()));
       }
-      json.put("question", questions.size() - 1).put("isRevealed", question.isRevealed());
+      if (!question.choices().isEmpty()) {
+        if (isAsking) {
+          add(question);
+        }
+        json.put("question", questions.size() - 1).put("isRevealed", question.isRevealed());
+      }
     }
   }
 

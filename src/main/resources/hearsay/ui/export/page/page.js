@@ -4,8 +4,8 @@ let press = presses[0],
 // What is playing, if anything: the time at which it ends, its speed, and what to show then.
 let motion = null;
 let frameRequest = 0;
-// Whether the score follows the last press.
-let isScoreShown = false;
+// Whether a story's end, with the score, follows the last press.
+let isEndShown = false;
 // The view that the reader has chosen. It holds for as long as the story would have shown the same
 // one.
 let chosen = {};
@@ -19,12 +19,13 @@ function show() {
   byId('view').hidden = !press.scene.canSwitch;
   if (isNew(byId('view'), stageOf(press))) byId('view').value = stageOf(press);
   drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
-  byId('score').hidden = !isScoreShown;
-  byId('main').inert = message.inert = isScoreShown;
-  byId('back').setAttribute('aria-disabled', press.index === 0);
+  byId('score').hidden = !isEndShown;
+  message.inert = isEndShown;
+  byId('main').inert = isEndShown && questions.length > 0;
+  byId('back').setAttribute('aria-disabled', press.index === 0 && !isEndShown);
   byId('next').setAttribute(
     'aria-disabled',
-    questions.length ? isScoreShown : isLast && time >= press.time,
+    data.isStory ? isEndShown : isLast && time >= press.time,
   );
   if (isNew(byId('next'), isLast))
     byId('next').textContent = isLast && questions.length ? say.score : say.next;
@@ -42,9 +43,12 @@ function show() {
   }
   if (motion) return;
   byId('moment').setAttribute('aria-valuetext', byId('clock').textContent);
-  const spoken = isScoreShown ? byId('score').firstChild.textContent : describePress();
+  const spoken = isEndShown ? describeEnd() : describePress();
   if (isNew(byId('spoken'), spoken)) byId('spoken').textContent = spoken;
 }
+
+const describeEnd = () =>
+  sentences([...byId('score').querySelectorAll('#end, h2')].map(it => it.textContent));
 
 function describePress() {
   const isNewBoard = boardText(press) !== boardText(presses[press.index - 1] ?? { scene });
@@ -85,7 +89,7 @@ function goTo(index, isPlayed = false) {
   const target = presses[Math.min(presses.length - 1, Math.max(0, index))],
     rest = () => jump(target.time);
   scene = target.scene;
-  isScoreShown = false;
+  isEndShown = false;
   fixAnswersBefore(target);
   setAddress('step=' + target.index);
   if (
@@ -108,16 +112,16 @@ function stopAt(moment) {
   setAddress(clockText(time));
 }
 
-function goToScore() {
+function goToEnd() {
   goTo(Infinity);
   fixPicks();
-  fillScore();
-  isScoreShown = true;
-  setAddress('score');
+  fillEnd();
+  isEndShown = true;
+  setAddress(questions.length ? 'score' : 'end');
   show();
 }
 
-const canPick = () => !isScoreShown && questionOf(press) && !answerTo(questionOf(press)).isFixed;
+const canPick = () => !isEndShown && questionOf(press) && !answerTo(questionOf(press)).isFixed;
 
 function pick(index) {
   if (!canPick() || index >= questionOf(press).choices.length) return;
@@ -126,8 +130,8 @@ function pick(index) {
 }
 
 const next = () =>
-  press === presses.at(-1) && questions.length ? goToScore() : goTo(press.index + 1, true);
-const back = () => goTo(isScoreShown ? press.index : press.index - 1);
+  press === presses.at(-1) && data.isStory ? goToEnd() : goTo(press.index + 1, true);
+const back = () => goTo(isEndShown ? press.index : press.index - 1);
 const play = () =>
   motion
     ? stopAt(time)
@@ -195,13 +199,13 @@ function onKey(event) {
   else action();
 }
 
-// The address names a press, as in #step=7, the score, or a time of a recording, as in #12.5 or
-// #0:12.5.
+// The address names a press, as in #step=7, the end or the score, or a time of a recording, as in
+// #12.5 or #0:12.5.
 function followAddress() {
   const step = /^#step=(\d+)$/.exec(location.hash);
   if (step) return goTo(Number(step[1]));
-  if (location.hash === '#score' && questions.length) return goToScore();
-  isScoreShown = false;
+  if (/^#(score|end)$/.test(location.hash) && data.isStory) return goToEnd();
+  isEndShown = false;
   scene = data.scenes[0];
   const millis = Math.round(
     1000 *

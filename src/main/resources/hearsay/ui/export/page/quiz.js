@@ -89,7 +89,8 @@ function spokenChoices(press) {
   return picked ? [filled(say['pick.yours'], lettered(picked))] : question.choices.map(lettered);
 }
 
-function fillScore() {
+// Says that the story has ended and, if it had choices, how well the reader did.
+function fillEnd() {
   const missed = questions.filter(it => !pickedIn(it)?.isRight);
   const item = question => {
     const link = Object.assign(written('a', question.text), {
@@ -102,8 +103,10 @@ function fillScore() {
       html('p', picked ? filled(say['pick.yours'], lettered(picked)) : say['score.skipped']),
     );
   };
+  const total = filled(say['score.total'], questions.length - missed.length, questions.length);
   byId('score').replaceChildren(
-    html('h2', filled(say['score.total'], questions.length - missed.length, questions.length)),
+    Object.assign(html('p', say.end), { id: 'end' }),
+    ...(questions.length ? [html('h2', total)] : []),
     ...(missed.length ? [html('p', say['score.missed']), html('ul', ...missed.map(item))] : []),
   );
 }

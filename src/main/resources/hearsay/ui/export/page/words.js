@@ -1,14 +1,14 @@
-// The message bar: the words or the status, and a question's choices. Its height is the same for a
-// whole scene, so that it never moves the stage.
+// The message bar: the words or the status, and a question with its choices. Its height is the same
+// for a whole scene, so that it never moves the stage.
 const message = byId('message');
 
 // How long a bookmark's text stays visible, in milliseconds.
 const READ = 5000;
 
 // The most of the slide's height that the bar takes for choices, and the scale of the text for
-// which it asks.
+// which it asks. The line of an open question takes its room from the words, not from the stage.
 const MESSAGE_SHARE = 0.4;
-const choicesScale = () => (slide.matches('.tall') ? 0.72 : 0.88);
+const choicesScale = press => (press.asked ? 0.66 : slide.matches('.tall') ? 0.72 : 0.88);
 
 function statusAt(time, press) {
   const isCovered = press.words || scene.isBoardOnly;
@@ -30,18 +30,20 @@ function fillMessage(press, { tone = '', headline = '', totals = '', caption, no
   );
   byId('caption').textContent = caption;
   byId('note').textContent = note;
+  byId('asked').textContent = press.asked ?? '';
   fillChoices(press, answer);
 }
 
-// Makes the bar as high as the scene's choices and explanations need, whatever the reader picks.
+// Makes the bar as high as the scene's questions and explanations need, whatever the reader picks.
 function placeMessage() {
   if (!isNew(slide, scene.index, slide.className, slide.offsetWidth, slide.offsetHeight)) return;
   const text = message.firstElementChild;
-  text.style.fontSize = choicesScale() + 'em';
   message.style.overflow = 'hidden';
   let needed = 0;
-  for (const press of slide.matches('.short') ? [] : scene.presses.filter(questionOf)) {
-    for (const pick of questionOf(press).choices.keys()) {
+  const asking = scene.presses.filter(it => it.asked || questionOf(it));
+  for (const press of slide.matches('.short') ? [] : asking) {
+    text.style.fontSize = choicesScale(press) + 'em';
+    for (const pick of questionOf(press)?.choices.keys() ?? [0]) {
       fillMessage(press, statusAt(press.time, press), { pick, isFixed: pick > 0 });
       needed = Math.max(needed, text.offsetHeight + 4);
     }

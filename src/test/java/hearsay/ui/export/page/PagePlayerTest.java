@@ -69,7 +69,7 @@ class PagePlayerTest {
       browser.press(key);
       steps.add(browser.value("location.hash").replace("#step=", ""));
     }
-    assertThat(String.join(" ", steps)).isEqualTo("4 5 6 5 4 4 4 7 7 0 0");
+    assertThat(String.join(" ", steps)).isEqualTo("4 5 6 5 4 4 4 7 #end 0 0");
 
     browser.value("location.hash = 'step=6'");
     browser.await("byId('title').textContent", "Gossip");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,6 +173,26 @@ class QuizPageTest {
     browser.open(browser.export("show diagram\nn1+1"), "");
     assertThat(browser.value("document.title")).isEqualTo("typed");
     assertThat(browser.text("#rule")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "right: 1\nwrong: 2\n"})
+  void aQuestionStaysUntilItIsAnsweredAndTheEndFollowsTheLastWords(String choices)
+      throws Exception {
+    browser.open(browser.export("ask: Well?\n" + choices + "n1+1\nsay: So\nsay: Bye"), "");
+
+    for (var asked : List.of("", "Well?", "Well?", "")) {
+      browser.press("PageDown");
+      assertThat(browser.text("#asked")).isEqualTo(asked);
+      assertThat(browser.texts("#end")).isEmpty();
+    }
+
+    browser.press("PageDown");
+    browser.reload();
+    assertThat(browser.texts("#end")).singleElement().asString().isNotEmpty();
+    assertThat(browser.texts("#score h2")).hasSize(choices.isEmpty() ? 0 : 1);
+    browser.press("PageUp");
+    assertThat(browser.texts("#words, #end")).containsExactly("Bye");
   }
 
   @Test
