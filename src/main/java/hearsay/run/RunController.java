@@ -382,7 +382,9 @@ public final class RunController implements AutoCloseable {
                 callback));
   }
 
-  /// Adds the scenes of a story after the place shown, and begins the first without a comparison.
+  /// Adds the scenes of a story after the place shown, and begins the first. Only a story without
+  /// `scene:` lines is played on both sides of a comparison, unless that would turn off its
+  /// quorums.
   ///
   /// @param base see [Story#setup]
   public void open(Lecture lecture, Function<Story, ClusterSettings> base, Callback<Run> callback) {
@@ -390,11 +392,14 @@ public final class RunController implements AutoCloseable {
     var first = new Slot(scenes.getFirst());
     first.story().set(lecture, scenes);
     Consumer<Run> arrange = run -> script.open(run, scenes.subList(1, scenes.size()));
+    var setup = first.scene().setup();
     submit(
-        () ->
-            launcher.start(
-                launcher.launch(first, first.replay(), /* mayCompare= */ false, arrange),
-                callback));
+        () -> {
+          var compared = comparison().map(it -> it.mainSettings(setup)).orElse(setup);
+          boolean mayCompare =
+              !lecture.hasSceneLines() && compared.consistency().equals(setup.consistency());
+          launcher.start(launcher.launch(first, first.replay(), mayCompare, arrange), callback);
+        });
   }
 
   /// Writes all scenes of the story shown. It belongs in a press.

@@ -11,6 +11,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is shown once a comparison has ended.
@@ -63,13 +64,14 @@ class ComparisonEndTest {
     assertThat(words()).isEqualTo("Confirmed");
   }
 
-  @Test
-  void openingAnyStoryEndsAComparison() {
+  @ParameterizedTest
+  @CsvSource({"'', 2", "'scene: One\n', 1"})
+  void onlyAStoryWithoutSceneLinesIsOpenedOnBothSides(String opening, int sides) {
     compareWithVersionedCounter();
 
-    user.open("manual off; n1+1; n2+1");
+    user.open(opening + "manual off; n1+1; n2+1");
 
-    assertThat(user.sides()).hasSize(1);
+    assertThat(user.sides()).hasSize(sides);
   }
 
   @Test

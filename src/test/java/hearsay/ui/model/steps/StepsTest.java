@@ -131,10 +131,11 @@ class StepsTest {
 
   @Test
   void comparedRulesShareStepsAndRefuseOneThatOnlyOneOfThemCanTake() {
-    TypedStory.open(model, "rule siblings; n1+milk n1>n2 n1-milk n2+eggs n2>n1");
+    model.choice().askFor(Rule.SIBLINGS);
     lab.pulse();
     model.choice().askFor(TwinVariant.of(Rule.OR_SET));
     lab.pulse();
+    TypedStory.open(model, "n1+milk n1>n2 n1-milk n2+eggs n2>n1");
     press(5);
     assertThat(model.twin().differingProperty().get()).containsExactly("n1");
 
