@@ -237,7 +237,7 @@ class PresentOnScreenTest {
           hall.open(LECTURE);
           var stage = hall.bounds(".graph");
           assertThat(hall.bounds(".words-bar").getMinY()).isZero();
-          assertThat(stage.getMinY()).isEqualTo(hall.bounds(".words-bar").getMaxY());
+          assertThat(stage.getMinY()).isEqualTo(hall.bounds("#choices").getMaxY());
           var controls = List.of("#menuBar", "#healAll", "#steps");
           for (int press = 0; press < 3; press++) {
             hall.press(PAGE_DOWN);

@@ -2,6 +2,7 @@ package hearsay.ui.shell.mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.run.Interlude;
 import hearsay.run.Scene;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Presses commands in a window, and checks what the user sees after each.
 final class Invariants {
@@ -114,6 +116,12 @@ final class Invariants {
       assertThat(List.of(pressShown(lab), after.get("words"), isInsidePress()))
           .as("Next goes on with the lecture")
           .isNotEqualTo(List.of(pressBefore, before.get("words"), wasInsidePress));
+      // Steps that the editor has shown are kept instead.
+      if (next == Presentation.Next.RETURNS && unsaved.isEmpty() && !before.has("editor")) {
+        assertThat(lab.timeline().script().interlude())
+            .as("Next says what it has undone")
+            .containsInstanceOf(Interlude.Return.class);
+      }
     }
   }
 
@@ -154,6 +162,9 @@ final class Invariants {
             .anyMatch(it -> it.begin() < place.position() && place.position() < it.end());
     if (expected.isPresent() && !isInStep) {
       var parts = now.get("lesson").equals("list") ? new String[] {"words"} : OF_LECTURE;
+      if (lab.timeline().script().interlude().isPresent()) { // it takes the place of the words
+        parts = Stream.of(parts).filter(it -> !it.equals("words")).toArray(String[]::new);
+      }
       assertThat(now.only(parts)).as("a lecture's press").isEqualTo(expected.get().only(parts));
     }
   }
