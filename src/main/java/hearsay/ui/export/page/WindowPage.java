@@ -58,7 +58,7 @@ public record WindowPage(StoryFiles stories, Sessions sessions) {
             : draft.omissions().stream()
                 .findFirst()
                 .map(why -> TEXTS.get("omitted", why))
-                .orElse("");
+                .orElse(draft.extended().isEmpty() ? "" : TEXTS.get("clicked"));
     return progress -> {
       try {
         PageExport.write(

@@ -156,17 +156,24 @@ public final class Steps {
   public void goTo(Chip chip) {
     var clicked = timeline.run();
     int taken = clicked.forgotten() + chip.step() + 1;
-    jump(
+    gate.press(
         () -> {
-          if (!timeline.run().scene().equals(clicked.scene())) {
-            return;
-          }
-          if (chip.press() < 0) {
-            run.goToStep(taken);
-          } else {
-            run.goToPress(clicked.presses().get(chip.press()));
+          if (timeline.run().scene().equals(clicked.scene())) {
+            boolean isAhead = chip.press() > run.script().outline().pressIndex();
+            jump(() -> goTo(chip, clicked.presses().size(), isAhead, taken));
           }
         });
+  }
+
+  /// The editor may have added clicked steps to the scene's `listed` presses, before those ahead.
+  private void goTo(Chip chip, int listed, boolean isAhead, int taken) {
+    var presses = run.script().place().run().presses();
+    if (chip.press() < 0) {
+      run.goToStep(taken);
+    } else {
+      int index = chip.press() + (isAhead ? presses.size() - listed : 0);
+      run.goToPress(presses.get(Math.clamp(index, 0, presses.size() - 1)));
+    }
   }
 
   /// Shows the start of one of the [SceneList#scenes], unless an earlier press removes it.

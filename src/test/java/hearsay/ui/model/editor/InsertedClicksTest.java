@@ -84,6 +84,18 @@ class InsertedClicksTest {
   }
 
   @Test
+  void chipAfterAnInsertedStepLeadsToItsOwnPress() {
+    editAfter(SETUP + "n1+1/say: s/say: t/", 1);
+    user.increment("n2");
+    var steps = user.model.steps();
+
+    user.act(() -> steps.goTo(steps.listProperty().get().chips().getLast()));
+
+    assertThat(words()).isEqualTo("t");
+    assertThat(user.lab.value("n3")).isEqualTo(2);
+  }
+
+  @Test
   void stepAfterALastQuestionDoesNotMarkItsAnswerBeforeNext() {
     editAfter(SETUP + QUESTION, 1);
     user.increment("n2");
