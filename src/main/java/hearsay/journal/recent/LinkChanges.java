@@ -104,6 +104,10 @@ public final class LinkChanges {
     }
   }
 
+  boolean isStarting() {
+    return isStarting;
+  }
+
   void clear() {
     cut.clear();
     closed.clear();

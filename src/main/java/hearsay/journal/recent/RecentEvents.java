@@ -8,6 +8,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.LatestUpdates;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +28,10 @@ public final class RecentEvents {
 
   private final Map<String, JournalEntry> requestEntries = new HashMap<>();
   private final Set<String> down = new HashSet<>();
+
+  /// The nodes that were added to the running cluster since the latest update or change of a link.
+  private final Set<String> added = new HashSet<>();
+
   private final List<String> crashes = new ArrayList<>();
   private final Deque<FrameDelivered> merges = new ArrayDeque<>();
   private final Deque<JournalEvent> reads = new ArrayDeque<>();
@@ -80,7 +85,7 @@ public final class RecentEvents {
       case JournalEvent.Stepped it -> stepped(it);
       case JournalEvent.GossipRoundBegan _ -> isInCrashes = false;
       case JournalEvent.NodeFailed(var node, _) -> changed(event, down.add(node));
-      case JournalEvent.NodeStarted started -> changed(event, down.remove(started.node()));
+      case JournalEvent.NodeStarted started -> started(started);
       case JournalEvent.NodeRemoved(var node) -> {
         down.remove(node);
         requestEntries.remove(node);
@@ -89,6 +94,7 @@ public final class RecentEvents {
       }
       case JournalEvent.LinkFaultsChanged(_, var faults) -> {
         nodeChange = null;
+        added.clear();
         if (faults.isSevered()) {
           merges.clear();
         }
@@ -135,6 +141,7 @@ public final class RecentEvents {
 
   private void updated() {
     links.clear();
+    added.clear();
     isUpdateNewer = true;
     nodeChange = null;
   }
@@ -152,6 +159,16 @@ public final class RecentEvents {
   private void stepped(JournalEvent.Stepped taken) {
     step = taken;
     isInCrashes &= taken.step() instanceof Step.Crash;
+  }
+
+  private void started(JournalEvent.NodeStarted start) {
+    boolean isRestart = down.remove(start.node());
+    if (isRestart || links.isStarting()) {
+      added.remove(start.node());
+    } else {
+      added.add(start.node());
+    }
+    changed(start, isRestart);
   }
 
   private void crashed(JournalEvent.NodeCrashed crash) {
@@ -206,6 +223,13 @@ public final class RecentEvents {
   /// The nodes of the latest series of crashes with no other step or round between, oldest first.
   public List<String> crashes() {
     return List.copyOf(crashes);
+  }
+
+  /// The nodes that have just been added to the running cluster, and are not yet connected.
+  public List<String> joining(ClusterSnapshot now) {
+    return added.isEmpty()
+        ? List.of()
+        : now.neverConnected().stream().filter(added::contains).toList();
   }
 
   /// The step that was completed last.

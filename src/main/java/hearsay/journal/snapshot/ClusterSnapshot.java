@@ -186,7 +186,7 @@ public record ClusterSnapshot(
   }
 
   /// Returns the running nodes that have an empty state and have never been connected.
-  public List<String> joining() {
+  public List<String> neverConnected() {
     var blank =
         nodes.values().stream()
             .filter(node -> node.isRunning() && node.state().version().signum() == 0)

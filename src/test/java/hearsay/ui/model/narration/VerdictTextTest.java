@@ -220,14 +220,14 @@ class VerdictTextTest {
   void whoHasJustStartedIsJoiningAndNotCutOff(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").start("n3");
 
-    assertThat(text(story.verdict()).withJoining(story.snapshot().joining()).spoken())
+    assertThat(text(story.verdict()).withJoining(story.snapshot().neverConnected()).spoken())
         .isEqualTo(
             VERDICT.text("spreading", 2, 3)
                 + ", "
                 + LAB.text("verdict.joining", 1, "n3")
                 + " · "
                 + LAB.text("verdict.total", 7));
-    assertThat(story.tell("n1", "n3").snapshot().joining()).isEmpty();
+    assertThat(story.tell("n1", "n3").snapshot().neverConnected()).isEmpty();
   }
 
   @Test

@@ -58,7 +58,11 @@ public final class CartNarrator implements DataNarrator {
         VerdictText.of(verdict, detail())
             .withHeadline(headline())
             .withPartition(now)
-            .withJoining(verdict instanceof Verdict.Spreading ? now.joining() : List.of());
+            .withJoining(joining());
+  }
+
+  private List<String> joining() {
+    return verdict instanceof Verdict.Spreading ? situation.recent().joining(now) : List.of();
   }
 
   /// Returns the cart of the running nodes if they all have the same state.
@@ -133,8 +137,8 @@ public final class CartNarrator implements DataNarrator {
   }
 
   private Claim explained() {
-    var joining = verdict instanceof Verdict.Spreading ? now.joining() : List.<String>of();
-    var nodes = Mentions.all(Stream.concat(Stream.of(joining), missing.stream().map(Mentions::of)));
+    var nodes =
+        Mentions.all(Stream.concat(Stream.of(joining()), missing.stream().map(Mentions::of)));
     return lost()
         .filter(_ -> isLossInHeadline())
         .or(this::outcome)

@@ -42,17 +42,12 @@ public record Convergence(
             now.external().isAllLocal());
     var verdict = verdict(now, !unconfirmed.isEmpty());
     var hasExternalNodes = now.nodes().values().stream().anyMatch(NodeSnapshot::isExternal);
-    var joining =
-        verdict instanceof Verdict.Spreading && now.rule().hasAntiEntropy() && !now.rounds().isOn()
-            ? now.joining()
-            : List.<String>of();
     var wording =
         VerdictText.of(
                 verdict, total.increments(), total.decrements(), total.lost(), total.isAlone())
             .withPartition(now)
             .unlessOutranked(verdict, now)
             .withRemovals(verdict, now.nodes().keySet())
-            .withJoining(joining)
             .withMean(verdict, now)
             .withDissent(hasExternalNodes ? Explanation.disagreementText(now) : "")
             .withBug(now.environment().bug());
@@ -60,9 +55,17 @@ public record Convergence(
         Stream.of(
             Mentions.of(verdict, now),
             total.nodes(),
-            joining.size() == 1 ? joining : List.<String>of(),
             hasExternalNodes ? Mentions.listed(Explanation.dissenters(now)) : List.<String>of());
     return new Convergence(verdict, wording, total, unconfirmed, Mentions.all(concerned));
+  }
+
+  /// Mentions the nodes that are joining, while an update spreads.
+  Convergence withJoining(List<String> nodes) {
+    if (!(verdict instanceof Verdict.Spreading)) {
+      return this;
+    }
+    var named = Mentions.all(Stream.of(concerned, nodes.size() == 1 ? nodes : List.<String>of()));
+    return new Convergence(verdict, wording.withJoining(nodes), total, unconfirmedLost, named);
   }
 
   @Override

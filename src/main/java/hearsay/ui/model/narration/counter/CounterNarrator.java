@@ -37,7 +37,9 @@ public final class CounterNarrator implements DataNarrator {
   public CounterNarrator(StatusInput situation) {
     this.situation = situation;
     now = situation.now();
-    convergence = Convergence.of(now);
+    var canCatchUp = now.rule().hasAntiEntropy() && !now.rounds().isOn();
+    convergence =
+        Convergence.of(now).withJoining(canCatchUp ? situation.recent().joining(now) : List.of());
     merged =
         now.running().isEmpty()
             ? Optional.empty()
