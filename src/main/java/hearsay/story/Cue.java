@@ -63,6 +63,15 @@ public record Cue(int after, Content content, int line) {
     DIAGRAM
   }
 
+  /// Whether the class reads it, other than as a title.
+  public boolean hasWords() {
+    return switch (content) {
+      case Words _, Caption _ -> true;
+      case Board board -> !board.lines().isEmpty();
+      case Title _, Note _, Show _ -> false;
+    };
+  }
+
   Cue movedTo(int entries) {
     return new Cue(entries, content, line);
   }

@@ -2,7 +2,6 @@ package hearsay.cli.window;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Direction;
-import hearsay.base.text.Texts;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.InputFile;
@@ -30,7 +29,6 @@ import hearsay.run.RecordedScene;
 import hearsay.run.StoryRecorder;
 import hearsay.story.Cue;
 import hearsay.story.FileKind;
-import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
@@ -285,8 +283,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
                 .map(Direction::isolated)
                 .collect(Collectors.joining(" · "));
         var played = StoryRecorder.record(story, settings(story));
-        if (format != ExportFormat.HTML && hasWords(part)) {
-          note(Texts.of(ExportCommand.class, "export").get("words", format.word()));
+        if (format != ExportFormat.HTML && part.cues().stream().anyMatch(Cue::hasWords)) {
+          note(CommandTexts.get("export.words", format.word()));
         }
         // A bookmark marks the end of a step, so in a picture its name would cover the next one.
         return format.isPicture()
@@ -306,17 +304,6 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     } catch (SessionException e) {
       throw new IOException(CommandTexts.get("unreadable", file, e.getMessage()), e);
     }
-  }
-
-  private static boolean hasWords(Lecture.Part part) {
-    return part.cues().stream()
-        .anyMatch(
-            cue ->
-                switch (cue.content()) {
-                  case Cue.Words _, Cue.Caption _ -> true;
-                  case Cue.Board board -> !board.lines().isEmpty();
-                  case Cue.Title _, Cue.Note _, Cue.Show _ -> false;
-                });
   }
 
   private Path target() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
+import hearsay.cli.support.CommandTexts;
 import hearsay.ui.export.picture.GifFrames;
 import hearsay.ui.export.picture.PictureExport;
 import java.io.IOException;
@@ -112,7 +113,7 @@ class StoryPictureTest {
     assertThat(err.toString().lines())
         .singleElement()
         .asString()
-        .endsWith(Texts.of(ExportCommand.class, "export").get("words", "csv"));
+        .endsWith(CommandTexts.get("export.words", "csv"));
   }
 
   @Test

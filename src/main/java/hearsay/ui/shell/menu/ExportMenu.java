@@ -28,6 +28,7 @@ import hearsay.ui.spacetime.layout.Labelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +123,7 @@ record ExportMenu(
     var formats = new ArrayList<FileFormat>();
     var shown = timeline.positionProperty().get();
     if (isStory()) {
-      var label = Texts.of(ExportMenu.class, "animation").get("steps");
+      var label = TEXTS.get("film.steps");
       formats.addAll(animationsFrom(timeline.beginProperty().get(), label));
     }
     formats.addAll(animationsFrom(secondsBefore(shown), TEXTS.get("film.last", ANIMATION_SECONDS)));
@@ -206,6 +207,10 @@ record ExportMenu(
             range.options(),
             title,
             isStory());
+    var omission =
+        timeline.run().scene().cues().stream().anyMatch(Cue::hasWords)
+            ? TEXTS.get("export.wordless")
+            : "";
     return new FileFormat(
         label,
         view + " from " + from,
@@ -213,6 +218,11 @@ record ExportMenu(
         file ->
             sessions.export(
                 file,
-                progress -> PictureExport.write(session, format, view, options, file, progress)));
+                progress ->
+                    Stream.of(
+                            PictureExport.write(session, format, view, options, file, progress),
+                            omission)
+                        .filter(it -> !it.isEmpty())
+                        .collect(Collectors.joining(" · "))));
   }
 }

@@ -2,6 +2,7 @@ package hearsay.ui.shell.menu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Wording;
 import hearsay.ui.export.picture.GifFrames;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.shell.LabOnScreen;
@@ -20,7 +21,7 @@ class StoryAnimationOnScreenTest {
   @Test
   void quickPressesAreEachFollowedByARest(@TempDir Path folder) throws IOException {
     var model = lab.viewModel();
-    lab.run(() -> TypedStory.open(model, "nodes 2; n1+1; n2+1; n1>n2"));
+    lab.run(() -> TypedStory.open(model, "nodes 2; n1+1; n2+1; n1>n2; say: Merged."));
     lab.until(() -> model.timeline().run().scene().isStory() && !model.isBusy());
     for (int press = 0; press < 3; press++) {
       lab.run(model.steps()::next);
@@ -43,5 +44,13 @@ class StoryAnimationOnScreenTest {
 
     lab.until(() -> Files.exists(gif));
     assertThat(GifFrames.delays(gif)).filteredOn(centis -> centis >= 100).hasSize(4);
+    lab.until(
+        () ->
+            model
+                .captions()
+                .currentProperty()
+                .get()
+                .text()
+                .contains(Wording.SHELL.text("export.wordless")));
   }
 }
