@@ -35,6 +35,9 @@ function showNode(node, time, since) {
 // The least diameter of a disc that has room for a name.
 const NAMED_DISC = 36;
 
+// A long name shrinks to this share of its usual size before it is shortened.
+const SMALLEST_NAME = 0.55;
+
 function drawDisc({ card, box: { width } }, state) {
   const isNamed = width >= NAMED_DISC,
     size = (isNamed ? 0.45 : 0.62) * width;
@@ -79,8 +82,10 @@ function drawCard(node, state) {
   const height = bottom - layout.bufferHeight,
     pad = (isFull ? 0.45 : 0.25) * em,
     header = pad + 1.1 * em;
-  const name = fitted(state.title, isFull ? width / em - 4 : (0.45 * width) / em),
-    chip = (textEms(name) + 0.7) * em;
+  const room = isFull ? width / em - 4 : (0.45 * width) / em,
+    name = fitted(state.title, room / SMALLEST_NAME),
+    nameSize = Math.min(1, Math.max(SMALLEST_NAME, room / textEms(name))) * em,
+    chip = textEms(name) * nameSize + 0.7 * em;
   svg('rect', card, {
     x: pad,
     y: pad,
@@ -89,7 +94,7 @@ function drawCard(node, state) {
     rx: 0.3 * em,
     fill: `var(--${node.colour})`,
   });
-  writeWithin(card, [name], 'name chip', [pad + chip / 2, header], em, chip);
+  writeWithin(card, [name], 'name chip', [pad + chip / 2, header], nameSize, chip);
   node.entries = svg('g', card);
   if (content.slots) drawCart(node.entries, state, node.box, em, isFull);
   else {
@@ -99,7 +104,7 @@ function drawCard(node, state) {
     const after = 2 * pad + chip,
       before = width - pad - (isFull ? Math.min(2.4, textEms(state.version)) * em : 0);
     const isBeside = !isFull || before - after > 2 * em * textEms(state.value);
-    const [left, right, top] = isBeside ? [after, before, pad] : [pad, width - pad, pad + 1.3 * em];
+    const [left, right, top] = isBeside ? [after, before, pad] : [pad, width - pad, pad + 1.5 * em];
     const size = Math.min(3 * em, 1.05 * (floor - top)),
       half = Math.min(right - left, size * textEms(state.value)) / 2;
     writeWithin(

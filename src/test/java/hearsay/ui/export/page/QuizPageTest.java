@@ -196,6 +196,19 @@ class QuizPageTest {
   }
 
   @Test
+  void longNamesStayWholeOnTheirCards() throws Exception {
+    var names = List.of("Amsterdam", "Frankfurt", "Los_Angeles", "Johannesburg", "Singapore");
+    var story =
+        "names "
+            + String.join(" ", names)
+            + "\nsplit n1 n2 | n3 n4 n5\nboard: A wide board beside it";
+    browser.resize(1366, 768);
+    browser.open(browser.export(story), "#step=2");
+
+    assertThat(browser.texts(".name.chip")).containsExactlyInAnyOrderElementsOf(names);
+  }
+
+  @Test
   void theStepsOfACaptionArePlayed() throws Exception {
     browser.prefer("no-preference", "light");
     browser.open(page, "#step=2");
