@@ -36,7 +36,7 @@ function showNode(node, time, since) {
 const NAMED_DISC = 36;
 
 // A long name shrinks to this share of its usual size before it is shortened.
-const SMALLEST_NAME = 0.55;
+const SMALLEST_NAME = 0.45;
 
 function drawDisc({ card, box: { width } }, state) {
   const isNamed = width >= NAMED_DISC,
