@@ -40,7 +40,7 @@ class RequestLineTest {
     start(2, "n2");
     end(2, "n2", PnCounter.empty());
 
-    assertThat(CardLine.of(badge("n1")).kind()).isEqualTo(LineKind.CONFIRMED);
+    assertThat(CardLine.of(badge("n1")).kind()).isEqualTo(LineKind.EARLIER);
     assertThat(CardLine.of(badge("n2")).kind()).isEqualTo(LineKind.WARNING);
   }
 
