@@ -59,7 +59,10 @@ final class RuleFit {
   }
 
   private static boolean isCounterByDefault(Story story, Rule rule) {
-    return rule == Rule.PN && story.rule() == null && story.prose().title() != null;
+    return !rule.isCustom()
+        && rule == story.ruleAfter(rule)
+        && story.rule() == null
+        && story.prose().title() != null;
   }
 
   private static void checkSetup(Story story, Rule rule) throws StoryException {
