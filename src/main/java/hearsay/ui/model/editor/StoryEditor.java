@@ -5,6 +5,7 @@ import hearsay.base.text.Texts;
 import hearsay.run.OpenStory;
 import hearsay.run.Run;
 import hearsay.run.RunController;
+import hearsay.run.StoryDraft;
 import hearsay.story.Lecture;
 import hearsay.story.LectureWriter;
 import hearsay.story.StoryException;
@@ -120,7 +121,32 @@ public final class StoryEditor {
     return presentation.get().canEditStory();
   }
 
+  /// Opens the editor. Asks first if that would insert an improvisation in the middle of a scene.
   public void open() {
+    run.submit(
+        () -> {
+          if (!isOpen && isAvailable() && hasImprovisation()) {
+            confirmation.ask(
+                TEXTS.phrase("open.insert")::toString,
+                TEXTS.phrase("open.insert.yes"),
+                this::openNow,
+                TEXTS.phrase("open.insert.no"),
+                () -> {
+                  run.returnToStory();
+                  openNow();
+                });
+          } else {
+            openNow();
+          }
+        });
+  }
+
+  private boolean hasImprovisation() {
+    return run.script().outline().isAside()
+        && run.draft().extended().stream().anyMatch(StoryDraft.Extension::isInside);
+  }
+
+  private void openNow() {
     run.submit(
         () -> {
           isOpen |= isAvailable();

@@ -216,6 +216,25 @@ class InsertedClicksTest {
     assertThat(text()).isEqualTo(SETUP + "n1+1/n2+1/say: s/");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, n2+1/n1+2", "false, n1+2"})
+  void openingTheEditorAsksBeforeItInsertsAnImprovisation(boolean isKept, String steps) {
+    user.play((SETUP + QUESTION + "n1+2/say: s/").replace('/', '\n'));
+    user.next();
+    user.increment("n2");
+
+    user.act(user.editor::open);
+
+    assertThat(user.editor.shownProperty().get()).isFalse();
+    if (isKept) {
+      user.confirm();
+    } else {
+      user.discard();
+    }
+    assertThat(user.editor.shownProperty().get()).isTrue();
+    assertThat(text()).isEqualTo(SETUP + QUESTION + steps + "/say: s/");
+  }
+
   @Test
   void saveAsksBeforeItInsertsAnImprovisationInTheFile() throws IOException {
     var story = (SETUP + QUESTION + "n1+2/say: s/").replace('/', '\n');
