@@ -42,6 +42,7 @@ public final class RecentEvents {
   private @Nullable ClientRequest request;
   private @Nullable JournalEvent nodeChange;
   private JournalEvent.@Nullable Stepped step;
+  private long changedAt = -1;
   private boolean isUpdateNewer = true;
   private boolean isRequestNewer;
 
@@ -158,6 +159,7 @@ public final class RecentEvents {
 
   private void stepped(JournalEvent.Stepped taken) {
     step = taken;
+    changedAt = taken.step() instanceof Step.Read ? changedAt : taken.begin();
     isInCrashes &= taken.step() instanceof Step.Crash;
   }
 
@@ -230,6 +232,11 @@ public final class RecentEvents {
     return added.isEmpty()
         ? List.of()
         : now.neverConnected().stream().filter(added::contains).toList();
+  }
+
+  /// The journal position at which the latest step other than a read began, or -1.
+  public long changedAt() {
+    return changedAt;
   }
 
   /// The step that was completed last.

@@ -103,8 +103,9 @@ final class StatusRules {
         .orElseGet(() -> rule.isCustom() ? new CustomNarrator(situation, ofType) : ofType);
   }
 
-  /// A result stays prominent until the next step, however late that comes. The snapshot has
-  /// already dropped those from before a change of the network or the level.
+  /// A result stays prominent until the next step, however late that comes. Reads stay side by
+  /// side, to be compared. The snapshot has already dropped those from before a change of the
+  /// network or the level.
   private static Map<String, Badge> badges(StatusInput situation) {
     var now = situation.now();
     var recent = situation.recent();
@@ -117,7 +118,7 @@ final class StatusRules {
       boolean isEarlier =
           recent
               .step()
-              .map(it -> it.begin() > end)
+              .map(it -> (request.isRead() ? recent.changedAt() : it.begin()) > end)
               .orElseGet(() -> recent.request().filter(it -> it.id() == request.id()).isEmpty());
       if (now.node(request.node()).filter(NodeSnapshot::isRunning).isPresent()
           && (request.isWaiting() || !isBeforeQuestion)) {

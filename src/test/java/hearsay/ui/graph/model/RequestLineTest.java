@@ -16,9 +16,12 @@ import hearsay.story.Stories;
 import hearsay.ui.graph.model.CardModel.LineKind;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.narration.StatusFollower;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the line below a card that tells of a request.
 class RequestLineTest {
@@ -42,6 +45,18 @@ class RequestLineTest {
 
     assertThat(CardLine.of(badge("n1")).kind()).isEqualTo(LineKind.EARLIER);
     assertThat(CardLine.of(badge("n2")).kind()).isEqualTo(LineKind.WARNING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"read at n2, false", "n2+1, true"})
+  void readStaysProminentBesideFurtherReads(String next, boolean isFaded) throws Exception {
+    var run =
+        Stories.record(
+                Rule.PN, "nodes 3; consistency majority; manual off; n3+1; read at n1; " + next)
+            .journal();
+
+    assertThat(StatusFollower.at(run, run.end(), Optional.empty()).badges().get("n1").isFaded())
+        .isEqualTo(isFaded);
   }
 
   @Test

@@ -8,6 +8,7 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -45,6 +46,7 @@ final class ClaimChecker {
   private long networkChangedAt = -1;
   private long updatedAt = -1;
   private long stepBeganAt = -1;
+  private long changeBeganAt = -1;
 
   static Stream<Claim> claims(Status status) {
     return Stream.concat(
@@ -64,7 +66,10 @@ final class ClaimChecker {
   void accept(JournalEntry entry) {
     switch (entry.event()) {
       case JournalEvent.RequestEvent event -> requests.put(event.request().id(), entry);
-      case JournalEvent.Stepped(_, long begin) -> stepBeganAt = begin;
+      case JournalEvent.Stepped(var step, long begin) -> {
+        stepBeganAt = begin;
+        changeBeganAt = step instanceof Step.Read ? changeBeganAt : begin;
+      }
       case JournalEvent.FrameDelivered delivery -> deliveries.add(delivery);
       case JournalEvent.OperationsApplied _ -> updatedAt = entry.position();
       case JournalEvent.ConsistencyChanged(var changed) when !changed.equals(level) -> {
@@ -111,7 +116,8 @@ final class ClaimChecker {
     assertThat(now.running()).map(NodeSnapshot::name).contains(node);
     var isFinished = !badge.request().isWaiting();
     if (stepBeganAt >= 0 || !isFinished) {
-      assertThat(badge.isFaded()).isEqualTo(isFinished && stepBeganAt > last.position());
+      long endsAt = badge.request().isRead() ? changeBeganAt : stepBeganAt;
+      assertThat(badge.isFaded()).isEqualTo(isFinished && endsAt > last.position());
     }
     if (isFinished) {
       assertThat(last.position()).isGreaterThan(Math.max(networkChangedAt, levelChangedAt));
