@@ -98,8 +98,11 @@ final class Invariants {
     boolean isSameStory = storyBefore.equals(lab.timeline().script().story());
     boolean isAsking = !window.question().isEmpty();
     asking = hasAsked ? done : asking;
-    // Saving may apply the text before it asks about the file.
-    if (name.equals("answer cancel") || (hasAsked && !isAgreed && !name.equals("editor save"))) {
+    // Saving may apply the text before it asks about the file. F2 first leaves Practice or a
+    // recording, which loses nothing, and may then ask about the editor behind it.
+    boolean actsFirst =
+        name.equals("editor save") || (name.equals(Presses.COURSE) && isCovering(before));
+    if (name.equals("answer cancel") || (hasAsked && !isAgreed && !actsFirst)) {
       assertThat(after.parts())
           .as("a question or Cancel changes nothing")
           .isEqualTo(before.parts());

@@ -26,6 +26,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
   record Samples(Path lecture, Path story, Path captioned, Path recording, Handout problem) {}
 
   static final String NEXT = "menu.edit/command.forward";
+  static final String COURSE = "menu.lessons/command.lessons";
   static final String BACK = "menu.edit/command.back";
   static final String EDIT = "menu.edit/story.edit";
   static final String RESET = "menu.cluster/name.resetAll";

@@ -78,6 +78,14 @@ class RandomPressesTest {
     return Stream.of(
         List.of("practice open", "practice close", REPLICAS, Presses.NEXT, Presses.NEXT),
         List.of("practice open", "watch", Presses.RESET),
+        List.of(
+            "start stale-read",
+            Presses.COURSE,
+            Presses.EDIT,
+            "menu.cluster/updates/node.increment/n1",
+            "practice open",
+            Presses.COURSE,
+            "answer cancel"),
         List.of("open captioned", Presses.NEXT, "history scrub", Presses.NEXT, Presses.NEXT),
         List.of("menu.course/lessons.practice/OR-Set", "open scene", Presses.BACK, "open scene"),
         List.of(REPLICAS, Presses.NEXT, "practice open", "watch", "practice close"),
