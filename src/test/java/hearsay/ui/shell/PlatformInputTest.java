@@ -118,10 +118,18 @@ class PlatformInputTest {
 
   private static void controlClick(Node node, Point2D at) {
     var pick = new PickResult(node, at.getX(), at.getY());
+    // The headless platform fails to draw a menu whose shadow lies outside the screen.
+    var onScreen = node.getScene().getRoot().localToScreen(at);
     node.fireEvent(mouse(MouseEvent.MOUSE_PRESSED, at, pick));
     node.fireEvent(
         new ContextMenuEvent(
-            ContextMenuEvent.CONTEXT_MENU_REQUESTED, at.getX(), at.getY(), 0, 0, false, pick));
+            ContextMenuEvent.CONTEXT_MENU_REQUESTED,
+            at.getX(),
+            at.getY(),
+            onScreen.getX(),
+            onScreen.getY(),
+            false,
+            pick));
     node.fireEvent(mouse(MouseEvent.MOUSE_RELEASED, at, pick));
   }
 
