@@ -136,7 +136,11 @@ final class EntryRows {
     }
     sentences.add(value.isEmpty() ? TEXTS.get("pending") : TEXTS.get("sum", total(value)));
     return new MergeTable(
-        columns.stream().map(Counts::heading).toList(), sides, result, String.join(" ", sentences));
+        columns.stream().map(Counts::heading).toList(),
+        sides,
+        result,
+        "",
+        String.join(" ", sentences));
   }
 
   private Row side(int index, List<Counts> arrived) {

@@ -9,8 +9,10 @@ import java.util.List;
 /// @param columns the headings of entries that add up to the value; empty for any other state,
 ///   whose cells are not aligned
 /// @param result has blank cells and a blank value where nothing has arrived
+/// @param note one line beneath the rows, or empty
 /// @param text the same merge in words, for *Why?* and screen readers
-public record MergeTable(List<Column> columns, List<Row> sides, Row result, String text) {
+public record MergeTable(
+    List<Column> columns, List<Row> sides, Row result, String note, String text) {
   public MergeTable {
     columns = List.copyOf(columns);
     sides = List.copyOf(sides);
@@ -43,6 +45,11 @@ public record MergeTable(List<Column> columns, List<Row> sides, Row result, Stri
     DROPPED,
     /// The cell is no part of the state, but names the updates that were lost with it.
     LOST
+  }
+
+  /// Returns a table without rows, for a merge about which only one line can be said.
+  public static MergeTable ofNote(String note) {
+    return new MergeTable(List.of(), List.of(), new Row("", Row.RESULT, List.of(), ""), note, note);
   }
 
   static MergeTable of(Merge merge) {

@@ -45,7 +45,7 @@ record StateRows(Merge merge, Replicas replicas) {
           .filter(it -> it.fate() == Fate.LOST)
           .forEach(it -> sentences.add(TEXTS.get("overwritten", side.name(), it.text())));
     }
-    return new MergeTable(List.of(), sides, result, String.join(" ", sentences));
+    return new MergeTable(List.of(), sides, result, "", String.join(" ", sentences));
   }
 
   private Row row(Merge.Side side, Row result) {

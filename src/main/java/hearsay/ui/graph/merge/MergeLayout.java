@@ -22,6 +22,8 @@ record MergeLayout(MergeTable table) {
   static final double HEADING_FONT = 0.72;
   static final double NAME_FONT = 0.88;
   static final double PART_FONT = 0.8;
+  static final double NOTE = 1.1;
+  static final double NOTE_FONT = 0.72;
   static final double PART_GAP = 0.3;
 
   private static final double MAX_NAME = 8;
@@ -39,21 +41,35 @@ record MergeLayout(MergeTable table) {
   }
 
   double height() {
-    return 2 * MARGIN + (hasColumns() ? HEADING : 0) + ROW * (table.sides().size() + 1);
+    var rows = table.sides().isEmpty() ? 0 : table.sides().size() + 1;
+    return 2 * MARGIN
+        + (hasColumns() ? HEADING : 0)
+        + ROW * rows
+        + (table.note().isEmpty() ? 0 : NOTE);
   }
 
   /// The width that the table needs.
   double minWidth() {
+    if (table.sides().isEmpty()) {
+      return noteWidth();
+    }
     return around(hasColumns() ? sumWidth() : valueWidth() + Math.min(MAX_PARTS, partsWidth()));
   }
 
   /// The width that the table takes if there is room.
   double maxWidth() {
+    if (table.sides().isEmpty()) {
+      return noteWidth();
+    }
     return around(hasColumns() ? sumWidth() : valueWidth() + partsWidth());
   }
 
   private double around(double content) {
-    return 2 * (MARGIN + PADDING) + nameWidth() + content;
+    return Math.max(noteWidth(), 2 * (MARGIN + PADDING) + nameWidth() + content);
+  }
+
+  private double noteWidth() {
+    return 2 * (MARGIN + PADDING) + TextWidth.of(table.note(), NOTE_FONT);
   }
 
   double nameWidth() {

@@ -69,6 +69,17 @@ public record MergePainter(MergeTable table, Palette palette) {
       box(panel, 0.45 * font, 0, palette.surface());
       box(panel, 0.45 * font, 1, palette.line());
       var inner = panel.grown(-MARGIN * font);
+      var noteY = inner.bottom() - MergeLayout.NOTE * font / 2;
+      text(
+          layout.table().note(),
+          inner.center().x(),
+          noteY,
+          Anchor.MIDDLE,
+          MergeLayout.NOTE_FONT * font,
+          palette.ink());
+      if (layout.table().sides().isEmpty()) {
+        return;
+      }
       var top = inner.y() + (layout.hasColumns() ? HEADING * font : 0);
       for (var row : layout.table().sides()) {
         row(row, new Box(inner.x(), top, inner.width(), ROW * font));

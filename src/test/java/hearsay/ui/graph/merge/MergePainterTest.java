@@ -84,6 +84,16 @@ class MergePainterTest {
   }
 
   @Test
+  void aNoteWithoutRowsIsOneLegibleLine() {
+    var table = MergeTable.ofNote("n2 crashed before the sides agreed");
+    var box = new Box(0, 0, 683, MergePainter.height(table, new Box(0, 0, 683, 520), 16));
+    assertThat(texts(table, box)).map(it -> it.group(5)).containsExactly(table.note());
+    assertThat(texts(table, box))
+        .map(MergePainterTest::bounds)
+        .allMatch(it -> box.contains(it) && it.height() >= 20);
+  }
+
+  @Test
   void longTextIsCutOffWithinTheTable() {
     var text = "long text ".repeat(6);
     var cells =
@@ -91,7 +101,7 @@ class MergePainterTest {
             new MergeTable.Cell(text, MergeTable.Fate.OPEN),
             new MergeTable.Cell(text, MergeTable.Fate.OPEN));
     var row = new MergeTable.Row(text, 0, cells, "1");
-    var table = new MergeTable(List.of(), List.of(row, row), row, "");
+    var table = new MergeTable(List.of(), List.of(row, row), row, "", "");
     var box = new Box(0, 0, 420, MergePainter.height(table, new Box(0, 0, 420, 560), 16));
     assertThat(texts(table, box))
         .isNotEmpty()
