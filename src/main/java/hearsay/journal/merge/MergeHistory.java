@@ -1,6 +1,7 @@
 package hearsay.journal.merge;
 
 import hearsay.base.text.Language;
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
@@ -15,18 +16,23 @@ import hearsay.journal.snapshot.Group;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the merge to show at any moment of one journal. It reads each entry once, and the result
-/// does not depend on the moments asked for earlier. Not thread-safe.
+/// Finds the [Recovery] to show at any moment of one journal. It reads each entry once, and the
+/// result does not depend on the moments asked for earlier. Not thread-safe.
 ///
-/// A merge begins with a heal between two sides. An update, a cut or a change of the nodes ends it
-/// at once. Once its nodes agree, any step ends it that is not a heal among those nodes.
+/// A recovery begins with a heal between two sides. It outlasts updates and faults for as long as
+/// the sides exchange their states. After that, any step ends it that is not a heal among its
+/// nodes.
 public final class MergeHistory {
-  /// The snapshot before the heal of the current merge, by the first position at which it applies.
-  private final NavigableMap<Long, Optional<ClusterSnapshot>> origins = new TreeMap<>();
+  private static final Texts TEXTS = Texts.of(MergeHistory.class);
+
+  /// The heal of the current recovery, by the first position at which it applies.
+  private final NavigableMap<Long, Optional<Heal>> heals = new TreeMap<>();
 
   private final Journal journal;
 
@@ -42,19 +48,25 @@ public final class MergeHistory {
   private boolean hasStepHealed;
   private boolean hasStepCrossedSides;
 
-  /// The position of the latest delivery that changed a state.
-  private long changedAt;
+  /// Whether the recovery has been found to outlast the current step, and no state has changed
+  /// since.
+  private boolean outlastsStep;
 
   private @Nullable Inputs inputs;
-  private Optional<MergeTable> table = Optional.empty();
+  private Recovery recovery = Recovery.NONE;
 
-  /// All that a table depends on. Idle traffic changes none of it.
+  /// The only position for which `recovery` holds, or -1 if it holds for as long as its `inputs`
+  /// do. Gossip between nodes that differ can end without a change of any state.
+  private long onlyAt = -1;
+
+  /// @param before the snapshot before the heal
+  /// @param isUpdated whether an update has followed, which the sides do not explain
+  /// @param crashed the node that has last crashed during the exchange, or empty
+  private record Heal(ClusterSnapshot before, boolean isUpdated, String crashed) {}
+
+  /// All that the result of a recovery depends on. Idle traffic changes none of it.
   private record Inputs(
-      long origin,
-      List<Group> groups,
-      List<StateHash> states,
-      OperationSet lost,
-      Locale language) {}
+      long since, List<Group> groups, List<StateHash> states, OperationSet lost, Locale language) {}
 
   public MergeHistory(Journal journal) {
     this.journal = journal;
@@ -65,64 +77,108 @@ public final class MergeHistory {
     return known != null && known.journal.equals(journal) ? known : new MergeHistory(journal);
   }
 
-  /// Returns the table for a snapshot of the journal, or empty if there is no merge to show.
-  public Optional<MergeTable> at(ClusterSnapshot now) {
+  /// Returns what to show for a snapshot of the journal.
+  public Recovery at(ClusterSnapshot now) {
     if (now.position() > position) {
       JournalPages.forward(journal, position, now.position()).forEach(this::read);
       near = now;
-      var oldest = origins.floorKey(journal.begin());
-      origins.headMap(oldest == null ? 0 : oldest).clear();
+      var oldest = heals.floorKey(journal.begin());
+      heals.headMap(oldest == null ? 0 : oldest).clear();
     }
-    return originAt(now.position()).flatMap(before -> table(before, now));
-  }
-
-  private Optional<ClusterSnapshot> originAt(long moment) {
-    var origin = origins.floorEntry(moment);
-    return origin == null ? Optional.empty() : origin.getValue();
-  }
-
-  private Optional<MergeTable> table(ClusterSnapshot before, ClusterSnapshot now) {
+    var heal = healAt(now.position()).orElse(null);
+    if (heal == null) {
+      return Recovery.NONE;
+    }
     var next =
         new Inputs(
-            before.position(),
+            Objects.requireNonNull(heals.floorKey(now.position())),
             now.groups(),
             now.nodes().values().stream().map(node -> node.state().hash()).toList(),
             now.operations().lineages().lost(),
             Language.current());
-    if (!next.equals(inputs)) {
+    if (!next.equals(inputs) || (onlyAt >= 0 && onlyAt != now.position())) {
+      var sides = ShownSides.joined(heal.before(), now);
       inputs = next;
-      table = Merge.between(before, now).map(MergeTable::of);
+      onlyAt = sides.filter(ShownSides::differ).isPresent() ? now.position() : -1;
+      recovery = recovery(heal, sides, now);
     }
-    return table;
+    return recovery;
+  }
+
+  private Optional<Heal> healAt(long moment) {
+    var heal = heals.floorEntry(moment);
+    return heal == null ? Optional.empty() : heal.getValue();
+  }
+
+  private static Recovery recovery(Heal heal, Optional<ShownSides> sides, ClusterSnapshot now) {
+    if (sides.filter(ShownSides::areExchanging).isPresent()) {
+      return new Recovery(Optional.of(heal.before()), Optional.empty());
+    }
+    var table =
+        Optional.of(heal)
+            .filter(it -> !it.isUpdated() && it.crashed().isEmpty())
+            .flatMap(it -> Merge.between(it.before(), now))
+            .map(MergeTable::of)
+            .or(() -> note(heal, sides, now).map(MergeTable::ofNote));
+    return new Recovery(Optional.empty(), table);
+  }
+
+  private static Optional<String> note(Heal heal, Optional<ShownSides> sides, ClusterSnapshot now) {
+    if (!heal.crashed().isEmpty()) {
+      return Optional.of(TEXTS.get("note.crashed", now.names().name(heal.crashed())));
+    }
+    return sides
+        .filter(it -> it.differ() && it.hasGossipEnded())
+        .map(_ -> TEXTS.get("note.different"));
   }
 
   private void read(JournalEntry entry) {
     var isAfterGap = entry.position() > position;
     position = entry.position() + 1;
-    if (isAfterGap || interrupts(entry.event())) {
-      endMerge();
+    if (isAfterGap || changesShape(entry.event())) {
+      endRecovery();
       endStep();
       return;
     }
     switch (entry.event()) {
-      case JournalEvent.LinkFaultsChanged(var link, _) -> opened(link, entry.position());
+      case JournalEvent.LinkFaultsChanged(var link, var faults) when !faults.isSevered() ->
+          opened(link, entry.position());
       case JournalEvent.FrameDelivered it when it.reception() == Reception.CHANGED ->
-          changedAt = entry.position();
+          outlastsStep = false;
+      // A burst of updates must not cost a snapshot each.
+      case JournalEvent.OperationsApplied _
+          when healAt(position).filter(Heal::isUpdated).isPresent() ->
+          endStep();
+      case JournalEvent.OperationsApplied _ ->
+          interrupted(it -> new Heal(it.before(), true, it.crashed()));
+      case JournalEvent.NodeCrashed(var node) ->
+          interrupted(it -> new Heal(it.before(), it.isUpdated(), node));
+      case JournalEvent.NodeFailed(var node, _) ->
+          interrupted(it -> new Heal(it.before(), it.isUpdated(), node));
       case JournalEvent.Stepped(_, long begin) -> stepped(begin);
+      case JournalEvent.ActorRenewed _ -> interrupted(it -> it);
+      case JournalEvent event when RecentEvents.changesNetwork(event) -> interrupted(it -> it);
       case JournalEvent _ -> {}
     }
   }
 
-  private static boolean interrupts(JournalEvent event) {
-    return switch (event) {
-      case JournalEvent.LinkFaultsChanged(_, var faults) -> faults.isSevered();
-      case JournalEvent.OperationsApplied _,
-          JournalEvent.ClusterStarted _,
-          JournalEvent.NodeRemoved _,
-          JournalEvent.ActorRenewed _ ->
-          true;
-      case JournalEvent _ -> RecentEvents.changesNetwork(event);
-    };
+  private static boolean changesShape(JournalEvent event) {
+    return event instanceof JournalEvent.ClusterStarted
+        || event instanceof JournalEvent.TopologyChanged
+        || event instanceof JournalEvent.NodeRemoved;
+  }
+
+  /// A step has many events, so all are judged by the moment before the first.
+  private void interrupted(UnaryOperator<Heal> change) {
+    var heal = healAt(position).orElse(null);
+    var outlasts = heal != null && (outlastsStep || isExchanging(snapshotAt(position - 1)));
+    endStep();
+    outlastsStep = outlasts;
+    if (heal == null || !outlasts) {
+      endRecovery();
+    } else if (!change.apply(heal).equals(heal)) {
+      heals.put(position, Optional.of(change.apply(heal)));
+    }
   }
 
   /// A step heals its links one event at a time, so all are judged by the moment before the first.
@@ -141,8 +197,8 @@ public final class MergeHistory {
                 .filter(side -> leaves(link, side) || leaves(link.reversed(), side))
                 .count()
             == 2;
-    if (hasStepCrossedSides && !isUnderWay(before)) {
-      origins.put(position, Optional.of(before));
+    if (hasStepCrossedSides && !isExchanging(before)) {
+      heals.put(position, Optional.of(new Heal(before, false, "")));
     }
   }
 
@@ -150,28 +206,27 @@ public final class MergeHistory {
     return side.members().contains(link.from()) && !side.members().contains(link.to());
   }
 
-  /// A step follows its effects, so it keeps the merge that one of them has completed.
+  /// A step follows its effects, so it keeps the recovery that one of them has completed.
   private void stepped(long begin) {
-    var origin = originAt(position).filter(before -> before.position() < begin);
-    if (origin.isPresent()
+    if (healAt(position).filter(it -> it.before().position() < begin).isPresent()
         && !hasStepHealed
-        && changedAt < begin
-        && !isUnderWay(snapshotAt(position))) {
-      endMerge();
+        && !outlastsStep
+        && !isExchanging(snapshotAt(Math.max(begin, journal.begin())))) {
+      endRecovery();
     }
     endStep();
   }
 
-  private boolean isUnderWay(ClusterSnapshot now) {
-    return originAt(position)
-        .flatMap(before -> Merge.between(before, now))
-        .filter(merge -> !merge.isComplete())
+  private boolean isExchanging(ClusterSnapshot now) {
+    return healAt(position)
+        .flatMap(heal -> ShownSides.joined(heal.before(), now))
+        .filter(ShownSides::areExchanging)
         .isPresent();
   }
 
-  private void endMerge() {
-    if (originAt(position).isPresent()) {
-      origins.put(position, Optional.empty());
+  private void endRecovery() {
+    if (healAt(position).isPresent()) {
+      heals.put(position, Optional.empty());
     }
   }
 
@@ -179,6 +234,7 @@ public final class MergeHistory {
     beforeStep = null;
     hasStepHealed = false;
     hasStepCrossedSides = false;
+    outlastsStep = false;
   }
 
   private ClusterSnapshot snapshotAt(long moment) {

@@ -86,11 +86,16 @@ public record Lag(
   /// Adds the lag within each side of a partition, where only those updates are available that the
   /// side has, or can get over one-way links.
   public Lag withSides() {
-    if (snapshot.groups().size() < 2 || behind.isEmpty()) {
+    return withSides(snapshot.groups());
+  }
+
+  /// Like [#withSides()], for any sides that consist of running nodes.
+  public Lag withSides(List<Group> groups) {
+    if (groups.size() < 2 || behind.isEmpty()) {
       return this;
     }
     var byNode = new HashMap<String, Lag>();
-    for (var side : snapshot.groups()) {
+    for (var side : groups) {
       var own = among(Stream.concat(members(side, snapshot), upstream(side, snapshot)).toList());
       side.members().forEach(node -> byNode.put(node, own));
     }

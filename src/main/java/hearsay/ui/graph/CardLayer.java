@@ -1,6 +1,7 @@
 package hearsay.ui.graph;
 
 import hearsay.base.text.Detail;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.PixelLayer;
@@ -47,6 +48,7 @@ final class CardLayer {
 
   private final Shades shades = new Shades();
   private Lag lag = Lag.NONE;
+  private ClusterSnapshot lagOrigin = ClusterSnapshot.EMPTY;
 
   /// @param refresh calls [#show] with the current arguments
   CardLayer(
@@ -129,11 +131,14 @@ final class CardLayer {
 
   /// Returns which nodes are behind, or [Lag#NONE] while `part` is concealed.
   @SuppressWarnings("ReferenceEquality") // equals is too slow
-  Lag lag(ClusterSnapshot snapshot, Concealed part) {
+  Lag lag(ShownSides sides, Concealed part) {
     if (model.presentation().hides(part)) {
       return Lag.NONE;
     }
-    lag = lag.snapshot() == snapshot ? lag : Lag.of(snapshot).withSides();
+    if (lag.snapshot() != sides.now() || lagOrigin != sides.origin()) {
+      lag = Lag.of(sides.now()).withSides(sides.running());
+      lagOrigin = sides.origin();
+    }
     return lag;
   }
 
@@ -155,7 +160,7 @@ final class CardLayer {
   }
 
   /// Updates the cards, and returns whether they are shown as converged.
-  boolean show(ShownMoment now, CardPlan plan, Highlights highlights) {
+  boolean show(ShownMoment now, ShownSides sides, CardPlan plan, Highlights highlights) {
     var groups = now.snapshot().external().addToGroups(now.snapshot().groups());
     var journal = model.timeline().journal();
     var uiState =
@@ -174,7 +179,7 @@ final class CardLayer {
                         new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
                     .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
                     .withShades(shades.at(journal, now.snapshot()))
-                    .withLag(lag(now.snapshot(), Concealed.PROGRESS)),
+                    .withLag(lag(sides, Concealed.PROGRESS)),
             badges());
     var models =
         CardModels.of(

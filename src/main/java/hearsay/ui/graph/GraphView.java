@@ -7,6 +7,7 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.RecoveryPacer.Pace;
 import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
@@ -69,6 +70,7 @@ public final class GraphView extends Region {
 
   private final IslandPane islands = new IslandPane();
   private final PixelLayer pixels = new PixelLayer();
+  private final RecoveryPacer recovery = new RecoveryPacer();
   private final MergeLayer merge = new MergeLayer();
   private final PointerActivity pointer;
   private final CardLayer nodes;
@@ -139,6 +141,7 @@ public final class GraphView extends Region {
             viewportGestures);
     getChildren().add(linkGestures.shield());
     pointer = new PointerActivity(this, model::frameNanos, linkGestures::keyPressed);
+    followRecovery();
     addListeners();
     sizeText();
     model.pulses().add(this::isVisible, this::show);
@@ -198,8 +201,9 @@ public final class GraphView extends Region {
     return links.frame();
   }
 
+  /// Whether the cards are moving, or will move in a moment unless the user aims at one.
   public boolean areCardsMoving() {
-    return places.areMoving();
+    return places.areMoving() || (recovery.isLingering() && !pointer.isAiming());
   }
 
   /// Sets the items of the background's context menu. They are requested each time it opens.
@@ -226,11 +230,12 @@ public final class GraphView extends Region {
     messages.addEffects(showing);
     var isServerChanged = server.onFrame(showing);
     var isReleased = merge.isVacant() && !pointer.isClicking();
-    if (isReleased) {
-      model.onInput(model.frameNanos()); // the cards slide back, which needs the full frame rate
+    var isRearranged = followRecovery();
+    if (isReleased || isRearranged) {
+      model.onInput(model.frameNanos()); // the cards slide, which needs the full frame rate
     }
     var isStale =
-        merge.update(model.timeline().journal(), next)
+        isRearranged
             || isReleased
             // A jump may also change the discovery registrations.
             || (showing.isJump() && (server.isVisible() || LayoutChanges.differ(before, next)))
@@ -270,6 +275,14 @@ public final class GraphView extends Region {
       showLegend();
     }
     paintMessages();
+  }
+
+  private boolean followRecovery() {
+    var pace =
+        model.presentation().hides(Concealed.PROGRESS)
+            ? Pace.CONCEALED
+            : now.isJump() ? Pace.JUMP : pointer.isAiming() ? Pace.HELD : Pace.PLAYING;
+    return recovery.update(model.timeline().journal(), now.snapshot(), pace, model.frameNanos());
   }
 
   private void showCounts() {
@@ -331,9 +344,12 @@ public final class GraphView extends Region {
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
     // The table would cover the cards of a zoomed graph.
     var showsMerge = model.presentation().get().showsMerge() && camera.viewport().showsAll();
-    var isHeld = pointer.isClicking() && snapshot.groups().size() < 2 && !now.isJump();
-    var top = merge.reserveSpace(area, textSize().notes(), showsMerge, isHeld);
-    plan = places.at(now, textSize(), top, model.frameNanos());
+    var sides = recovery.sides();
+    var isHeld = pointer.isClicking() && sides.list().size() < 2 && !now.isJump();
+    var table = recovery.table().filter(_ -> showsMerge);
+    var top = merge.reserveSpace(table, area, textSize().notes(), isHeld);
+    plan = places.at(now, sides.origin(), textSize(), top, model.frameNanos());
+    merge.follow(places.progress());
     viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
 
@@ -363,11 +379,15 @@ public final class GraphView extends Region {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
     links.update(now);
-    links.updateSides(now.snapshot(), nodes.lag(now.snapshot(), Concealed.STATUS));
+    updateSides();
     paintLinks();
     showCounts();
     linkGestures.linksChanged();
     treeDisplay.refreshTooltip(gestures, plan, nodes.popover);
+  }
+
+  private boolean updateSides() {
+    return links.updateSides(recovery.sides(), nodes.lag(recovery.sides(), Concealed.STATUS));
   }
 
   private void paintLinks() {
@@ -401,8 +421,8 @@ public final class GraphView extends Region {
                 .orElse(List.of()),
             selectionState.highlightProperty().get(),
             model.timeline().times()::preciseText);
-    pseudoClassStateChanged(AGREED, nodes.show(now, plan, highlights));
-    if (links.updateSides(now.snapshot(), nodes.lag(now.snapshot(), Concealed.STATUS))) {
+    pseudoClassStateChanged(AGREED, nodes.show(now, recovery.sides(), plan, highlights));
+    if (updateSides()) {
       paintLinks();
     }
     notes.showHighlights(highlights);

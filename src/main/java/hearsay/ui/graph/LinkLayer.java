@@ -1,6 +1,7 @@
 package hearsay.ui.graph;
 
 import hearsay.journal.event.Link;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.Palette;
@@ -56,9 +57,9 @@ final class LinkLayer {
   }
 
   /// Describes the sides again, and returns whether they need to be drawn.
-  boolean updateSides(ClusterSnapshot snapshot, Lag lag) {
+  boolean updateSides(ShownSides shown, Lag lag) {
     var before = sides;
-    sides = SidesPicture.of(snapshot, plan, frame, lag);
+    sides = SidesPicture.of(shown, plan, frame, lag);
     return !sides.equals(before);
   }
 

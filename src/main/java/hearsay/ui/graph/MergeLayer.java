@@ -1,9 +1,6 @@
 package hearsay.ui.graph;
 
-import hearsay.journal.Journal;
-import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.merge.MergeTable;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
@@ -11,20 +8,25 @@ import hearsay.ui.graph.merge.MergePainter;
 import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Region;
-import org.jspecify.annotations.Nullable;
 
 /// The table of a merge above the cards. The region draws nothing: it gives screen readers the
 /// table's place and text. JavaFX thread only.
 final class MergeLayer extends Region {
-  private @Nullable MergeHistory history;
-  private Optional<MergeTable> found = Optional.empty();
+  /// The share of the cards' way after which the table begins to appear.
+  private static final double CLEARED = 0.6;
+
   private Optional<MergeTable> shown = Optional.empty();
   private Box box = new Box(0, 0, 0, 0);
+  private boolean isAppearing;
+  private double opacity = 1;
 
   /// What the layer draws. Equal pictures look the same, so one can be part of a cache key.
-  record Picture(Optional<MergeTable> table, Box box, Palette palette) {
+  record Picture(Optional<MergeTable> table, Box box, Palette palette, double opacity) {
     void paint(Surface surface) {
-      table.ifPresent(it -> new MergePainter(it, palette).paint(surface, box));
+      table
+          .filter(_ -> opacity > 0)
+          .map(it -> new MergePainter(it, palette))
+          .ifPresent(painter -> surface.faded(opacity, () -> painter.paint(surface, box)));
     }
   }
 
@@ -36,18 +38,11 @@ final class MergeLayer extends Region {
     setAccessibleRole(AccessibleRole.TEXT);
   }
 
-  /// Finds the table for a snapshot of the journal, and returns whether it has changed.
-  boolean update(Journal journal, ClusterSnapshot now) {
-    history = MergeHistory.of(journal, history);
-    var before = found;
-    found = history.at(now);
-    return !found.equals(before);
-  }
-
   /// Returns the height to leave free at the top of `area`. Once the table has gone, its room stays
   /// while `isHeld`, so that no card moves away between two clicks.
-  double reserveSpace(Box area, double em, boolean isAllowed, boolean isHeld) {
-    shown = found.filter(_ -> isAllowed);
+  double reserveSpace(Optional<MergeTable> table, Box area, double em, boolean isHeld) {
+    isAppearing |= shown.isEmpty();
+    shown = table;
     double height =
         shown.map(it -> MergePainter.height(it, area, em)).orElse(isHeld ? box.height() : 0);
     box = new Box(area.x(), area.y(), area.width(), height);
@@ -55,6 +50,12 @@ final class MergeLayer extends Region {
     setAccessibleText(shown.map(MergeTable::text).orElse(""));
     resizeRelocate(box.x(), box.y(), box.width(), height);
     return height;
+  }
+
+  /// Lets a new table appear as the cards, which have come `progress` of their way, clear its room.
+  void follow(double progress) {
+    isAppearing &= progress < 1;
+    opacity = isAppearing ? Math.max(0, (progress - CLEARED) / (1 - CLEARED)) : 1;
   }
 
   /// Whether room is reserved for a table that has gone.
@@ -68,6 +69,6 @@ final class MergeLayer extends Region {
   }
 
   Picture picture(Palette palette) {
-    return new Picture(shown, box, palette);
+    return new Picture(shown, box, palette, shown.isPresent() ? opacity : 0);
   }
 }

@@ -1,22 +1,28 @@
 package hearsay.ui.graph;
 
+import hearsay.ui.graph.card.NodeCard;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import javafx.event.EventHandler;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 
-/// Tells whether the user is clicking in the graph, so that cards can wait before they move. That
-/// begins with a press, and ends when the pointer leaves, rests on the background, or gives way to
-/// the keyboard. JavaFX thread only.
+/// Tells whether the user is clicking in the graph or about to, so that cards can wait before they
+/// move. JavaFX thread only.
 final class PointerActivity {
   private static final long REST_NANOS = 1_000_000_000;
+
+  /// How long the pointer may rest on a card before it no longer seems about to click.
+  private static final long HOVER_NANOS = 3_000_000_000L;
 
   private final Node graph;
   private final LongSupplier nanos;
   private boolean isClicking;
   private boolean isOnBackground;
+  private boolean isOnCard;
   private long movedNanos;
 
   /// @param onKey runs when a key other than a modifier is pressed anywhere in the window
@@ -31,11 +37,11 @@ final class PointerActivity {
           isClicking = true;
           moved(event);
         });
-    graph.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> isClicking = false);
+    graph.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> leave());
     EventHandler<KeyEvent> keyPressed =
         event -> {
           if (!event.getCode().isModifierKey()) {
-            isClicking = false;
+            leave();
             onKey.run();
           }
         };
@@ -52,11 +58,29 @@ final class PointerActivity {
             });
   }
 
+  private void leave() {
+    isClicking = false;
+    isOnCard = false;
+  }
+
   private void moved(MouseEvent event) {
     isOnBackground = graph.equals(event.getTarget());
+    isOnCard =
+        event.getTarget() instanceof Node target
+            && Stream.iterate(target, Objects::nonNull, Node::getParent)
+                .anyMatch(NodeCard.class::isInstance);
     movedNanos = nanos.getAsLong();
   }
 
+  /// Whether a click is likely to follow. Unlike [#isClicking], this ends when the pointer rests on
+  /// a link, where a heal leaves it.
+  boolean isAiming() {
+    long restNanos = nanos.getAsLong() - movedNanos;
+    return isOnCard ? isClicking || restNanos < HOVER_NANOS : isClicking && restNanos < REST_NANOS;
+  }
+
+  /// Clicking begins with a press, and ends when the pointer leaves, rests on the background, or
+  /// gives way to the keyboard.
   boolean isClicking() {
     var isOnLink = Cursor.HAND.equals(graph.getCursor());
     return isClicking

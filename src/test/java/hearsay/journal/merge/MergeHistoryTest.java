@@ -8,15 +8,19 @@ import static hearsay.journal.merge.Merges.step;
 import static hearsay.journal.merge.Merges.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.run.PlayedStory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,15 +51,39 @@ class MergeHistoryTest {
     return story.spread(1);
   }
 
+  private static Recovery recovery(Story story) {
+    return recovery(story.spread(1));
+  }
+
+  private static Recovery recovery(Journal journal) {
+    return new MergeHistory(journal).at(journal.latest());
+  }
+
+  private static Recovery apart(ClusterSnapshot before) {
+    return new Recovery(Optional.of(before), Optional.empty());
+  }
+
+  private static boolean isApart(Story story) {
+    return recovery(story).apart().isPresent();
+  }
+
+  private static Recovery note(String key, Object... arguments) {
+    var text = Texts.of(MergeHistory.class).get(key, arguments);
+    return new Recovery(Optional.empty(), Optional.of(MergeTable.ofNote(text)));
+  }
+
   @Test
-  void theTableStaysThroughDeliveriesUntilTheStepAfterTheLast() {
-    var story = healAll(Merges.diverged());
-    assertThat(table(deliver(story, "n1", "n2"))).isPresent();
-    assertThat(table(deliver(story, "n3", "n1"))).isPresent();
-    assertThat(table(deliver(story, "n1", "n2"))).isPresent();
+  void theSidesStayApartUntilTheLastDeliveryAndTheTableUntilTheStepAfterIt() {
+    var story = Merges.diverged();
+    var before = story.spread(1).latest();
+    assertThat(recovery(healAll(story))).isEqualTo(apart(before));
+    assertThat(recovery(deliver(story, "n1", "n2"))).isEqualTo(apart(before));
+    assertThat(recovery(deliver(story, "n3", "n1"))).isEqualTo(apart(before));
+    assertThat(recovery(deliver(story, "n1", "n2"))).isEqualTo(apart(before));
     assertThat(table(deliver(story, "n1", "n3"))).isPresent();
+    assertThat(isApart(story)).isFalse();
     assertThat(table(story.tell("n1", "n3"))).isPresent();
-    assertThat(table(deliver(story, "n1", "n3"))).isEmpty();
+    assertThat(recovery(deliver(story, "n1", "n3"))).isEqualTo(Recovery.NONE);
   }
 
   @Test
@@ -66,30 +94,73 @@ class MergeHistoryTest {
   }
 
   @Test
-  void anUpdateACutOrACrashEndsTheMergeAtOnce() {
-    assertThat(table(healAll(Merges.diverged()).click("n1", 1))).isEmpty();
-    assertThat(table(healAll(Merges.diverged()).sever("n1", "n2"))).isEmpty();
+  void anUpdateACutOrACrashEndsACompleteMergeAtOnce() {
+    assertThat(table(complete(healAll(Merges.diverged())).click("n1", 1))).isEmpty();
+    assertThat(table(complete(healAll(Merges.diverged())).sever("n1", "n2"))).isEmpty();
     assertThat(table(complete(healAll(Merges.diverged())).crash("n2").recover("n2"))).isEmpty();
+  }
+
+  @Test
+  void theExchangeOutlastsACutThatLeavesTheSidesJoined() {
+    var story = healAll(Merges.diverged()).cut("n2", "n3");
+    assertThat(isApart(story)).isTrue();
+    assertThat(table(complete(story))).isEqualTo(table(complete(healAll(Merges.diverged()))));
+  }
+
+  @Test
+  void theExchangeOutlastsAnUpdateWhichNoTableExplains() {
+    var story = healAll(Merges.diverged()).click("n1", 1);
+    assertThat(isApart(story)).isTrue();
+    assertThat(recovery(complete(story).click("n1", 1))).isEqualTo(Recovery.NONE);
+  }
+
+  @Test
+  void theOthersFinishAfterACrashAndANoteNamesIt() {
+    var story = healAll(Merges.diverged()).crash("n2");
+    assertThat(isApart(story)).isTrue();
+    assertThat(recovery(story.tell("n3", "n1").tell("n1", "n3")))
+        .isEqualTo(note("note.crashed", "n2"));
+    assertThat(recovery(story.start("n2"))).isEqualTo(Recovery.NONE);
+  }
+
+  @Test
+  void nobodyWaitsForUpdatesThatHaveCrashedWithTheirNode() {
+    assertThat(recovery(healAll(Merges.diverged()).crash("n3")))
+        .isEqualTo(note("note.crashed", "n3"));
+  }
+
+  @Test
+  void aNewPartitionEndsTheExchange() {
+    var story = healAll(Merges.diverged()).partition(Set.of("n1"), Set.of("n2", "n3"));
+    assertThat(recovery(story)).isEqualTo(Recovery.NONE);
+  }
+
+  @Test
+  void sidesThatGossipCannotBringTogetherSaySo() {
+    var journal = PlayedStory.of("rule operations arrival; nodes 2; split n1 | n2; n1+1; heal all");
+    assertThat(recovery(journal)).isEqualTo(note("note.different"));
   }
 
   @Test
   void healAllShowsEverySideEvenIfTheFirstTwoAreEqual() {
     var story = Story.of(Rule.PN, "n1", "n2", "n3").cut("n1", "n2").cut("n1", "n3").cut("n2", "n3");
-    assertThat(rows(healAll(story.click("n3", 1)))).hasSize(4);
+    assertThat(rows(complete(healAll(story.click("n3", 1))))).hasSize(4);
   }
 
   @Test
   void aThirdSideJoinsAMergeThatIsUnderWay() {
     var story = heal(isolated(Rule.PN, 1, 2, 3), "n1", "n2").tell("n1", "n2");
-    assertThat(rows(story)).hasSize(3).endsWith("[1] [2] = 3");
-    assertThat(rows(heal(story, "n2", "n3"))).hasSize(4).endsWith("[1] [2] _ =");
+    assertThat(isApart(heal(story, "n2", "n3"))).isTrue();
+    story.tell("n3", "n2").tell("n2", "n1").tell("n2", "n3");
+    assertThat(rows(story)).hasSize(4).endsWith("[1] [2] [3] = 6");
   }
 
   @Test
   void aThirdSideBeginsANewMergeOnceTheFirstIsComplete() {
     var story = heal(isolated(Rule.PN, 1, 2, 3), "n1", "n2").tell("n1", "n2").tell("n2", "n1");
-    assertThat(rows(heal(story, "n2", "n3")))
-        .containsExactlyInAnyOrder("1 2 0 = 3", "0 0 3 = 3", "_ _ _ =");
+    assertThat(rows(story)).hasSize(3).endsWith("[1] [2] = 3");
+    heal(story, "n2", "n3").tell("n3", "n2").tell("n2", "n1").tell("n2", "n3");
+    assertThat(rows(story)).hasSize(3).contains("[1] [2] (0) = 3").endsWith("[1] [2] [3] = 6");
   }
 
   @Test
@@ -97,12 +168,12 @@ class MergeHistoryTest {
     var journal = new Journal(() -> 0, 1);
     complete(healAll(Merges.diverged())).entries().forEach(it -> journal.append(it.event()));
     var history = new MergeHistory(journal);
-    var shown = history.at(journal.latest()).orElseThrow();
+    var shown = history.at(journal.latest()).table().orElseThrow();
     while (journal.begin() < 4_000) {
       for (int i = 0; i < 100; i++) {
         journal.append(new JournalEvent.RoundStarted("n1", List.of("n2"), journal.end()));
       }
-      assertThat(history.at(journal.latest())).containsSame(shown);
+      assertThat(history.at(journal.latest()).table()).containsSame(shown);
     }
   }
 
@@ -111,30 +182,30 @@ class MergeHistoryTest {
     var journal = new Journal(() -> 0, 1);
     complete(healAll(Merges.diverged())).entries().forEach(it -> journal.append(it.event()));
     var history = new MergeHistory(journal);
-    assertThat(history.at(journal.latest())).isPresent();
+    assertThat(history.at(journal.latest()).table()).isPresent();
     while (journal.begin() == 0) {
       journal.append(new JournalEvent.RoundStarted("n1", List.of("n2"), 0));
     }
-    assertThat(history.at(journal.latest())).isEmpty();
+    assertThat(history.at(journal.latest())).isEqualTo(Recovery.NONE);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
   void seekingBackShowsWhatWasShownLive(Rule rule) {
-    var all = new ArrayList<MergeTable>();
+    var all = new ArrayList<Recovery>();
     for (int seed = 0; seed < 5; seed++) {
       var journal = randomRun(rule, seed);
       var live = new MergeHistory(journal);
-      var shown = new ArrayList<Optional<MergeTable>>();
+      var shown = new ArrayList<Recovery>();
       for (long at = 0; at <= journal.end(); at++) {
         shown.add(live.at(journal.snapshotAt(at)));
       }
       var seeking = new MergeHistory(journal);
       for (int at = shown.size() - 1; at >= 0; at--) {
         assertThat(seeking.at(journal.snapshotAt(at))).as("seed %d", seed).isEqualTo(shown.get(at));
-        shown.get(at).ifPresent(all::add);
+        all.add(shown.get(at));
       }
     }
-    assertThat(all).isNotEmpty();
+    assertThat(all).anyMatch(it -> it.apart().isPresent()).anyMatch(it -> it.table().isPresent());
   }
 }

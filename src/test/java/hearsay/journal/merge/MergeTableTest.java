@@ -54,7 +54,7 @@ class MergeTableTest {
   void aSideOfOneNamedNodeHasItsName() {
     var journal = PlayedStory.of("names Ana Ben Cem; split Ana | Ben Cem; Ana+1; heal all");
 
-    assertThat(new MergeHistory(journal).at(journal.latest()).orElseThrow().sides())
+    assertThat(new MergeHistory(journal).at(journal.latest()).table().orElseThrow().sides())
         .map(Row::name)
         .containsExactlyInAnyOrder("Ana", Texts.of(SideNames.class).get("side", "B"));
   }

@@ -96,7 +96,7 @@ public final class Merges {
   }
 
   public static Optional<MergeTable> table(Journal journal) {
-    return new MergeHistory(journal).at(journal.latest());
+    return new MergeHistory(journal).at(journal.latest()).table();
   }
 
   /// Returns rows such as `[2] (0) _ = 2`: a kept, a dropped and a blank cell, and the value.

@@ -2,6 +2,7 @@ package hearsay.ui.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.Merges;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.draw.Palette;
@@ -11,6 +12,8 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.presentation.ShownPlace;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.framework.junit5.ApplicationExtension;
@@ -22,27 +25,36 @@ class MergeLayerTest {
   private final MergeLayer layer = new MergeLayer();
 
   @Test
-  void theTableTakesTheTopOfTheStageAndChangesOnlyWithTheMerge() {
-    var story = Merges.healAll(Merges.diverged());
-    var healed = story.snapshot();
-    var idle = story.tell("n1", "n2").snapshot();
-    var journal = story.tell("n3", "n1").spread(1);
-    assertThat(layer.update(journal, healed)).isTrue();
-    assertThat(layer.update(journal, idle)).isFalse();
-    assertThat(layer.update(journal, journal.latest())).isTrue();
-    assertThat(layer.reserveSpace(AREA, 16, true, false)).isBetween(100.0, AREA.height() / 3);
+  void theTableTakesTheTopOfTheStage() {
+    assertThat(layer.reserveSpace(table(), AREA, 16, false)).isBetween(100.0, AREA.height() / 3);
     assertThat(layer.getAccessibleText()).contains("2 + 2 = 4");
     assertThat(SvgSurface.elements(layer.picture(Palette.of(false))::paint)).isNotEmpty();
   }
 
   @Test
+  void aNewTableAppearsOnlyAsTheCardsClearItsRoom() {
+    var _ = layer.reserveSpace(table(), AREA, 16, false);
+
+    assertThat(Stream.of(0.0, 0.5, 1.0, 0.0).map(this::opacityAt)).containsExactly(0d, 0d, 1d, 1d);
+  }
+
+  private double opacityAt(double progress) {
+    layer.follow(progress);
+    return layer.picture(Palette.of(false)).opacity();
+  }
+
+  private static Optional<MergeTable> table() {
+    var story = Merges.healAll(Merges.diverged());
+    return Merges.table(story.tell("n3", "n1").tell("n1", "n2").tell("n1", "n3"));
+  }
+
+  @Test
   void anOpenQuestionHidesTheTableAndItsText() {
-    var journal = Merges.healAll(Merges.diverged()).spread(1);
-    assertThat(layer.update(journal, journal.latest())).isTrue();
     var hunt = LessonLibrary.open().find("which-rule", 0).orElseThrow().lesson().orElseThrow();
     var place = new ShownPlace(null, new Lessons.View.Starting(hunt), false, false);
     var asking = Presentation.of(new WindowMode.InLesson(false, hunt.setup()), place);
-    assertThat(layer.reserveSpace(AREA, 16, asking.showsMerge(), false)).isZero();
+    assertThat(layer.reserveSpace(table().filter(_ -> asking.showsMerge()), AREA, 16, false))
+        .isZero();
     assertThat(layer.getAccessibleText()).isEmpty();
     assertThat(SvgSurface.elements(layer.picture(Palette.of(false))::paint)).isEmpty();
   }

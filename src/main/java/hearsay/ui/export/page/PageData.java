@@ -6,6 +6,9 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.Session;
 import hearsay.journal.merge.MergeHistory;
+import hearsay.journal.merge.MergeTable;
+import hearsay.journal.merge.Recovery;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.series.QuickRun;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -19,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.DoubleConsumer;
 import java.util.stream.LongStream;
@@ -67,6 +71,11 @@ final class PageData {
   private ClusterSnapshot shown;
   private PagePress press;
   private Map<String, Badge> badges = Map.of();
+  private ShownSides sides = ShownSides.of(ClusterSnapshot.EMPTY);
+
+  /// When the sides of a heal last closed up.
+  private long closedMillis;
+
   private Lag lag = Lag.NONE;
   private long pressMillis;
   private long sampledMillis;
@@ -161,6 +170,7 @@ final class PageData {
     sample(/* isAtRest= */ false);
     long changedMillis =
         LongStream.of(
+                closedMillis,
                 states.changedMillis(),
                 waits.changedMillis(),
                 rounds.changedMillis(),
@@ -229,8 +239,27 @@ final class PageData {
     }
   }
 
+  /// After their exchange, the sides of a heal stay apart for a moment, as in the window.
   private void sample(boolean isAtRest) {
+    var recovery = merges.at(shown);
+    var before = sides;
+    if (recovery.apart().isEmpty() && !before.joinedIn().isEmpty()) {
+      ShownSides.joined(before.origin(), shown)
+          .ifPresent(
+              agreed -> {
+                sample(agreed, Optional.empty(), /* isAtRest= */ false);
+                time.hold(Recovery.LINGER.toMillis());
+                closedMillis = time.millis();
+              });
+    }
+    var apart = recovery.apart().flatMap(origin -> ShownSides.joined(origin, shown));
+    sample(apart.orElseGet(() -> ShownSides.of(shown)), recovery.table(), isAtRest);
+  }
+
+  private void sample(ShownSides shownSides, Optional<MergeTable> table, boolean isAtRest) {
     long millis = time.millis();
+    isChanged |= !shownSides.joinedIn().equals(sides.joinedIn());
+    sides = shownSides;
     time.sample(shown.atNanos());
     entries.advanceTo(shown);
     var status =
@@ -241,15 +270,14 @@ final class PageData {
     }
     if (isChanged || isAtRest || !status.badges().equals(badges)) {
       badges = status.badges();
-      lag = Lag.of(shown).withSides();
+      lag = Lag.of(shown).withSides(sides.running());
       states.sample(session.journal(), shown, badges, press.concealed(), lag, millis);
       isChanged = false;
     }
     messages.sample(shown);
     waits.sample(shown, millis);
     boolean hasStatus = !press.concealed().contains(Concealed.STATUS);
-    graph.sample(
-        shown, hasStatus ? lag : Lag.NONE, merges.at(shown).filter(_ -> hasStatus), millis);
+    graph.sample(sides, hasStatus ? lag : Lag.NONE, table.filter(_ -> hasStatus), millis);
     rounds.sample(shown, millis);
   }
 

@@ -4,6 +4,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
 import hearsay.journal.merge.MergeTable;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.TextSize;
@@ -66,7 +67,7 @@ final class PageGraph {
   private Map<Integer, SideHeading> headings = Map.of();
 
   /// What the picture behind the cards shows from some time on.
-  private record Moment(ClusterSnapshot snapshot, Lag lag, Optional<MergeTable> merge) {
+  private record Moment(ShownSides sides, Lag lag, Optional<MergeTable> merge) {
     Box mergeRoom(Box area) {
       var height = merge.map(table -> MergePainter.height(table, area, TEXT.notes())).orElse(0.0);
       return new Box(0, 0, area.width(), height);
@@ -83,16 +84,17 @@ final class PageGraph {
   }
 
   /// @param lag that of the cards, which may be older than `now` if no node has changed since
-  void sample(ClusterSnapshot now, Lag lag, Optional<MergeTable> merge, long millis) {
+  void sample(ShownSides sides, Lag lag, Optional<MergeTable> merge, long millis) {
+    var now = sides.now();
     boolean isDue =
         millis - drawnMillis >= SOCKET_MILLIS * now.nodes().size() && !now.rounds().isOn();
     var before = headings;
-    headings = now.groups().size() > 1 ? SideHeading.ofSides(now, lag) : Map.of();
+    headings = sides.list().size() > 1 ? SideHeading.ofSides(sides, lag) : Map.of();
     if (areLinksChanged
         || !headings.equals(before)
         || !merge.equals(moments.lastEntry().getValue().merge())
         || (isDue && (areSocketsChanged || now.hasSeenExternal()))) {
-      moments.put(millis, new Moment(now, lag, merge));
+      moments.put(millis, new Moment(sides, lag, merge));
       descriptions.set(millis, describe(now) + merge.map(table -> ". " + table.text()).orElse(""));
       drawnMillis = millis;
       areLinksChanged = false;
@@ -136,7 +138,7 @@ final class PageGraph {
     var known = new HashMap<Arrangement, CardPlan>();
     var plans = new TreeMap<Long, CardPlan>();
     for (var moment : moments.entrySet()) {
-      var now = moment.getValue().snapshot();
+      var now = moment.getValue().sides().origin();
       var plan =
           known.computeIfAbsent(
               Arrangement.of(now, usual, moment.getValue().mergeRoom(area).height()),
@@ -218,10 +220,11 @@ final class PageGraph {
   /// Returns the picture of the sides, the merge and the links, and the legend's keys for their
   /// faults.
   private static ObjectNode links(Moment moment, Box area, CardPlan plan, PagePictures pictures) {
-    var now = moment.snapshot();
+    var now = moment.sides().now();
     var frame = LinkFrames.of(now, LinkFrames.pairs(now, plan), plan, LinkFrames.Emphasis.NONE);
     var sides =
-        new SidesPainter(PagePictures.PALETTE, SidesPicture.of(now, plan, frame, moment.lag()));
+        new SidesPainter(
+            PagePictures.PALETTE, SidesPicture.of(moment.sides(), plan, frame, moment.lag()));
     var painter = new LinkPainter(PagePictures.PALETTE, GraphPainter.linkEm(plan.metrics()));
     int picture =
         pictures.add(

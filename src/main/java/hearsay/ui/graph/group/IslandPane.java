@@ -40,7 +40,8 @@ public final class IslandPane extends Pane {
     // An opaque fill hides what is behind it, which then need not be drawn.
     var colour =
         Argb.color(palette.background())
-            .interpolate(Argb.color(palette.sideEdge(island.side())), hue.getOpacity());
+            .interpolate(
+                Argb.color(palette.sideEdge(island.side())), hue.getOpacity() * island.opacity());
     var frame = island.frame().snapped();
     var tint = new Region();
     tint.setManaged(false);

@@ -4,12 +4,15 @@ import hearsay.base.text.Texts;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.UpdateSet;
 import hearsay.journal.text.SideNames;
 import hearsay.journal.verdict.Lag;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +21,13 @@ import java.util.stream.Stream;
 
 /// What an island says about its side.
 ///
-/// @param value the value that all its nodes show; empty while they differ
-public record SideHeading(String name, String value, List<Note> notes) {
+/// @param former the value from before a heal, once a node of the side shows another; else empty
+/// @param value the value that all its nodes show, apart from the former one; empty while they
+///   differ
+public record SideHeading(String name, String former, String value, List<Note> notes) {
+  /// The heading of an island that is fading out.
+  static final SideHeading NONE = new SideHeading("", "", "", List.of());
+
   private static final Texts TEXTS = Texts.of(SideHeading.class);
 
   /// The most nodes or sides that a note names.
@@ -33,11 +41,46 @@ public record SideHeading(String name, String value, List<Note> notes) {
   /// Describes each side, by its index.
   ///
   /// @param lag [Lag#NONE] to hide what the sides lack, and which have a quorum
-  public static Map<Integer, SideHeading> ofSides(ClusterSnapshot now, Lag lag) {
+  public static Map<Integer, SideHeading> ofSides(ShownSides sides, Lag lag) {
+    var now = sides.now();
     Map<Integer, SideQuorum> quorums =
         lag.snapshot().nodes().isEmpty() ? Map.of() : SideQuorum.ofSides(now);
-    return now.groups().stream()
-        .collect(Collectors.toMap(Group::index, side -> of(now, side, lag, quorums)));
+    var headings = new HashMap<Integer, SideHeading>();
+    for (var side : sides.list()) {
+      var apart = sides.stillApart(side).map(it -> of(now, it, lag, quorums));
+      headings.put(side.index(), apart.orElseGet(() -> joined(sides, side, lag)));
+    }
+    return headings;
+  }
+
+  private static SideHeading joined(ShownSides sides, Group side, Lag lag) {
+    var now = sides.now();
+    var running = sides.running(side);
+    var former = only(values(sides.origin(), side));
+    var others = values(now, running).filter(it -> !it.equals(former)).toList();
+    var note =
+        Optional.of(running)
+            .filter(it -> !it.members().isEmpty() && !lag.snapshot().nodes().isEmpty())
+            .flatMap(
+                it ->
+                    lag.heldIfBehind(it)
+                        .map(held -> updates("side.lacks", now, held, lag.available()))
+                        .or(() -> received(sides, side)));
+    return new SideHeading(
+        SideNames.title(sides.origin(), side),
+        others.isEmpty() ? "" : former,
+        others.isEmpty() ? only(values(now, running)) : only(others.stream()),
+        note.stream().toList());
+  }
+
+  /// Says which updates a side has got from the others since the heal.
+  private static Optional<Note> received(ShownSides sides, Group side) {
+    var before = sides.origin();
+    var had = before.knowledge().applied(nodes(before, side).toList());
+    var has = sides.now().knowledge().applied(nodes(sides.now(), sides.running(side)).toList());
+    return had.containsAll(has)
+        ? Optional.empty()
+        : Optional.of(updates("side.got", sides.now(), had, has));
   }
 
   private static SideHeading of(
@@ -48,24 +91,32 @@ public record SideHeading(String name, String value, List<Note> notes) {
       var texts = quorum.titles(now, side);
       notes.add(new Note(texts.getFirst(), texts.getLast(), quorum != SideQuorum.ALL));
     }
-    lag.heldIfBehind(side).map(held -> lacks(now, held, lag.available())).ifPresent(notes::add);
+    lag.heldIfBehind(side)
+        .map(held -> updates("side.lacks", now, held, lag.available()))
+        .ifPresent(notes::add);
     oneWay(now, side).ifPresent(text -> notes.add(new Note(text, text, false)));
-    return new SideHeading(SideNames.title(now, side), value(now, side), List.copyOf(notes));
+    return new SideHeading(
+        SideNames.title(now, side), "", only(values(now, side)), List.copyOf(notes));
   }
 
-  private static String value(ClusterSnapshot now, Group side) {
-    var nodes = side.members().stream().flatMap(name -> now.node(name).stream()).toList();
-    var values = nodes.stream().map(node -> Description.value(node, NumberText::of));
-    return values.distinct().limit(2).count() == 1
-        ? Description.value(nodes.getFirst(), NumberText::of)
-        : "";
+  private static Stream<NodeSnapshot> nodes(ClusterSnapshot snapshot, Group side) {
+    return side.members().stream().flatMap(name -> snapshot.node(name).stream());
   }
 
-  private static Note lacks(ClusterSnapshot now, UpdateSet held, UpdateSet available) {
-    var count = now.knowledge().countMissing(held, available);
-    var brief =
-        count.isEmpty() ? TEXTS.get("side.lacks") : TEXTS.get("side.lacks.count", count.getAsInt());
-    var authors = NodeNames.sorted(now.knowledge().missing(held, available).keySet());
+  private static Stream<String> values(ClusterSnapshot snapshot, Group side) {
+    return nodes(snapshot, side).map(node -> Description.value(node, NumberText::of));
+  }
+
+  private static String only(Stream<String> values) {
+    var distinct = values.distinct().limit(2).toList();
+    return distinct.size() == 1 ? distinct.getFirst() : "";
+  }
+
+  /// Counts the updates in `more` that are not in `held`, and names their authors.
+  private static Note updates(String key, ClusterSnapshot now, UpdateSet held, UpdateSet more) {
+    var count = now.knowledge().countMissing(held, more);
+    var brief = count.isEmpty() ? TEXTS.get(key) : TEXTS.get(key + ".count", count.getAsInt());
+    var authors = NodeNames.sorted(now.knowledge().missing(held, more).keySet());
     var text =
         authors.isEmpty() || authors.size() > MAX_NAMED
             ? brief
@@ -87,7 +138,10 @@ public record SideHeading(String name, String value, List<Note> notes) {
 
   /// Returns the heading as one sentence, for tooltips and screen readers.
   public String sentence() {
-    var parts = Stream.concat(Stream.of(value), notes.stream().map(Note::text));
+    var parts =
+        Stream.concat(
+            Stream.of(former.isEmpty() ? value : former + " → " + value),
+            notes.stream().map(Note::text));
     var text = parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     return text.isEmpty() ? name : name + ": " + text;
   }

@@ -11,6 +11,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.model.Island;
+import java.util.Optional;
 
 /// Draws a [SidesPicture] behind the links, without using JavaFX.
 public record SidesPainter(Palette palette, SidesPicture picture) {
@@ -25,6 +26,12 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
   /// The most of a heading's width that the value takes.
   private static final double VALUE_SHARE = 0.55;
 
+  /// The size of a former value, as a fraction of the present one's.
+  private static final double FORMER_SIZE = 0.6;
+
+  /// The opacity of an island from which its heading and gaps are drawn.
+  private static final double CLEARED = 0.7;
+
   /// The height from which a tinted card or disc gets its side's letter, in pixels.
   private static final double LETTERED_HEIGHT = 26;
 
@@ -38,10 +45,22 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
   /// Paints everything else.
   public void paint(Surface surface) {
     for (var it : picture.islands()) {
-      surface.named(it.heading()::sentence, () -> paint(surface, it.island(), it.heading()));
+      fadeIn(
+          surface,
+          it.island().opacity(),
+          () ->
+              surface.named(
+                  it.heading()::sentence, () -> paint(surface, it.island(), it.heading())));
     }
-    picture.healMark().ifPresent(mark -> paintGaps(surface, mark));
+    picture.gaps().forEach(gap -> fadeIn(surface, gap.opacity(), () -> paint(surface, gap)));
     picture.cards().forEach(card -> paintTint(surface, card.card(), card.side()));
+  }
+
+  /// Words and cracks appear only when the cards have almost cleared their room.
+  private static void fadeIn(Surface surface, double opacity, Runnable shapes) {
+    if (opacity > CLEARED) {
+      surface.faded((opacity - CLEARED) / (1 - CLEARED), shapes);
+    }
   }
 
   private void paint(Surface surface, Island island, SideHeading heading) {
@@ -55,12 +74,21 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
     // The value's room is kept while the nodes differ, so that the name does not change its size.
     var room = value.length() < 2 ? "0" : value;
     var largest = (room.chars().anyMatch(Character::isLetter) ? WORDS_EMS : VALUE_EMS) * em;
-    var size = TextWidth.fittingSize(room, largest, VALUE_SHARE * width);
-    var rest = width - TextWidth.of(room, size) - padding / 2;
+    var former = heading.former().isEmpty() ? "" : heading.former() + " → ";
+    var widthPerSize =
+        TextWidth.of(room, 100) / 100 + FORMER_SIZE * TextWidth.of(former, 100) / 100;
+    var size = Math.floor(Math.min(largest, VALUE_SHARE * width / widthPerSize));
+    var rest = width - size * widthPerSize - padding / 2;
     var y = frame.y() + (Island.TITLE_EMS - 0.35) * em;
     var valueY = Math.max(y, frame.y() + 0.65 * em + 0.73 * size);
     if (!value.isEmpty()) {
       surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
+    }
+    if (!former.isEmpty()) {
+      var x = left + width - size * widthPerSize;
+      var small = Math.floor(FORMER_SIZE * size);
+      var middle = valueY - 0.36 * (size - small);
+      surface.text(former.strip(), x, middle, Anchor.START, small, true, palette.muted());
     }
     var nameSize = TextWidth.fittingSize(heading.name(), NAME_EMS * em, rest);
     surface.text(heading.name(), left, y, Anchor.START, nameSize, true, palette.ink());
@@ -74,33 +102,57 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
     }
   }
 
-  /// Draws a crack along each gap, and the mark with the number of cuts at the start of one.
-  private void paintGaps(Surface surface, Box mark) {
-    var text = TEXTS.get(picture.isOneWay() ? "gap.one_way" : "gap", picture.cuts());
-    var em = picture.islands().getFirst().island().em();
-    var at = mark.center();
-    for (var gap : picture.gaps()) {
-      var isUpright = gap.height() > gap.width();
-      var middle = gap.center();
-      var start = isUpright ? new Point(middle.x(), gap.y()) : new Point(gap.x(), middle.y());
-      if (gap.contains(at) && isUpright) {
-        var size = TextWidth.fittingSize(text, em, 0.96 * gap.width());
-        var y = mark.bottom() + 1.15 * size;
-        surface.text(text, at.x(), y, Anchor.MIDDLE, size, true, palette.cutText());
-        start = new Point(middle.x(), y + 0.5 * em);
-      } else if (gap.contains(at)) {
-        var x = mark.right() + 0.4 * em;
-        surface.text(text, x, at.y() + 0.36 * em, Anchor.START, em, true, palette.cutText());
-        start = new Point(x + TextWidth.of(text, em) + 0.5 * em, middle.y());
-      }
+  /// Draws a gap's mark with its words, if it has one, and the crack unless it is healed.
+  private void paint(Surface surface, SidesPicture.Gap gap) {
+    var box = gap.box();
+    var mark = picture.mark(box);
+    var isUpright = box.height() > box.width();
+    var middle = box.center();
+    var start = isUpright ? new Point(middle.x(), box.y()) : new Point(box.x(), middle.y());
+    if (picture.healMark().equals(Optional.of(mark))) {
+      var text = TEXTS.get(picture.isOneWay() ? "gap.one_way" : "gap", picture.cuts());
+      start = paintLabel(surface, box, mark, text, palette.cutText());
+      LinkPainter.paintMark(surface, palette, mark);
+    } else if (gap.isHealed()) {
+      var _ = paintLabel(surface, box, mark, TEXTS.get("gap.healed"), palette.good());
+      paintTick(surface, mark);
+    }
+    if (!gap.isHealed() && picture.cuts() > 0) {
+      var em = picture.islands().getFirst().island().em();
       var end =
-          isUpright ? new Point(middle.x(), gap.bottom()) : new Point(gap.right(), middle.y());
+          isUpright ? new Point(middle.x(), box.bottom()) : new Point(box.right(), middle.y());
       paintCrack(
           surface,
           new Segment(start, end),
-          Math.min(0.5 * em, 0.2 * Math.min(gap.width(), gap.height())));
+          Math.min(0.5 * em, 0.2 * Math.min(box.width(), box.height())));
     }
-    LinkPainter.paintMark(surface, palette, mark);
+  }
+
+  /// Writes a text after a gap's mark, and returns where the free part of the gap begins.
+  private Point paintLabel(Surface surface, Box gap, Box mark, String text, int colour) {
+    var em = picture.islands().getFirst().island().em();
+    var at = mark.center();
+    if (gap.height() > gap.width()) {
+      var size = TextWidth.fittingSize(text, em, 0.96 * gap.width());
+      var y = mark.bottom() + 1.15 * size;
+      surface.text(text, at.x(), y, Anchor.MIDDLE, size, true, colour);
+      return new Point(at.x(), y + 0.5 * em);
+    }
+    var x = mark.right() + 0.4 * em;
+    surface.text(text, x, at.y() + 0.36 * em, Anchor.START, em, true, colour);
+    return new Point(x + TextWidth.of(text, em) + 0.5 * em, at.y());
+  }
+
+  private void paintTick(Surface surface, Box mark) {
+    var at = mark.center();
+    var radius = mark.width() / 2;
+    var bend = new Point(at.x() - 0.12 * radius, at.y() + 0.38 * radius);
+    surface.disc(at.x(), at.y(), radius, palette.good());
+    surface.disc(bend.x(), bend.y(), radius / 8, palette.background());
+    new Segment(new Point(at.x() - 0.5 * radius, at.y()), bend)
+        .draw(surface, radius / 4, palette.background());
+    new Segment(bend, new Point(at.x() + 0.5 * radius, at.y() - 0.36 * radius))
+        .draw(surface, radius / 4, palette.background());
   }
 
   private void paintCrack(Surface surface, Segment along, double amplitude) {

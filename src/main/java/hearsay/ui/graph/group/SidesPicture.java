@@ -1,7 +1,7 @@
 package hearsay.ui.graph.group;
 
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -11,10 +11,11 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Island;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// What [SidesPainter] draws of a partition: either islands, or a tint around each card if the
+/// What [SidesPainter] draws of the [ShownSides]: either islands, or a tint around each card if the
 /// cards stay where they are.
 ///
 /// @param cuts the number of cut links between the islands
@@ -26,27 +27,35 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
   private static final double MARK_EMS = 1.9;
 
   /// An island with its heading.
-  public record Labelled(Island island, SideHeading heading) {}
+  ///
+  /// @param isJoined whether it can reach the island before it, so that their gap has no crack
+  public record Labelled(Island island, SideHeading heading, boolean isJoined) {}
+
+  /// The space between two islands.
+  ///
+  /// @param opacity that of the fainter island
+  record Gap(Box box, boolean isHealed, double opacity) {}
 
   /// A card with the index of its side.
   public record Tinted(Box card, int side) {}
 
-  /// Describes the partition, if any.
+  /// Describes the sides, if there are several. Islands that are fading out have no heading.
   ///
   /// @param lag what the nodes lack; [Lag#NONE] to hide it, and which sides have a quorum
-  public static SidesPicture of(ClusterSnapshot now, CardPlan plan, LinkFrame links, Lag lag) {
-    if (now.groups().size() < 2) {
-      return NONE;
-    }
+  public static SidesPicture of(ShownSides sides, CardPlan plan, LinkFrame links, Lag lag) {
+    var isApart = sides.list().size() > 1;
     if (plan.islands().isEmpty()) {
-      return new SidesPicture(List.of(), tinted(now, plan), 0, false);
+      return isApart ? new SidesPicture(List.of(), tinted(sides, plan), 0, false) : NONE;
     }
-    var headings = SideHeading.ofSides(now, lag);
-    var islands =
-        plan.islands().stream()
-            .map(
-                island -> new Labelled(island, Objects.requireNonNull(headings.get(island.side()))))
-            .toList();
+    var headings = isApart ? SideHeading.ofSides(sides, lag) : Map.<Integer, SideHeading>of();
+    var islands = new ArrayList<Labelled>();
+    for (var island : plan.islands()) {
+      var isJoined =
+          !islands.isEmpty()
+              && (!isApart || sides.areJoined(islands.getLast().island().side(), island.side()));
+      islands.add(
+          new Labelled(island, headings.getOrDefault(island.side(), SideHeading.NONE), isJoined));
+    }
     var isOneWay =
         links.lines().stream()
             .filter(LinkLine::isOneWay)
@@ -54,9 +63,9 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
     return new SidesPicture(islands, List.of(), links.gap().size(), isOneWay);
   }
 
-  private static List<Tinted> tinted(ClusterSnapshot now, CardPlan plan) {
+  private static List<Tinted> tinted(ShownSides sides, CardPlan plan) {
     var cards = new ArrayList<Tinted>();
-    for (var side : now.external().addToGroups(now.groups())) {
+    for (var side : sides.now().external().addToGroups(sides.running())) {
       for (var node : NodeNames.sorted(side.members())) {
         var card = plan.boxes().get(node);
         if (card != null) {
@@ -68,29 +77,39 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
   }
 
   /// The spaces between the islands, in screen order.
-  List<Box> gaps() {
-    var gaps = new ArrayList<Box>();
+  List<Gap> gaps() {
+    var gaps = new ArrayList<Gap>();
     for (var i = 1; i < islands.size(); i++) {
-      gaps.add(islands.get(i - 1).island().gapTo(islands.get(i).island()));
+      var one = islands.get(i - 1).island();
+      var other = islands.get(i).island();
+      var opacity = Math.min(one.opacity(), other.opacity());
+      gaps.add(new Gap(one.gapTo(other), islands.get(i).isJoined(), opacity));
     }
     return gaps;
   }
 
-  /// The bounds of the one mark that heals all cuts between the islands. It stands at the start of
-  /// the middle gap, which no link crosses.
+  /// The bounds of the one mark that heals all cuts between the islands. It stands in the middle
+  /// gap, unless only others have a crack.
   public Optional<Box> healMark() {
     if (cuts == 0 || islands.size() < 2) {
       return Optional.empty();
     }
-    var gap = gaps().get(islands.size() / 2 - 1);
+    var gaps = gaps();
+    var middle = gaps.get(islands.size() / 2 - 1);
+    var cracked = Stream.concat(Stream.of(middle), gaps.stream()).filter(it -> !it.isHealed());
+    return Optional.of(mark(cracked.findFirst().orElse(middle).box()));
+  }
+
+  /// The bounds of a mark at the start of a gap, which no link crosses.
+  Box mark(Box gap) {
     var em = islands.getFirst().island().em();
     var isUpright = gap.height() > gap.width();
-    var size = Math.min(MARK_EMS * em, 0.9 * Math.min(gap.width(), gap.height()));
+    var size = Math.max(0, Math.min(MARK_EMS * em, 0.9 * Math.min(gap.width(), gap.height())));
     var center =
         isUpright
             ? new Point(gap.center().x(), gap.y() + 0.6 * size)
             : new Point(gap.x() + 0.6 * size, gap.center().y());
-    return Optional.of(Box.around(center, size, size));
+    return Box.around(center, size, size);
   }
 
   /// The areas that labels of messages must not cover.

@@ -3,11 +3,15 @@ package hearsay.ui.graph.layout;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.Island;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The animation of cards to new positions after a change of nodes, topology or sides. New cards
-/// move outward from the graph's centre. A window resize is not animated.
+/// move outward from the graph's centre, and the gaps between islands open and close with the
+/// cards. A window resize is not animated.
 final class CardAnimation {
   static final long DURATION_NANOS = 500_000_000;
 
@@ -69,7 +73,45 @@ final class CardAnimation {
                   name,
                   Box.around(first.toward(box.center(), fraction), box.width(), box.height()));
             });
-    return new CardPlan(
-        end.metrics(), boxes, end.collapsed(), end.collapsedMetrics(), end.islands());
+    var islands =
+        end.islands().isEmpty()
+            ? between(List.of(), start.islands(), 1 - fraction)
+            : between(start.islands(), end.islands(), fraction);
+    return new CardPlan(end.metrics(), boxes, end.collapsed(), end.collapsedMetrics(), islands);
+  }
+
+  /// A new island starts invisible, and without a gap to its neighbours.
+  private static List<Island> between(List<Island> start, List<Island> end, double fraction) {
+    var islands = new ArrayList<Island>();
+    for (var island : end) {
+      var first =
+          start.stream()
+              .filter(it -> it.side() == island.side())
+              .findAny()
+              .orElseGet(() -> island.in(withoutGaps(island, end), 0));
+      var opacity = first.opacity() + fraction * (island.opacity() - first.opacity());
+      islands.add(island.in(between(first.frame(), island.frame(), fraction), opacity));
+    }
+    return islands;
+  }
+
+  private static Box between(Box start, Box end, double fraction) {
+    return Box.around(
+        start.center().toward(end.center(), fraction),
+        start.width() + fraction * (end.width() - start.width()),
+        start.height() + fraction * (end.height() - start.height()));
+  }
+
+  /// Returns an island's frame, extended to the middle of the gaps beside it.
+  private static Box withoutGaps(Island island, List<Island> all) {
+    var frame = island.frame();
+    int place = all.indexOf(island);
+    var before = place == 0 ? frame.center() : all.get(place - 1).gapTo(island).center();
+    var after =
+        place + 1 == all.size() ? frame.center() : island.gapTo(all.get(place + 1)).center();
+    var x = Math.min(frame.x(), before.x());
+    var y = Math.min(frame.y(), before.y());
+    return new Box(
+        x, y, Math.max(frame.right(), after.x()) - x, Math.max(frame.bottom(), after.y()) - y);
   }
 }

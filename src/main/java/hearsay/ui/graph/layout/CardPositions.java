@@ -68,11 +68,13 @@ public final class CardPositions {
 
   /// The card positions in window coordinates.
   ///
+  /// @param origin the snapshot whose sides stand apart; see [hearsay.journal.merge.ShownSides]
   /// @param top the height to leave free above the cards, in pixels
   /// @param realNanos the time of the frame, because the time shown may stand still in history
-  public CardPlan at(ShownMoment now, TextSize text, double top, long realNanos) {
+  public CardPlan at(
+      ShownMoment now, ClusterSnapshot origin, TextSize text, double top, long realNanos) {
     var snapshot = now.snapshot();
-    layOut(snapshot, text, top);
+    layOut(snapshot, origin, text, top);
     var animated =
         animation.toward(
             whole,
@@ -106,6 +108,11 @@ public final class CardPositions {
     return animation.isRunning();
   }
 
+  /// How far the cards have come, from 0 to 1.
+  public double progress() {
+    return isMotionReduced() ? 1 : animation.progress();
+  }
+
   /// The opacity of the cards. When reduced motion is on, cards fade in instead of moving.
   public double opacity() {
     return isMotionReduced() ? MIN_OPACITY + (1 - MIN_OPACITY) * animation.progress() : 1;
@@ -122,9 +129,9 @@ public final class CardPositions {
     hasNewDrag = true;
   }
 
-  private void layOut(ClusterSnapshot snapshot, TextSize text, double top) {
+  private void layOut(ClusterSnapshot snapshot, ClusterSnapshot origin, TextSize text, double top) {
     var isNew = layOutUsual(snapshot, text);
-    var next = Arrangement.of(snapshot, usual, top);
+    var next = Arrangement.of(origin, usual, top);
     if (!next.isLike(arrangement)) {
       arrangedDrags.clear();
     }
@@ -132,7 +139,7 @@ public final class CardPositions {
       arrangement = next;
       hasNewDrag = false;
       var area = camera.area();
-      whole = next.apply(usual, area.width(), area.height(), snapshot, arrangedDrags, text);
+      whole = next.apply(usual, area.width(), area.height(), origin, arrangedDrags, text);
     }
   }
 

@@ -10,7 +10,8 @@ import java.util.Set;
 ///   one
 /// @param em the font size of the notes in the heading, from which its other sizes are derived
 /// @param notes the number of lines for which the heading has room under the side's name
-public record Island(int side, Set<String> cards, Box frame, double em, int notes) {
+/// @param opacity from 0 to 1; below 1 while the island comes or goes
+public record Island(int side, Set<String> cards, Box frame, double em, int notes, double opacity) {
   /// With more sides, islands would be too narrow, so the cards stay where they are.
   public static final int MAX_SIDES = 4;
 
@@ -23,6 +24,10 @@ public record Island(int side, Set<String> cards, Box frame, double em, int note
     cards = Set.copyOf(cards);
   }
 
+  public Island(int side, Set<String> cards, Box frame, double em, int notes) {
+    this(side, cards, frame, em, notes, 1);
+  }
+
   /// The part below the heading.
   public Box body() {
     var heading = Math.min(frame.height() / 2, (TITLE_EMS + notes * NOTE_EMS) * em);
@@ -30,7 +35,11 @@ public record Island(int side, Set<String> cards, Box frame, double em, int note
   }
 
   public Island in(Box other) {
-    return new Island(side, cards, other, em, notes);
+    return in(other, opacity);
+  }
+
+  public Island in(Box other, double otherOpacity) {
+    return new Island(side, cards, other, em, notes, otherOpacity);
   }
 
   /// The space between this island and the next, which is to its right or below it.

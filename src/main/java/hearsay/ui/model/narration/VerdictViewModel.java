@@ -142,7 +142,10 @@ public final class VerdictViewModel {
       merges = history;
       var draft =
           names.draft(
-              () -> WhyText.of(now, times, millis).withMerge(history.at(now)).withStep(status));
+              () ->
+                  WhyText.of(now, times, millis)
+                      .withMerge(history.at(now).table())
+                      .withStep(status));
       why.set(new WhyText(draft.lines().stream().map(names::in).toList(), draft.nodes()));
     }
   }

@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.run.PlayedStory;
@@ -88,7 +89,8 @@ class SidesPictureTest {
   void theHealMarkIsInAGap(String split) {
     var picture = picture(Splits.world(split).snapshot(), Lag.NONE);
 
-    assertThat(picture.gaps()).anyMatch(gap -> gap.contains(picture.healMark().orElseThrow()));
+    assertThat(picture.gaps())
+        .anyMatch(gap -> gap.box().contains(picture.healMark().orElseThrow()));
   }
 
   @Test
@@ -115,6 +117,7 @@ class SidesPictureTest {
 
   private static SidesPicture picture(ClusterSnapshot now, Lag lag) {
     var plan = Splits.plan(now, Stages.WHOLE.get(1));
-    return SidesPicture.of(now, plan, DrawnLinks.of(now, plan, LinkFrames.Emphasis.NONE), lag);
+    return SidesPicture.of(
+        ShownSides.of(now), plan, DrawnLinks.of(now, plan, LinkFrames.Emphasis.NONE), lag);
   }
 }

@@ -15,6 +15,7 @@ import hearsay.ui.model.settings.LabSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,28 @@ class CardPositionsTest {
   }
 
   @Test
+  void theGapOpensAndClosesWithTheCards() {
+    var whole = GraphWorld.mesh(5);
+    var split = GraphWorld.mesh(5).split(2);
+    long duration = CardAnimation.DURATION_NANOS;
+    var _ = shown(whole);
+
+    var opening = Stream.of(0L, duration / 2, duration).map(at -> shown(split, false, at)).toList();
+    var closing =
+        Stream.of(0L, duration / 2).map(at -> shown(whole, false, 2 * duration + at)).toList();
+
+    var gap = gap(opening.getLast());
+    assertThat(opening).map(it -> Math.round(2 * gap(it) / gap)).containsExactly(0L, 1L, 2L);
+    assertThat(opening).map(it -> it.islands().getFirst().opacity()).containsExactly(0.0, 0.5, 1.0);
+    assertThat(closing).map(it -> Math.round(2 * gap(it) / gap)).containsExactly(2L, 1L);
+    assertThat(shown(whole, false, 3 * duration).islands()).isEmpty();
+  }
+
+  private static double gap(CardPlan plan) {
+    return plan.islands().getFirst().gapTo(plan.islands().getLast()).width();
+  }
+
+  @Test
   void aCardFollowsADragWithinItsIslandAndReturnsAfterwards() {
     var split = GraphWorld.mesh(5).split(1);
     positions.drag("n1", new double[] {0.9, 0.1});
@@ -110,6 +133,7 @@ class CardPositionsTest {
     camera.fit(new Box(0, 0, 1366, 530), world.names.size());
     return positions.at(
         new ShownMoment(now, now, List.of(), isJump, true, 0, 0),
+        now,
         TextSize.of(appearance),
         0,
         nanos);
