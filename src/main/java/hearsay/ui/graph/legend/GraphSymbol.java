@@ -22,6 +22,7 @@ import hearsay.ui.graph.flight.MessagePainter;
 import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkFrame;
@@ -236,7 +237,7 @@ public enum GraphSymbol {
     var forward = this == CUT ? LinkState.SEVERED : this == DOWN ? LinkState.DOWN : LinkState.OPEN;
     return new LinkLine(
         LINK,
-        segment,
+        new Route(segment),
         forward,
         this == ONE_WAY ? LinkState.SEVERED : forward,
         this == TREE ? LinkWeight.TREE : LinkWeight.EAGER,
@@ -278,7 +279,7 @@ public enum GraphSymbol {
                 1,
                 this == NEWS,
                 false,
-                segment,
+                new Route(segment),
                 0,
                 100,
                 frame,
