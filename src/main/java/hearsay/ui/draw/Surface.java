@@ -70,6 +70,28 @@ public interface Surface {
     }
   }
 
+  /// Draws a dashed line through points, whose x and y alternate in `coordinates`. It starts with a
+  /// dash, and is solid if `gap` is 0. `dash` must be positive.
+  default void polyline(double[] coordinates, double thickness, double dash, double gap, int argb) {
+    var at = 0.0; // where the next dash starts, from the start of the leg
+    for (var i = 2; i < coordinates.length; i += 2) {
+      var x = coordinates[i - 2];
+      var y = coordinates[i - 1];
+      var dx = coordinates[i] - x;
+      var dy = coordinates[i + 1] - y;
+      var length = Math.hypot(dx, dy);
+      for (; at < length && length > 0; at += dash + gap) {
+        var from = Math.max(0, at / length);
+        var to = Math.min(1, (at + dash) / length);
+        line(x + dx * from, y + dy * from, x + dx * to, y + dy * to, thickness, argb);
+        if (to == 1) {
+          break; // the dash goes on along the next leg
+        }
+      }
+      at -= length;
+    }
+  }
+
   /// Fills a rectangle snapped to whole pixels, at least one pixel wide and high.
   void fill(double x, double y, double width, double height, int argb);
 

@@ -1,6 +1,7 @@
 package hearsay.ui.draw;
 
 import hearsay.base.text.Direction;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -145,6 +146,14 @@ public final class SvgSurface implements Surface {
       double gap,
       int argb) {
     line(x1, y1, x2, y2).stroke(thickness, argb, List.of(dash, gap)).end();
+  }
+
+  @Override
+  public void polyline(double[] coordinates, double thickness, double dash, double gap, int argb) {
+    out.append("<polyline");
+    var points = Arrays.stream(coordinates).mapToObj(SvgSurface::number).toList();
+    attribute("points", String.join(" ", points)).attribute("fill", "none");
+    stroke(thickness, argb, gap == 0 ? List.of() : List.of(dash, gap)).end();
   }
 
   private SvgSurface line(double x1, double y1, double x2, double y2) {

@@ -3,9 +3,8 @@ package hearsay.ui.graph;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.teach.lesson.expression.Value;
-import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.CollapsedNodes;
@@ -20,8 +19,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
-import javafx.scene.shape.Line;
 import javafx.scene.shape.Polygon;
+import javafx.scene.shape.Polyline;
 import org.jspecify.annotations.Nullable;
 
 /// An overlay that marks the nodes or link chosen as a lesson answer and draws the selection lasso.
@@ -60,7 +59,7 @@ final class AnswerPane extends Pane {
     return switch (chosen) {
       case Value.Node(var name) -> around(name);
       case Value.Nodes(var names) -> names.stream().sorted().flatMap(this::around);
-      case Value.UndirectedLink(var link) -> along(plan.find(link.from()), plan.find(link.to()));
+      case Value.UndirectedLink(var link) -> along(plan.route(link));
       case null, default -> Stream.empty();
     };
   }
@@ -78,15 +77,13 @@ final class AnswerPane extends Pane {
     return Stream.of(ring, tick(new Point(box.x(), box.y())));
   }
 
-  private Stream<Node> along(@Nullable Box from, @Nullable Box to) {
-    if (from == null || to == null) {
+  private Stream<Node> along(@Nullable Route route) {
+    if (route == null) {
       return Stream.empty();
     }
-    var segment = Segment.between(from, to);
-    var line =
-        new Line(segment.start().x(), segment.start().y(), segment.end().x(), segment.end().y());
+    var line = new Polyline(route.coordinates());
     line.getStyleClass().add("answer-link");
-    return Stream.of(line, tick(segment.at(0.5)));
+    return Stream.of(line, tick(route.at(0.5)));
   }
 
   /// Creates the mark for a chosen answer. The mark is normally "✓". If the lesson asks the user to

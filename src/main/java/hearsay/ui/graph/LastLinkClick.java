@@ -2,7 +2,7 @@ package hearsay.ui.graph;
 
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkLine;
 import java.util.Optional;
@@ -19,7 +19,7 @@ final class LastLinkClick {
   private final Region shield = new Region();
   private Point place = new Point(0, 0);
   private @Nullable Link link;
-  private Optional<Segment> segment = Optional.empty();
+  private Optional<Route> route = Optional.empty();
 
   LastLinkClick() {
     shield.setManaged(false);
@@ -32,7 +32,7 @@ final class LastLinkClick {
   }
 
   void remember(Link clicked, Point mouse, LinkFrame links) {
-    segment = links.line(clicked).map(LinkLine::segment);
+    route = links.line(clicked).map(LinkLine::route);
     link = clicked;
     place = mouse;
     shield.resizeRelocate(mouse.x() - REACH, mouse.y() - REACH, 2 * REACH, 2 * REACH);
@@ -49,8 +49,7 @@ final class LastLinkClick {
       forget();
     }
     var moved =
-        Optional.ofNullable(link)
-            .filter(it -> !links.line(it).map(LinkLine::segment).equals(segment));
+        Optional.ofNullable(link).filter(it -> !links.line(it).map(LinkLine::route).equals(route));
     shield.setVisible(moved.isPresent());
     return moved;
   }

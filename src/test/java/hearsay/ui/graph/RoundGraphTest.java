@@ -42,7 +42,7 @@ class RoundGraphTest {
 
     assertThat(frame.lines())
         .hasSize(drawn)
-        .allMatch(line -> LinkHits.at(frame, line.segment().at(0.5)).isPresent());
+        .allMatch(line -> LinkHits.at(frame, line.route().at(0.5)).isPresent());
     assertThat(frame.marks()).containsOnlyKeys(new Link("n1", "n2"));
   }
 

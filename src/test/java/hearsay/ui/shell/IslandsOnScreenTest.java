@@ -89,7 +89,7 @@ class IslandsOnScreenTest {
 
   /// The cards come to rest between the clicks, while the pointer stays where it is.
   private void click(Link link, int times) {
-    var place = lab.onFx(() -> graph().links().line(link).orElseThrow().segment().at(0.37));
+    var place = lab.onFx(() -> graph().links().line(link).orElseThrow().route().at(0.37));
     var pointer = onScreen(place);
     for (var click = 0; click < times; click++) {
       lab.click(pointer);

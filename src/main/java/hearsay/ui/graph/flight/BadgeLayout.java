@@ -1,6 +1,7 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,10 +63,14 @@ final class BadgeLayout {
     var dots = byPriority(flights, clusterNanos);
     var busy = dots.stream().map(flights::link).collect(Collectors.toSet());
     for (int dot : dots) {
-      var link = flights.segment(dot);
+      var link = flights.route(dot);
       var size = painter.bounds(flights.content(dot), flights.hasNewState(dot), link.start());
-      var lane = busy.contains(flights.link(dot).reversed()) ? rightLane(link, size) : link;
-      var box = along(lane, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
+      var at = along(link, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
+      var centered = Box.around(link.at(at), size.width(), size.height());
+      var box =
+          busy.contains(flights.link(dot).reversed())
+              ? inRightLane(centered, link.heading(at))
+              : centered;
       // Separating a burst on one link would push its messages out of order.
       if (badges.stream()
           .noneMatch(
@@ -104,7 +109,7 @@ final class BadgeLayout {
   /// gossip, and then the oldest first.
   private static List<Integer> byPriority(FlightTable flights, long clusterNanos) {
     return IntStream.range(0, flights.size())
-        .filter(dot -> !flights.content(dot).cells().isEmpty() && flights.segment(dot).length() > 1)
+        .filter(dot -> !flights.content(dot).cells().isEmpty() && flights.route(dot).length() > 1)
         .filter(dot -> !flights.isGone(dot, flights.fraction(dot, clusterNanos)))
         .boxed()
         .sorted(
@@ -114,22 +119,26 @@ final class BadgeLayout {
         .toList();
   }
 
-  /// Shifts a link just far enough that badges in opposite directions pass each other.
-  private static Segment rightLane(Segment link, Box size) {
-    var dx = Math.abs(link.end().x() - link.start().x());
-    var dy = Math.abs(link.end().y() - link.start().y());
-    return link.offset((GAP + (size.width() * dy + size.height() * dx) / link.length()) / 2);
+  /// Shifts a badge just far enough that badges in opposite directions pass each other.
+  private static Box inRightLane(Box badge, Segment heading) {
+    var dx = (heading.end().x() - heading.start().x()) / heading.length();
+    var dy = (heading.end().y() - heading.start().y()) / heading.length();
+    var shift = (GAP + badge.width() * Math.abs(dy) + badge.height() * Math.abs(dx)) / 2;
+    return badge.moved(-shift * dy, shift * dx);
   }
 
-  /// Moves a badge from the start of its link along the part where neither card covers it.
-  private static Box along(Segment link, Box size, double arrow, double fraction) {
-    var atStart = Box.around(link.start(), size.width(), size.height());
-    var beyond = link.extended(atStart.width() + atStart.height()).end();
-    var inset = atStart.exitToward(beyond).distance(link.start()) + GAP;
-    var travel = Math.max(MIN_TRAVEL, 1 - (2 * inset + arrow) / link.length());
-    var middle = 0.5 - arrow / 2 / link.length();
-    var center = link.at(middle + travel * (fraction - 0.5));
-    return Box.around(center, atStart.width(), atStart.height());
+  /// The position of a badge on its link. It travels along the part where neither card covers it.
+  private static double along(Route link, Box size, double arrow, double fraction) {
+    var first = inset(link.heading(0), size) / link.length();
+    var last = 1 - (inset(link.heading(1), size) + arrow) / link.length();
+    return (first + last) / 2 + Math.max(MIN_TRAVEL, last - first) * (fraction - 0.5);
+  }
+
+  /// The distance from the end of a link at which a badge is clear of the card.
+  private static double inset(Segment heading, Box size) {
+    var badge = Box.around(heading.start(), size.width(), size.height());
+    var beyond = heading.extended(size.width() + size.height()).end();
+    return badge.exitToward(beyond).distance(heading.start()) + GAP;
   }
 
   /// Pushes overlapping badges apart along the line between their centres, so that they slide

@@ -5,7 +5,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -49,24 +49,22 @@ final class EffectPainter {
 
   void paint(Surface surface, List<MessageEffect> effects, CardPlan plan, long realNanos) {
     for (var effect : effects) {
-      var from = plan.find(effect.link().from());
-      var to = plan.find(effect.link().to());
-      if (from != null && to != null) {
-        paint(surface, effect, from, to, effect.age(realNanos));
+      var route = plan.route(effect.link());
+      if (route != null) {
+        paint(surface, effect, route, plan.box(effect.link().to()), effect.age(realNanos));
       }
     }
   }
 
-  private void paint(Surface surface, MessageEffect effect, Box from, Box to, double age) {
-    var segment = Segment.between(from, to);
+  private void paint(Surface surface, MessageEffect effect, Route route, Box to, double age) {
     switch (effect.kind()) {
       case APPLIED -> light(surface, to, BadgePainter.argb(effect.colour(), palette), age);
-      case REDUNDANT, DISCARDED -> unchanged(surface, effect.shape(), segment, age);
-      case BUFFERED -> dots.paintBuffered(surface, end(segment), fading(age));
+      case REDUNDANT, DISCARDED -> unchanged(surface, effect.shape(), route, age);
+      case BUFFERED -> dots.paintBuffered(surface, end(route), fading(age));
       case LOST ->
-          LossSign.paint(surface, palette, segment.at(effect.fraction()), dots.radius(), age);
-      case REJECTED -> bounce(surface, effect.shape(), segment, age);
-      case FLASH -> flash(surface, segment, age);
+          LossSign.paint(surface, palette, route.at(effect.fraction()), dots.radius(), age);
+      case REJECTED -> bounce(surface, effect.shape(), route, age);
+      case FLASH -> flash(surface, route, age);
     }
   }
 
@@ -98,31 +96,31 @@ final class EffectPainter {
         Argb.faded(argb, isMotionReduced ? 0.9 : 1 - age * age));
   }
 
-  private void unchanged(Surface surface, MessageShape kind, Segment segment, double age) {
+  private void unchanged(Surface surface, MessageShape kind, Route route, double age) {
     if (cardSize != CardSize.DOT && kind.transfersState()) {
-      dots.paintUnchanged(surface, end(segment), fading(age));
+      dots.paintUnchanged(surface, end(route), fading(age));
     }
   }
 
-  private Point end(Segment segment) {
-    return segment.at(Math.max(0.5, 1 - 1.6 * dots.radius() / Math.max(1, segment.length())));
+  private Point end(Route route) {
+    return route.at(Math.max(0.5, 1 - 1.6 * dots.radius() / Math.max(1, route.length())));
   }
 
   private double fading(double age) {
     return isMotionReduced ? 1 : 3 * (1 - age);
   }
 
-  private void bounce(Surface surface, MessageShape kind, Segment segment, double age) {
+  private void bounce(Surface surface, MessageShape kind, Route route, double age) {
     var flown = isMotionReduced ? 0.5 : 1 - (1 - age) * (1 - age);
-    var back = Math.min(0.4, dots.radius() * BOUNCE * flown / Math.max(1, segment.length()));
-    var at = segment.at(1 - back);
+    var back = Math.min(0.4, dots.radius() * BOUNCE * flown / Math.max(1, route.length()));
+    var at = route.at(1 - back);
     var opacity = age < 0.5 ? 1 : (1 - age) / 0.5;
     surface.disc(at.x(), at.y(), dots.radius(kind), Argb.faded(palette.background(), opacity));
     surface.ring(at.x(), at.y(), dots.radius(kind), 2.4, Argb.faded(palette.cut(), opacity));
   }
 
-  private void flash(Surface surface, Segment segment, double age) {
-    segment.draw(
+  private void flash(Surface surface, Route route, double age) {
+    route.draw(
         surface, Math.max(2, dots.radius() * 0.4), Argb.faded(palette.ink(), 0.5 * (1 - age)));
   }
 }

@@ -10,7 +10,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.pulse.ShownMessages;
@@ -64,7 +64,7 @@ public final class FlightTable {
       int count,
       boolean hasNewState,
       boolean isExternal,
-      Segment segment,
+      Route route,
       long sentAtNanos,
       long dueNanos,
       FrameKey frame,
@@ -77,7 +77,7 @@ public final class FlightTable {
           count,
           isNew,
           isExternal,
-          segment,
+          route,
           sentAtNanos,
           dueNanos,
           frame,
@@ -203,9 +203,8 @@ public final class FlightTable {
       Function<Message, MessageContent> content) {
     var dots = new ArrayList<Dot>();
     for (var flight : flights) {
-      var from = plan.find(flight.link().from());
-      var to = plan.find(flight.link().to());
-      if (from != null && to != null) {
+      var route = plan.route(flight.link());
+      if (route != null) {
         dots.add(
             new Dot(
                 flight.link(),
@@ -213,7 +212,7 @@ public final class FlightTable {
                 1,
                 haveNewState,
                 flight.isExternal(),
-                Segment.between(from, to),
+                route,
                 flight.sentAtNanos(),
                 arrivals.getOrDefault(flight.frame(), flight.dueNanos()),
                 flight.frame(),
@@ -260,7 +259,7 @@ public final class FlightTable {
         one.count() + other.count(),
         one.hasNewState() || other.hasNewState(),
         foremost.isExternal(),
-        one.segment(),
+        one.route(),
         foremost.sentAtNanos(),
         foremost.dueNanos(),
         foremost.frame(),
@@ -355,8 +354,7 @@ public final class FlightTable {
     var least = Double.MAX_VALUE;
     for (var dot = 0; dot < size(); dot++) {
       var fraction = fraction(dot, clusterNanos);
-      var segment = new Segment(pointAt(dot, sinceNanos), pointAt(dot, clusterNanos));
-      var distance = segment.distance(point);
+      var distance = route(dot).part(fraction(dot, sinceNanos), fraction).distance(point);
       if (!isGone(dot, fraction)
           && (dots.get(dot).hasNewState() || !skipsRedundant)
           && distance <= reach.applyAsDouble(dot)
@@ -369,11 +367,11 @@ public final class FlightTable {
   }
 
   Point pointAt(int dot, long clusterNanos) {
-    return segment(dot).at(fraction(dot, clusterNanos));
+    return route(dot).at(fraction(dot, clusterNanos));
   }
 
-  Segment segment(int dot) {
-    return dots.get(dot).segment();
+  Route route(int dot) {
+    return dots.get(dot).route();
   }
 
   /// A dot's progress from sender (0) to receiver (1). An overdue message stays at 1.
@@ -384,10 +382,10 @@ public final class FlightTable {
   }
 
   double x(int dot, double fraction) {
-    return segment(dot).at(fraction).x();
+    return route(dot).at(fraction).x();
   }
 
   double y(int dot, double fraction) {
-    return segment(dot).at(fraction).y();
+    return route(dot).at(fraction).y();
   }
 }

@@ -82,7 +82,10 @@ public final class GraphPainter {
                 opacity.applyAsDouble(dot),
                 () ->
                     badgePainter.paintArrowhead(
-                        surface, flights.hasNewState(dot), box, flights.segment(dot))));
+                        surface,
+                        flights.hasNewState(dot),
+                        box,
+                        flights.route(dot).headingNear(box.center()))));
     badges.forEach(
         (dot, box) ->
             surface.faded(

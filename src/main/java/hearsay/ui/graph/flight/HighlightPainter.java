@@ -4,7 +4,7 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.LinkHighlight;
@@ -28,29 +28,27 @@ final class HighlightPainter {
 
   void paintLinks(Surface surface, Highlights highlights) {
     for (var lit : highlights.links()) {
-      var from = plan.find(lit.link().from());
-      var to = plan.find(lit.link().to());
-      if (from != null && to != null) {
+      var route = plan.route(lit.link());
+      if (route != null) {
         var color = lit.hop() < 0 ? palette.accent() : palette.hop(lit.hop());
-        arrow(
-            surface, Segment.between(from, to), color, lit.hop() == LinkHighlight.SELECTED_FAULTY);
+        arrow(surface, route, color, lit.hop() == LinkHighlight.SELECTED_FAULTY);
       }
     }
   }
 
-  private void arrow(Surface surface, Segment segment, int color, boolean isFaulty) {
-    var length = segment.length();
+  private void arrow(Surface surface, Route route, int color, boolean isFaulty) {
+    var length = route.length();
     if (length < 1) {
       return;
     }
     if (isFaulty) {
-      segment.draw(surface, 2.5 * thickness, Argb.faded(color, 0.22));
+      route.draw(surface, 2.5 * thickness, Argb.faded(color, 0.22));
     } else {
-      segment.draw(surface, thickness + 2.5, palette.background());
-      segment.draw(surface, thickness, color);
+      route.draw(surface, thickness + 2.5, palette.background());
+      route.draw(surface, thickness, color);
     }
     var depth = Math.min(3.6 * thickness, length / 2);
-    segment.chevron(surface, Math.max(0.5, 1 - 3 / length), depth, 0.6 * depth, thickness, color);
+    route.chevron(surface, Math.max(0.5, 1 - 3 / length), depth, 0.6 * depth, thickness, color);
   }
 
   void paintSelectedMessage(

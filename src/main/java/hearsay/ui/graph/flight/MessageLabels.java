@@ -63,7 +63,7 @@ public final class MessageLabels extends Pane {
 
   private void reason(ReasonLabel reason, List<Box> taken, double distance) {
     var opacity = reason.age() < 0.6 ? 1 : (1 - reason.age()) / 0.4;
-    var label = put(reason.text(), "reason-words", reason.segment().at(reason.fraction()), opacity);
+    var label = put(reason.text(), "reason-words", reason.route().at(reason.fraction()), opacity);
     var spot =
         ReasonLayout.spot(
             reason, box(label), distance, taken, new Box(0, 0, getWidth(), getHeight()));

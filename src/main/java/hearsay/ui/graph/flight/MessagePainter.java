@@ -150,19 +150,19 @@ public final class MessagePainter {
   void paintActiveLinks(Surface surface, FlightTable flights) {
     for (var dot = 0; dot < flights.size(); dot++) {
       if (flights.hasNewState(dot)) {
-        flights.segment(dot).draw(surface, 1.2, palette.link());
+        flights.route(dot).draw(surface, 1.2, palette.link());
       }
     }
   }
 
   private void tail(
       Surface surface, FlightTable flights, int dot, double fraction, double x, double y) {
-    var segment = flights.segment(dot);
-    if (segment.length() < 1) {
+    var route = flights.route(dot);
+    if (route.length() < 1) {
       return;
     }
     var size = radius(flights.kind(dot));
-    var tip = segment.at(Math.max(0, fraction - size * 4.5 / segment.length()));
+    var tip = route.at(Math.max(0, fraction - size * 4.5 / route.length()));
     tail(surface, x, y, tip.x() - x, tip.y() - y, size * 0.8, color(flights, dot));
   }
 

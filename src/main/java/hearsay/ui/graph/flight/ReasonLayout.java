@@ -2,7 +2,6 @@ package hearsay.ui.graph.flight;
 
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,15 +32,12 @@ final class ReasonLayout {
     var seen = new HashSet<String>();
     var reasons = new ArrayList<ReasonLabel>();
     for (var effect : effects) {
-      var from = plan.find(effect.link().from());
-      var to = plan.find(effect.link().to());
+      var route = plan.route(effect.link());
       var isRefusal = effect.kind() != MessageEffect.Kind.LOST;
       var subject = isRefusal ? "at " + effect.link().to() : effect.text();
-      if (from != null && to != null && !effect.text().isEmpty() && seen.add(subject)) {
+      if (route != null && !effect.text().isEmpty() && seen.add(subject)) {
         var fraction = isRefusal ? BOUNCE_AT : effect.fraction();
-        reasons.add(
-            new ReasonLabel(
-                effect.text(), Segment.between(from, to), fraction, effect.age(realNanos)));
+        reasons.add(new ReasonLabel(effect.text(), route, fraction, effect.age(realNanos)));
       }
       if (reasons.size() == MAX_REASONS) {
         break;
@@ -55,7 +51,7 @@ final class ReasonLayout {
   static Optional<Point> spot(
       ReasonLabel reason, Box size, double distance, List<Box> taken, Box area) {
     return fractions(reason.fraction())
-        .flatMap(fraction -> around(reason.segment().at(fraction), size, distance))
+        .flatMap(fraction -> around(reason.route().at(fraction), size, distance))
         .filter(area::contains)
         .filter(box -> taken.stream().noneMatch(box.grown(GAP)::overlaps))
         .findFirst()

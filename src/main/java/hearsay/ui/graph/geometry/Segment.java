@@ -1,10 +1,8 @@
 package hearsay.ui.graph.geometry;
 
 import hearsay.ui.draw.Surface;
-import java.util.Collection;
-import java.util.Optional;
 
-/// A directed line segment, such as a link or a mouse drag that cuts links.
+/// A directed line segment, such as a leg of a [Route] or a mouse drag that cuts links.
 public record Segment(Point start, Point end) {
   /// The visible part of the line between two cards. Its length is zero if the cards overlap.
   public static Segment between(Box from, Box to) {
@@ -13,22 +11,6 @@ public record Segment(Point start, Point end) {
       return new Segment(middle, middle);
     }
     return new Segment(from.exitToward(to.center()), to.exitToward(from.center()));
-  }
-
-  /// The visible part of a line that runs `pixels` to the right of the one between two cards.
-  public static Segment between(Box from, Box to, double pixels) {
-    var middle = between(from, to);
-    if (middle.length() == 0) {
-      return middle;
-    }
-    // The line meets an edge at a slant, so a shifted end may lie under its card or short of it.
-    var lane = middle.offset(pixels);
-    return new Segment(onEdge(from, lane.start()), onEdge(to, lane.end()));
-  }
-
-  /// Moves a point that is near a card's edge onto it.
-  private static Point onEdge(Box card, Point near) {
-    return card.exitToward(card.center().toward(near, 4));
   }
 
   public double length() {
@@ -112,24 +94,16 @@ public record Segment(Point start, Point end) {
 
   /// Whether any part of the segment lies inside a box.
   public boolean crosses(Box box) {
-    return within(box).isPresent();
+    return fractionWithin(box) > 0;
   }
 
-  /// Returns the part that is not interrupted by any obstacle, around the point where the segment
-  /// leaves `area`.
-  public Segment clearWhereItLeaves(Box area, Collection<Box> obstacles) {
-    var pivot = within(area).map(Span::to).orElse(0.5);
-    var from = 0.0;
-    var to = 1.0;
-    for (var obstacle : obstacles) {
-      var hidden = within(obstacle).orElse(null);
-      if (hidden != null && hidden.to() <= pivot) {
-        from = Math.max(from, hidden.to());
-      } else if (hidden != null && hidden.from() >= pivot) {
-        to = Math.min(to, hidden.from());
-      }
-    }
-    return new Segment(at(from), at(to));
+  /// The fraction of the segment that lies inside a box.
+  double fractionWithin(Box box) {
+    var x = Span.between(box.x(), box.right(), start.x(), end.x());
+    var y = Span.between(box.y(), box.bottom(), start.y(), end.y());
+    var from = Math.max(0, Math.max(x.from(), y.from()));
+    var to = Math.min(1, Math.min(x.to(), y.to()));
+    return Math.max(0, to - from);
   }
 
   /// A range of fractions of the way from the start to the end.
@@ -140,14 +114,6 @@ public record Segment(Point start, Point end) {
       var other = (high - start) / step;
       return new Span(Math.min(one, other), Math.max(one, other));
     }
-  }
-
-  private Optional<Span> within(Box box) {
-    var x = Span.between(box.x(), box.right(), start.x(), end.x());
-    var y = Span.between(box.y(), box.bottom(), start.y(), end.y());
-    var from = Math.max(0, Math.max(x.from(), y.from()));
-    var to = Math.min(1, Math.min(x.to(), y.to()));
-    return from < to ? Optional.of(new Span(from, to)) : Optional.empty();
   }
 
   /// A parallel segment shifted `pixels` to the right, as seen from the start toward the end.

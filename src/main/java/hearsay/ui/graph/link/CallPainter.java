@@ -7,7 +7,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -56,32 +56,32 @@ public final class CallPainter {
 
   public void paint(Surface surface, ProcessNames names) {
     for (var arrow : arrows) {
-      var from = plan.find(arrow.link().from());
-      var to = plan.find(arrow.link().to());
-      if (from != null && to != null) {
-        var lane = Segment.between(from, to, arrow.lane() * LANE * bold);
-        var segment = new Segment(pastLabels(lane, from), pastLabels(lane.reversed(), to));
-        if (segment.length() >= 1) {
-          surface.named(() -> names.in(arrow.text()), () -> paint(surface, arrow, segment));
+      var link = plan.route(arrow.link());
+      if (link != null) {
+        var from = plan.box(arrow.link().from());
+        var to = plan.box(arrow.link().to());
+        var lane = link.lane(from, to, arrow.lane() * LANE * bold);
+        var route = lane.part(pastLabels(lane, from), 1 - pastLabels(lane.reversed(), to));
+        if (route.length() >= 1) {
+          surface.named(() -> names.in(arrow.text()), () -> paint(surface, arrow, route));
         }
       }
     }
   }
 
   /// Returns where a line that leaves a card comes out from under the labels on its edges.
-  private Point pastLabels(Segment line, Box card) {
+  private double pastLabels(Route line, Box card) {
     if (plan.metrics().size() == CardSize.DOT) {
-      return line.start();
+      return 0;
     }
     var labels = plan.labelColumn(card);
     return DoubleStream.iterate(MAX_HIDDEN, fraction -> fraction > 0, fraction -> fraction - 0.01)
-        .mapToObj(line::at)
-        .filter(labels::contains)
+        .filter(fraction -> labels.contains(line.at(fraction)))
         .findFirst()
-        .orElse(line.start());
+        .orElse(0);
   }
 
-  private void paint(Surface surface, CallArrow arrow, Segment segment) {
+  private void paint(Surface surface, CallArrow arrow, Route route) {
     var kind = arrow.kind();
     var colour =
         switch (kind) {
@@ -92,20 +92,20 @@ public final class CallPainter {
         };
     var isUseful = kind == CallArrow.Kind.USEFUL;
     var width = isUseful ? bold : Math.max(1, 0.42 * bold);
-    var head = Math.min(0.6 * segment.length(), 3 + (isUseful ? 4 : 2.6) * bold);
-    var neck = segment.at(1 - head / segment.length());
-    var shaft = new Segment(segment.start(), neck);
+    var head = Math.min(0.6 * route.length(), 3 + (isUseful ? 4 : 2.6) * bold);
+    var shaft = route.part(0, 1 - head / route.length());
+    var neck = shaft.end();
     if (kind == CallArrow.Kind.ASKED) {
       shaft.dashes(surface, width, 2 * bold, 1.4 * bold, colour);
     } else {
       shaft.draw(surface, width, colour);
     }
-    var tip = segment.end();
+    var tip = route.end();
     surface.arrowhead(
         neck.x(), neck.y(), tip.x() - neck.x(), tip.y() - neck.y(), 0.42 * head, colour);
     if (!arrow.isReply()) {
       var radius = 0.5 * width + 0.7 * bold;
-      var caller = segment.at(Math.min(0.2, radius / segment.length()));
+      var caller = route.at(Math.min(0.2, radius / route.length()));
       surface.disc(caller.x(), caller.y(), radius, colour);
     }
     if (kind == CallArrow.Kind.LOST && !marked.contains(arrow.link().undirected())) {
@@ -114,7 +114,7 @@ public final class CallPainter {
   }
 
   /// Moves the ✕ towards the sender until no node covers it.
-  private Point lossPosition(Segment shaft) {
+  private Point lossPosition(Route shaft) {
     return DoubleStream.iterate(LOSS_AT, fraction -> fraction > 0, fraction -> fraction - 0.05)
         .mapToObj(shaft::at)
         .filter(at -> plan.boxes().values().stream().noneMatch(node -> node.contains(at)))

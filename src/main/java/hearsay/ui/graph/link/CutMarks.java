@@ -44,9 +44,9 @@ final class CutMarks {
     var labels = plan.requestLabels();
     var marks = new HashMap<Link, Box>();
     for (var cut : cuts) {
-      if (cut.isSevered() && cut.segment().length() > 0) {
+      if (cut.isSevered() && cut.route().length() > 0) {
         var size =
-            Math.max(TINY_DIAMETER, Math.min(diameter(plan.metrics()), cut.segment().length()));
+            Math.max(TINY_DIAMETER, Math.min(diameter(plan.metrics()), cut.route().length()));
         var mark = place(cut, size, taken, labels, isThinned ? List.of() : lines);
         marks.put(cut.pair(), mark);
         taken.add(mark);
@@ -63,16 +63,16 @@ final class CutMarks {
 
   private static Box place(
       LinkLine cut, double size, List<Box> taken, List<Box> labels, List<LinkLine> lines) {
-    var best = Box.around(cut.segment().at(0.5), size, size);
+    var best = Box.around(cut.route().at(0.5), size, size);
     var least = Double.MAX_VALUE;
     for (var step = 1; step < STEPS && least > 0; step++) {
       var fromMiddle = (step % 2 == 0 ? step : 1 - step) / (2.0 * STEPS);
-      var at = cut.segment().at(0.5 + fromMiddle);
+      var at = cut.route().at(0.5 + fromMiddle);
       var mark = Box.around(at, size, size);
       var cost = (COVERED * mark.overlapArea(taken) + mark.overlapArea(labels)) / (size * size);
       for (var other : lines) {
         if (cost < least && !other.pair().equals(cut.pair())) {
-          cost += Math.max(0, 1 - other.segment().distance(at) / size);
+          cost += Math.max(0, 1 - other.route().distance(at) / size);
         }
       }
       if (cost < least) {

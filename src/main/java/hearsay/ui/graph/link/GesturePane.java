@@ -4,14 +4,16 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.style.Styles;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
-import javafx.scene.shape.Line;
+import javafx.scene.shape.Polyline;
 import javafx.scene.shape.Shape;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +25,9 @@ public final class GesturePane extends Pane {
   /// If a cut affects more links than this, its preview is drawn fainter to keep the nodes visible.
   private static final double MAX_OPAQUE_CROSSED = 300;
 
-  private final Line hovered = Styles.styled(new Line(), "hovered-link");
+  private final Polyline hovered = Styles.styled(new Polyline(), "hovered-link");
   private final Pane crossed = new Pane();
-  private final Line knife = Styles.styled(new Line(), "knife");
+  private final Polyline knife = Styles.styled(new Polyline(), "knife");
   private final Label tip = Styles.styled(new Label(), "tip");
   private Collection<Box> cards = List.of();
 
@@ -58,7 +60,7 @@ public final class GesturePane extends Pane {
   }
 
   /// The highlight of the hovered link. It lies behind the link, its mark and its messages.
-  public Line hovered() {
+  public Shape hovered() {
     return hovered;
   }
 
@@ -69,16 +71,16 @@ public final class GesturePane extends Pane {
 
   public void showHover(LinkLine line, String text, Point mouse) {
     showOnly(hovered);
-    place(hovered, line.segment());
+    place(hovered, line.route());
     showTooltip(text, mouse);
   }
 
   public void showKnife(Segment stroke, LinkFrame frame, Set<Link> pairs) {
     showOnly(knife);
-    place(knife, stroke);
+    place(knife, new Route(stroke));
     for (var line : frame.lines()) {
       if (pairs.contains(line.pair())) {
-        cross(line.segment(), frame);
+        cross(line.route(), frame);
       }
     }
     fadeCrossed();
@@ -95,12 +97,7 @@ public final class GesturePane extends Pane {
       var isForward = links.contains(line.pair());
       var isBackward = links.contains(line.pair().reversed());
       if (isForward || isBackward) {
-        var segment = line.segment();
-        cross(
-            new Segment(
-                isForward ? segment.start() : segment.at(0.5),
-                isBackward ? segment.end() : segment.at(0.5)),
-            frame);
+        cross(line.route().part(isForward ? 0 : 0.5, isBackward ? 1 : 0.5), frame);
       }
     }
     fadeCrossed();
@@ -116,12 +113,12 @@ public final class GesturePane extends Pane {
     showTooltip(text, mouse);
   }
 
-  private void cross(Segment segment, LinkFrame among) {
-    var shape = Styles.styled(new Line(), "crossed-link");
+  private void cross(Route route, LinkFrame among) {
+    var shape = Styles.styled(new Polyline(), "crossed-link");
     Styles.toggle(shape, "thin", among.isThinned());
     // Large clusters paint nodes on the pixel layer, so go behind that too.
     crossed.setViewOrder(among.isThinned() ? 1 : 0);
-    place(shape, segment);
+    place(shape, route);
     crossed.getChildren().add(shape);
   }
 
@@ -146,10 +143,7 @@ public final class GesturePane extends Pane {
     tip.relocate(box.x(), box.y());
   }
 
-  private static void place(Line line, Segment segment) {
-    line.setStartX(segment.start().x());
-    line.setStartY(segment.start().y());
-    line.setEndX(segment.end().x());
-    line.setEndY(segment.end().y());
+  private static void place(Polyline line, Route route) {
+    line.getPoints().setAll(Arrays.stream(route.coordinates()).boxed().toList());
   }
 }

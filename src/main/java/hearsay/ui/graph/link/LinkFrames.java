@@ -4,7 +4,7 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
@@ -63,16 +63,9 @@ public final class LinkFrames {
           && !emphasis.paths().isTreeEdge(pair)) {
         continue;
       }
-      var from = plan.boxes().get(pair.from());
-      var to = plan.boxes().get(pair.to());
-      if (from != null && to != null) {
-        var segment = Segment.between(from, to);
-        if (gap.contains(pair)
-            && isSevered(snapshot, pair)
-            && isSevered(snapshot, pair.reversed())) {
-          segment = inGap(pair, segment, plan);
-        }
-        lines.add(line(snapshot, plan.collapsed(), pair, segment, emphasis, isThinned));
+      var route = plan.route(pair);
+      if (route != null) {
+        lines.add(line(snapshot, plan.collapsed(), pair, route, emphasis, isThinned));
       }
     }
     lines.sort(BY_NAMES);
@@ -93,15 +86,6 @@ public final class LinkFrames {
             .filter(pair -> !Objects.equals(sideOf.get(pair.from()), sideOf.get(pair.to())))
             .filter(pair -> isSevered(snapshot, pair) || isSevered(snapshot, pair.reversed()))
             .collect(Collectors.toSet());
-  }
-
-  /// A cut link that passed behind a card of its own side would seem to be cut from that card too,
-  /// so only its stretch across the gap is drawn.
-  private static Segment inGap(Link pair, Segment whole, CardPlan plan) {
-    var own = plan.islands().stream().filter(it -> it.cards().contains(pair.from())).findFirst();
-    var others = new ArrayList<>(plan.boxes().values());
-    others.removeAll(List.of(plan.box(pair.from()), plan.box(pair.to())));
-    return own.map(island -> whole.clearWhereItLeaves(island.frame(), others)).orElse(whole);
   }
 
   private static boolean isSevered(ClusterSnapshot snapshot, Link link) {
@@ -143,7 +127,7 @@ public final class LinkFrames {
       ClusterSnapshot snapshot,
       CollapsedNodes collapsed,
       Link pair,
-      Segment segment,
+      Route route,
       Emphasis emphasis,
       boolean isThinned) {
     var forward = state(snapshot, collapsed, pair);
@@ -155,7 +139,7 @@ public final class LinkFrames {
             : thinned(pair, emphasis);
     return new LinkLine(
         pair,
-        segment,
+        route,
         forward,
         backward,
         snapshot.rounds().isOn() ? inRounds(snapshot) : weight,
@@ -176,8 +160,8 @@ public final class LinkFrames {
 
   private static boolean isEncrypted(ClusterSnapshot snapshot, Link pair) {
     var isAny = false;
-    for (var segment : List.of(pair, pair.reversed())) {
-      var link = snapshot.links().get(segment);
+    for (var direction : List.of(pair, pair.reversed())) {
+      var link = snapshot.links().get(direction);
       if (link != null && link.openSockets() > 0) {
         if (!link.isEncrypted()) {
           return false;

@@ -41,11 +41,10 @@ public final class LinkHits {
 
   private static Optional<LinkLine> nearest(LinkFrame frame, Point point) {
     return links(frame)
-        .filter(
-            line -> line.segment().length() > 0 && line.segment().distance(point) <= HIT_DISTANCE)
+        .filter(line -> line.route().length() > 0 && line.route().distance(point) <= HIT_DISTANCE)
         .min(
             Comparator.comparing((LinkLine line) -> !line.isStrong())
-                .thenComparingDouble(line -> line.segment().distance(point)));
+                .thenComparingDouble(line -> line.route().distance(point)));
   }
 
   private static Stream<LinkLine> links(LinkFrame frame) {
@@ -55,10 +54,10 @@ public final class LinkHits {
   }
 
   /// Returns the links that the drag line `knife` crosses and that are not fully cut yet. Hidden
-  /// links are included, since updates would otherwise cross the intended partition. Each link is
-  /// tested between the centres of its cards, including the parts that cards cover. A long drag is
-  /// extended by half a card height at both ends, provided that extending it further would cross no
-  /// more links.
+  /// links are included, since updates would otherwise cross the intended partition. A straight
+  /// link is tested between the centres of its cards, including the parts that cards cover. A long
+  /// drag is extended by half a card height at both ends, provided that extending it further would
+  /// cross no more links.
   public static Set<Link> crossed(LinkFrame frame, CardPlan plan, Segment knife) {
     var cardHeight = plan.metrics().height();
     if (knife.length() >= LONG_STROKE_CARDS * cardHeight) {
@@ -73,13 +72,15 @@ public final class LinkHits {
   private static Set<Link> intersected(LinkFrame frame, CardPlan plan, Segment knife) {
     var drawn =
         links(frame)
-            .filter(
-                line ->
-                    !line.isSevered()
-                        && (knife.crosses(line.segment()) || crosses(knife, line.pair(), plan)))
+            .filter(line -> !line.isSevered() && crosses(knife, line, plan))
             .map(LinkLine::pair);
     var idle = frame.hidden().filter(pair -> crosses(knife, pair, plan));
     return Stream.concat(drawn, idle).collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static boolean crosses(Segment knife, LinkLine line, CardPlan plan) {
+    return line.route().crosses(knife)
+        || (line.route().isStraight() && crosses(knife, line.pair(), plan));
   }
 
   private static boolean crosses(Segment knife, Link pair, CardPlan plan) {

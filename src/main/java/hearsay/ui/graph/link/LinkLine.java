@@ -2,17 +2,17 @@ package hearsay.ui.graph.link;
 
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.LinkWeight;
 
 /// The drawable state of both directions of a link.
 ///
 /// @param pair the forward direction, as given by [Link#undirected]
-/// @param segment the visible part between the cards
+/// @param route the visible part between the cards
 /// @param isEncrypted whether all its sockets use TLS
 public record LinkLine(
     Link pair,
-    Segment segment,
+    Route route,
     LinkState forward,
     LinkState backward,
     LinkWeight weight,
@@ -21,12 +21,12 @@ public record LinkLine(
 
   public LinkLine(
       Link pair,
-      Segment segment,
+      Route route,
       LinkState forward,
       LinkState backward,
       LinkWeight weight,
       LinkDegradation degradation) {
-    this(pair, segment, forward, backward, weight, degradation, false);
+    this(pair, route, forward, backward, weight, degradation, false);
   }
 
   boolean isStrong() {
@@ -51,7 +51,7 @@ public record LinkLine(
 
   /// The direction of this link that starts at the end nearer to `point`.
   public Link leavingNearer(Point point) {
-    return segment.nearestFraction(point) <= 0.5 ? pair : pair.reversed();
+    return route.nearestFraction(point) <= 0.5 ? pair : pair.reversed();
   }
 
   LinkState state(Link direction) {

@@ -6,6 +6,7 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.LinkWeight;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class LinkPainter {
     paintFaintCuts(surface, frame, names, frame.lines().size() - shown.size());
     var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, shown.size()), 0.04, 0.25);
     var length =
-        shown.stream().mapToDouble(line -> line.segment().length()).average().orElse(SHORT_LINK);
+        shown.stream().mapToDouble(line -> line.route().length()).average().orElse(SHORT_LINK);
     var clear = Math.clamp(SHORT_LINK / Math.max(1, length), 1, MAX_SHORT_BOOST);
     var branches = frame.lines().stream().filter(line -> line.weight() == LinkWeight.TREE).toList();
     var reached = new HashSet<String>();
@@ -107,7 +108,7 @@ public final class LinkPainter {
         .filter(line -> line.weight() == LinkWeight.FAINT)
         .forEach(
             line ->
-                line.segment()
+                line.route()
                     .draw(surface, 1, reached.contains(line.pair().from()) ? beside : alone));
     var tree =
         Argb.faded(palette.muted(), clear * TREE_OPACITY_BUDGET / Math.max(1, branches.size()));
@@ -117,12 +118,12 @@ public final class LinkPainter {
       var pale =
           Argb.faded(
               palette.cut(), Math.max(0.03, 0.8 * LinkFrame.MAX_DETAILED_CUTS / cuts.size()));
-      cuts.forEach(line -> line.segment().draw(surface, 1, pale));
+      cuts.forEach(line -> line.route().draw(surface, 1, pale));
     }
     // The tree can use a link that is cut in the opposite direction.
     branches.stream()
         .filter(line -> frame.isFaintCut(line) || (areCutsMany && line.isCut()))
-        .forEach(line -> line.segment().draw(surface, 1.25 * thickness, tree));
+        .forEach(line -> line.route().draw(surface, 1.25 * thickness, tree));
     shown.stream()
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
         .forEach(
@@ -135,11 +136,11 @@ public final class LinkPainter {
     var colour = Argb.faded(palette.cut(), opacity);
     for (var line : frame.lines()) {
       if (frame.isFaintCut(line) && count > LinkFrame.MAX_DETAILED_CUTS) {
-        line.segment().draw(surface, 1, colour);
+        line.route().draw(surface, 1, colour);
       } else if (frame.isFaintCut(line)) {
         surface.named(
             () -> names.in(name(line)),
-            () -> line.segment().dashes(surface, thin * thickness, DASH / 2, DASH_GAP, colour));
+            () -> line.route().dashes(surface, thin * thickness, DASH / 2, DASH_GAP, colour));
       }
     }
   }
@@ -166,7 +167,7 @@ public final class LinkPainter {
         var strokes = new LinkStrokes(surface, line.degradation(), thickness);
         var free =
             strokes
-                .labelPositions(line.segment())
+                .labelPositions(line.route())
                 .filter(place -> taken.stream().noneMatch(place::overlaps))
                 .findFirst();
         if (free.isPresent()) {
@@ -178,10 +179,10 @@ public final class LinkPainter {
         }
       }
     }
-    crowded.sort(Comparator.comparingDouble(line -> -line.segment().length()));
+    crowded.sort(Comparator.comparingDouble(line -> -line.route().length()));
     for (var line : crowded) {
       if (labelled.add(line.degradation().delay())) {
-        new LinkStrokes(surface, line.degradation(), thickness).paintDelay(line.segment(), palette);
+        new LinkStrokes(surface, line.degradation(), thickness).paintDelay(line.route(), palette);
       }
     }
   }
@@ -196,18 +197,17 @@ public final class LinkPainter {
   }
 
   private void line(Surface surface, LinkLine line, int tree, LinkFrame frame) {
-    if (line.segment().length() == 0) {
+    if (line.route().length() == 0) {
       return;
     }
     if (line.isSevered()) {
       var color = Argb.faded(palette.cut(), 0.92);
-      line.segment().dashes(surface, Math.max(1.4, thickness), DASH, DASH_GAP, color);
+      line.route().dashes(surface, Math.max(1.4, thickness), DASH, DASH_GAP, color);
     } else if (line.isOneWay()) {
       var isForwardCut = line.forward() == LinkState.SEVERED;
-      oneWay(
-          surface, line.degradation(), isForwardCut ? line.segment() : line.segment().reversed());
+      oneWay(surface, line.degradation(), isForwardCut ? line.route() : line.route().reversed());
     } else if (line.isDown()) {
-      line.segment().dashes(surface, thickness * 0.6, 1.5, 7, palette.link());
+      line.route().dashes(surface, thickness * 0.6, 1.5, 7, palette.link());
     } else {
       open(surface, line, tree, thin * (frame.isThinned() ? 1.25 : 2.4));
     }
@@ -217,27 +217,27 @@ public final class LinkPainter {
     var strokes = new LinkStrokes(surface, line.degradation(), thickness);
     if (line.degradation().directions() != LinkDegradation.Directions.BOTH) {
       var isForward = line.degradation().directions() == LinkDegradation.Directions.FORWARD;
-      degradedOneWay(surface, strokes, isForward ? line.segment() : line.segment().reversed());
+      degradedOneWay(surface, strokes, isForward ? line.route() : line.route().reversed());
       return;
     }
     switch (line.weight()) {
       case FAINT -> {}
-      case LAZY, EAGER, SELECTED -> strokes.draw(line.segment(), thin, palette.link());
+      case LAZY, EAGER, SELECTED -> strokes.draw(line.route(), thin, palette.link());
       case BACKDROP ->
-          strokes.draw(line.segment(), thin, Argb.faded(palette.link(), BACKDROP_OPACITY));
+          strokes.draw(line.route(), thin, Argb.faded(palette.link(), BACKDROP_OPACITY));
       case BAND ->
-          strokes.draw(line.segment(), BAND_FACTOR, Argb.faded(palette.link(), BAND_OPACITY));
-      case TREE -> strokes.draw(line.segment(), treeFactor, tree);
-      case NEXT -> strokes.draw(line.segment(), treeFactor, palette.ink());
+          strokes.draw(line.route(), BAND_FACTOR, Argb.faded(palette.link(), BAND_OPACITY));
+      case TREE -> strokes.draw(line.route(), treeFactor, tree);
+      case NEXT -> strokes.draw(line.route(), treeFactor, palette.ink());
     }
     if (line.isEncrypted()) {
-      new Padlock(surface, thickness).draw(line.segment(), palette);
+      new Padlock(surface, thickness).draw(line.route(), palette);
     }
   }
 
-  private void degradedOneWay(Surface surface, LinkStrokes strokes, Segment segment) {
-    segment.draw(surface, thin * thickness, palette.link());
-    var lane = segment.offset(LANE * thickness);
+  private void degradedOneWay(Surface surface, LinkStrokes strokes, Route route) {
+    route.draw(surface, thin * thickness, palette.link());
+    var lane = route.offset(LANE * thickness);
     strokes.draw(lane, 1, palette.cut());
     arrow(surface, lane, 0.88, palette.cut());
     strokes.paintDelay(lane, palette);
@@ -256,21 +256,21 @@ public final class LinkPainter {
   }
 
   /// Draws a one-way cut as two parallel lines, because a bar across a single line would suggest
-  /// that both directions are blocked. `segment` points in the direction that is cut.
-  private void oneWay(Surface surface, LinkDegradation degradation, Segment segment) {
+  /// that both directions are blocked. `route` points in the direction that is cut.
+  private void oneWay(Surface surface, LinkDegradation degradation, Route route) {
     var strokes = new LinkStrokes(surface, degradation, thickness);
-    strokes.draw(segment, thin, palette.link());
-    strokes.paintDelay(segment.reversed(), palette);
-    var lane = segment.offset(LANE * thickness);
-    var stub = new Segment(lane.start(), lane.at(0.42));
+    strokes.draw(route, thin, palette.link());
+    strokes.paintDelay(route.reversed(), palette);
+    var lane = route.offset(LANE * thickness);
+    var stub = lane.part(0, 0.42);
     stub.dashes(surface, thickness, DASH, DASH_GAP, palette.cut());
     new Segment(stub.offset(-2 * thickness).end(), stub.offset(2.8 * thickness).end())
         .draw(surface, Math.max(2, 1.3 * thickness), palette.cut());
-    arrow(surface, segment.reversed(), 0.38, palette.muted());
+    arrow(surface, route.reversed(), 0.38, palette.muted());
   }
 
-  private void arrow(Surface surface, Segment segment, double fraction, int color) {
-    segment.chevron(
+  private void arrow(Surface surface, Route route, double fraction, int color) {
+    route.chevron(
         surface, fraction, 3.4 * thickness, 2.4 * thickness, Math.max(1.6, thickness), color);
   }
 
@@ -283,12 +283,12 @@ public final class LinkPainter {
     /// The minimum length of a link that shows a padlock, in padlock half-widths.
     private static final double SHORTEST_LINK = 12;
 
-    void draw(Segment segment, Palette palette) {
+    void draw(Route route, Palette palette) {
       var half = Math.max(3.5, 1.5 * thickness);
-      if (segment.length() < SHORTEST_LINK * half) {
+      if (route.length() < SHORTEST_LINK * half) {
         return;
       }
-      var at = segment.at(WHERE);
+      var at = route.at(WHERE);
       var bodyY = at.y() + 0.5 * half;
       surface.disc(at.x(), at.y(), 2.1 * half, palette.background());
       surface.ring(at.x(), bodyY - 0.8 * half, 0.65 * half, 0.32 * half, palette.muted());

@@ -4,7 +4,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import java.util.stream.Stream;
 
 /// The line styles of a degraded link: gaps for loss, long dashes and a label for delay, and a
@@ -24,48 +24,48 @@ record LinkStrokes(Surface surface, LinkDegradation degradation, double thicknes
   private static final double LABEL_SIZE = 4.6;
 
   /// @param factor the width relative to `thickness`
-  void draw(Segment segment, double factor, int color) {
+  void draw(Route route, double factor, int color) {
     if (degradation.duplication() > 0) {
       var width = Math.max(0.6, 0.6 * factor) * thickness;
-      line(segment.offset(1.1 * thickness), width, color);
-      line(segment.offset(-1.1 * thickness), width, color);
+      line(route.offset(1.1 * thickness), width, color);
+      line(route.offset(-1.1 * thickness), width, color);
     } else {
-      line(segment, factor * thickness, color);
+      line(route, factor * thickness, color);
     }
   }
 
-  private void line(Segment segment, double thick, int color) {
+  private void line(Route route, double thick, int color) {
     if (degradation.loss() == 0 && degradation.delay().isEmpty()) {
-      segment.draw(surface, thick, color);
+      route.draw(surface, thick, color);
       return;
     }
     // Even a short link must show a gap.
-    var longest = Math.max(3 * SMALLEST_GAP, 0.4 * segment.length());
+    var longest = Math.max(3 * SMALLEST_GAP, 0.4 * route.length());
     var period = Math.min(longest, degradation.delay().isEmpty() ? PERIOD : DELAYED_PERIOD);
     var gap = Math.clamp(degradation.loss() * period, SMALLEST_GAP, period - SMALLEST_GAP);
-    segment.dashes(surface, thick, period - gap, gap, color);
+    route.dashes(surface, thick, period - gap, gap, color);
   }
 
   /// Draws the delay label near one end of the link, because other links cross in the middle.
-  void paintDelay(Segment segment, Palette palette) {
-    labelPositions(segment).findFirst().ifPresent(place -> paintDelay(place, palette));
+  void paintDelay(Route route, Palette palette) {
+    labelPositions(route).findFirst().ifPresent(place -> paintDelay(place, palette));
   }
 
   /// Candidate bounds for the delay label, best first; empty if there is no delay or no space.
-  Stream<Box> labelPositions(Segment segment) {
+  Stream<Box> labelPositions(Route route) {
     var size = LABEL_SIZE * thickness;
     var width = 0.7 * size * degradation.delay().length();
-    if (degradation.delay().isEmpty() || segment.length() < 2 * size) {
+    if (degradation.delay().isEmpty() || route.length() < 2 * size) {
       return Stream.empty();
     }
     // A label that would hide a short link goes above it.
     var isHidden =
-        Math.abs(segment.end().x() - segment.start().x()) < width + 2 * size
-            && Math.abs(segment.end().y() - segment.start().y()) < 2 * size;
-    var above = Math.min(segment.start().y(), segment.end().y()) - size;
-    var near = Math.clamp(0.6 * width / segment.length(), 0.2, 0.5);
+        Math.abs(route.end().x() - route.start().x()) < width + 2 * size
+            && Math.abs(route.end().y() - route.start().y()) < 2 * size;
+    var above = Math.min(route.start().y(), route.end().y()) - size;
+    var near = Math.clamp(0.6 * width / route.length(), 0.2, 0.5);
     return Stream.of(near, 1 - near, 0.5)
-        .map(segment::at)
+        .map(route::at)
         .map(on -> Box.around(isHidden ? new Point(on.x(), above) : on, width, 1.3 * size));
   }
 

@@ -1,6 +1,8 @@
 package hearsay.ui.graph.model;
 
+import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Route;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 /// @param collapsed the external nodes that share the card named [CollapsedNodes#NAME]
 /// @param collapsedMetrics the dimensions of the shared card, which may be smaller than the others
 /// @param islands the sides of a partition in screen order; empty unless they stand apart
+/// @param bends the shapes of the links that are not straight
 public record CardPlan(
     CardMetrics metrics,
     Map<String, Box> boxes,
     CollapsedNodes collapsed,
     CardMetrics collapsedMetrics,
-    List<Island> islands) {
+    List<Island> islands,
+    Bends bends) {
   public static final CardPlan EMPTY = new CardPlan(CardMetrics.full(16), Map.of());
 
   private static final double BADGE_WIDTH_EM = 7.7;
@@ -27,6 +31,15 @@ public record CardPlan(
 
   public CardPlan(CardMetrics metrics, Map<String, Box> boxes) {
     this(metrics, boxes, CollapsedNodes.NONE, metrics, List.of());
+  }
+
+  public CardPlan(
+      CardMetrics metrics,
+      Map<String, Box> boxes,
+      CollapsedNodes collapsed,
+      CardMetrics collapsedMetrics,
+      List<Island> islands) {
+    this(metrics, boxes, collapsed, collapsedMetrics, islands, Bends.NONE);
   }
 
   public CardPlan {
@@ -50,6 +63,17 @@ public record CardPlan(
       throw new IllegalArgumentException(node + " is not in the layout");
     }
     return box;
+  }
+
+  /// The visible path of a link, from sender to receiver; null if either has no card.
+  public @Nullable Route route(Link link) {
+    var from = find(link.from());
+    var to = find(link.to());
+    return from == null || to == null ? null : bends.route(collapsed.drawn(link), from, to);
+  }
+
+  public CardPlan with(Bends others) {
+    return new CardPlan(metrics, boxes, collapsed, collapsedMetrics, islands, others);
   }
 
   /// The room above each full card that a badge such as "lacks 2 updates" may take.
@@ -86,6 +110,6 @@ public record CardPlan(
   public CardPlan snapped() {
     var sharp = new LinkedHashMap<String, Box>();
     boxes.forEach((name, box) -> sharp.put(name, box.snapped()));
-    return new CardPlan(metrics, sharp, collapsed, collapsedMetrics, islands);
+    return new CardPlan(metrics, sharp, collapsed, collapsedMetrics, islands, bends);
   }
 }

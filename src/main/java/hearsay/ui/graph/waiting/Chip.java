@@ -9,7 +9,7 @@ import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ record Chip(
     ProcessNames names,
     MessageContent content,
     MessageContent shown,
-    Segment link,
+    Route link,
     double em,
     Point center,
     List<Chip> behind) {

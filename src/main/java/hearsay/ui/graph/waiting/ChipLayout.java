@@ -1,7 +1,9 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +32,6 @@ final class ChipLayout {
 
   private final ChipPlan.Room room;
   private final double em;
-  private final List<Box> cards;
 
   /// The cards and their badges.
   private final List<Box> obstacles;
@@ -42,8 +43,9 @@ final class ChipLayout {
     this.room = room;
     this.usual = usual;
     em = room.em();
-    cards = List.copyOf(room.cards().boxes().values());
-    obstacles = Stream.concat(cards.stream(), room.cards().badges().stream()).toList();
+    obstacles =
+        Stream.concat(room.cards().boxes().values().stream(), room.cards().badges().stream())
+            .toList();
   }
 
   /// Returns the centres of the messages that still wait. Those beyond the capacity of their link
@@ -56,8 +58,7 @@ final class ChipLayout {
     for (var change : history) {
       var id = change.id();
       if (change.isStart()) {
-        room.segment(id.link())
-            .ifPresent(link -> layout.places.put(id, layout.place(change, link)));
+        room.route(id.link()).ifPresent(link -> layout.places.put(id, layout.place(change, link)));
       } else {
         layout.places.remove(id);
       }
@@ -67,7 +68,7 @@ final class ChipLayout {
     return centers;
   }
 
-  private Place place(WaitHistory.Change start, Segment link) {
+  private Place place(WaitHistory.Change start, Route link) {
     var id = start.id();
     var amount = room.isContentHidden() ? "" : start.amount();
     var compact = ChipPainter.compactSize(Chip.title(id.name(), amount), em);
@@ -88,12 +89,12 @@ final class ChipLayout {
         .orElseGet(() -> at(link.at(0.5), compact, link));
   }
 
-  private Place at(Point center, Box size, Segment link) {
+  private Place at(Point center, Box size, Route link) {
     return new Place(center, ChipPainter.footprint(size, center, link, em));
   }
 
   /// The centres on the link at which a message covers no card, starting at the receiver.
-  private List<Point> clearOfCards(Segment link, Box size) {
+  private List<Point> clearOfCards(Route link, Box size) {
     var steps = (int) (link.length() / (STEP_EMS * em));
     return IntStream.range(1, steps)
         .mapToObj(step -> link.at(1 - (double) step / steps))
@@ -103,7 +104,7 @@ final class ChipLayout {
 
   /// Evenly spaced centres, starting at the receiver. They leave room for content and skip
   /// crossings, unless that keeps a second message off the link.
-  private List<Point> slots(Segment link, Box compact, List<Point> clear) {
+  private List<Point> slots(Route link, Box compact, List<Point> clear) {
     var narrow = spread(clear, compact, link);
     var wide = spread(clearOfCards(link, usual), usual, link);
     var slots = wide.size() < 2 && (wide.isEmpty() || narrow.size() == 2) ? narrow : wide;
@@ -111,7 +112,7 @@ final class ChipLayout {
     return uncrossed.size() < 2 ? slots : uncrossed;
   }
 
-  private List<Point> spread(List<Point> clear, Box size, Segment link) {
+  private List<Point> spread(List<Point> clear, Box size, Route link) {
     if (clear.size() < 2) {
       return clear;
     }
@@ -123,18 +124,21 @@ final class ChipLayout {
             footprint.width() / Math.abs(span.end().x() - span.start().x()),
             footprint.height() / Math.abs(span.end().y() - span.start().y()));
     var count = 1 + (int) (1 / pitch);
+    var stretch =
+        link.part(link.nearestFraction(span.end()), link.nearestFraction(span.start())).reversed();
     return IntStream.range(0, count)
-        .mapToObj(i -> span.at((1 + pitch) * (i + 0.5) / count - pitch / 2))
+        .mapToObj(i -> stretch.at((1 + pitch) * (i + 0.5) / count - pitch / 2))
         .toList();
   }
 
   /// Whether a second line between cards passes through a message, to which it could belong.
   private boolean isOnCrossing(Point center) {
     var box = Box.around(center, usual.width(), usual.height());
+    var names = List.copyOf(room.cards().boxes().keySet());
     var lines = 0;
-    for (var i = 0; i < cards.size() && cards.size() <= MAX_CARDS_WITH_FREE_CROSSINGS; i++) {
-      for (var other : cards.subList(0, i)) {
-        lines += Segment.between(other, cards.get(i)).crosses(box) ? 1 : 0;
+    for (var i = 0; i < names.size() && names.size() <= MAX_CARDS_WITH_FREE_CROSSINGS; i++) {
+      for (var other : names.subList(0, i)) {
+        lines += room.route(new Link(other, names.get(i))).orElseThrow().crosses(box) ? 1 : 0;
       }
     }
     return lines > 1;
@@ -148,7 +152,7 @@ final class ChipLayout {
   }
 
   /// The nearest free place to the right or left of the middle of a link.
-  private Optional<Place> beside(Segment link, Box size, List<Box> taken) {
+  private Optional<Place> beside(Route link, Box size, List<Box> taken) {
     var candidates = new ArrayList<Place>();
     for (var ems = 0.5; ems <= MAX_ASIDE_EMS && link.length() > 0; ems += 0.5) {
       for (var along : List.of(0.0, 1.0, -1.0, 2.0, -2.0)) {

@@ -7,6 +7,7 @@ import hearsay.ui.graph.flight.BadgePainter;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 
 /// Draws a waiting message in its sender's colour: its name, an arrowhead toward the receiver and,
@@ -39,7 +40,7 @@ final class ChipPainter {
   }
 
   /// The bounds of a message of the given size with its arrowhead and a margin.
-  static Box footprint(Box size, Point center, Segment link, double em) {
+  static Box footprint(Box size, Point center, Route link, double em) {
     var box = Box.around(center, size.width(), size.height());
     var tip = arrow(box, link, em).end();
     var x = Math.min(box.x(), tip.x());
@@ -49,8 +50,9 @@ final class ChipPainter {
   }
 
   /// The axis of the arrowhead. It starts inside the box, so that the two form one shape.
-  private static Segment arrow(Box box, Segment link, double em) {
+  private static Segment arrow(Box box, Route route, double em) {
     var center = box.center();
+    var link = route.headingNear(center);
     var length = Math.max(1e-9, link.length());
     var dx = (link.end().x() - link.start().x()) / length;
     var dy = (link.end().y() - link.start().y()) / length;
@@ -65,7 +67,7 @@ final class ChipPainter {
     var em = COUNT_SIZE * chip.em();
     var size = compactSize(chip.count(), em);
     var box = chip.box();
-    var link = chip.link();
+    var link = chip.link().headingNear(chip.center());
     var isSteep =
         Math.abs(link.end().y() - link.start().y()) > Math.abs(link.end().x() - link.start().x());
     var center =

@@ -8,7 +8,7 @@ import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,10 +49,8 @@ final class ChipPlan {
     }
 
     /// The visible part of a link; empty if one of its nodes has no card.
-    Optional<Segment> segment(Link link) {
-      var from = cards.find(link.from());
-      var to = cards.find(link.to());
-      return from == null || to == null ? Optional.empty() : Optional.of(Segment.between(from, to));
+    Optional<Route> route(Link link) {
+      return Optional.ofNullable(cards.route(link));
     }
   }
 
@@ -87,7 +85,7 @@ final class ChipPlan {
         room.isContentHidden()
             ? MessageContent.NONE
             : MessageContent.of(message.message(), replicas, Replicas.MAX_ROW_ENTRIES);
-    var link = room.segment(message.link()).orElseThrow();
+    var link = room.route(message.link()).orElseThrow();
     return new Chip(
         message,
         replicas.names(),

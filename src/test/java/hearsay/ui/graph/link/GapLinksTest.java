@@ -33,7 +33,7 @@ class GapLinksTest {
       assertThat(frame.marks()).isEmpty();
       assertThat(frame.lines()).hasSize(10).allMatch(it -> it.isCut() == frame.isFaintCut(it));
       for (var line : frame.lines()) {
-        var points = IntStream.range(1, 50).mapToObj(i -> line.segment().at(i / 50.0)).toList();
+        var points = IntStream.range(1, 50).mapToObj(i -> line.route().at(i / 50.0)).toList();
         assertThat(points.stream().filter(at -> LinkHits.at(frame, at).equals(Optional.of(line))))
             .as("%s on %s", line.pair(), stage)
             .hasSizeGreaterThan(10);

@@ -8,6 +8,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelSurface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.LinkWeight;
 import java.util.List;
@@ -33,7 +34,7 @@ class LinkAppearanceTest {
     var line =
         new LinkLine(
             new Link("n1", "n2"),
-            new Segment(new Point(0, 100), new Point(SIZE, 107)),
+            new Route(new Segment(new Point(0, 100), new Point(SIZE, 107))),
             LinkState.OPEN,
             LinkState.OPEN,
             LinkWeight.EAGER,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
@@ -87,7 +88,7 @@ class LinkHitsTest {
 
   private static LinkLine line(
       String from, String to, double y, LinkState state, LinkWeight weight) {
-    var way = new Segment(new Point(0, y), new Point(100, y));
+    var way = new Route(new Segment(new Point(0, y), new Point(100, y)));
     return new LinkLine(new Link(from, to), way, state, state, weight, LinkDegradation.NONE);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.ui.draw.PixelSurface;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class LinkStrokesTest {
 
   private static IntStream along(LinkDegradation wear, int length) {
     var surface = new PixelSurface(WIDTH, 2 * MIDDLE, 1);
-    var way = new Segment(new Point(0, MIDDLE + 0.5), new Point(length, MIDDLE + 0.5));
+    var way = new Route(new Segment(new Point(0, MIDDLE + 0.5), new Point(length, MIDDLE + 0.5)));
     new LinkStrokes(surface, wear, 3).draw(way, 1, INK);
     return IntStream.range(0, WIDTH).filter(x -> surface.pixels()[MIDDLE * WIDTH + x] != 0);
   }

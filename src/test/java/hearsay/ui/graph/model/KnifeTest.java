@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkFrame;
@@ -49,7 +50,7 @@ class KnifeTest {
   private static LinkLine line(CardPlan plan, String from, String to) {
     return new LinkLine(
         new Link(from, to),
-        Segment.between(plan.box(from), plan.box(to)),
+        new Route(Segment.between(plan.box(from), plan.box(to))),
         LinkState.OPEN,
         LinkState.OPEN,
         LinkWeight.EAGER,
