@@ -137,7 +137,9 @@ class MergeHistoryTest {
 
   @Test
   void sidesThatGossipCannotBringTogetherSaySo() {
-    var journal = PlayedStory.of("rule operations arrival; nodes 2; split n1 | n2; n1+1; heal all");
+    var journal =
+        PlayedStory.of(
+            Rule.OPERATIONS_ARRIVAL, "nodes 2; manual off; split n1 | n2; n1+1; heal all");
     assertThat(recovery(journal)).isEqualTo(note("note.different"));
   }
 

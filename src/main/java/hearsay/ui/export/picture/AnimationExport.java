@@ -34,7 +34,7 @@ final class AnimationExport {
 
   private static final long FRAME_NANOS = 10_000_000L * FRAME_CENTIS;
 
-  /// The frames after a step's gossip, in which cards finish moving and effects fade.
+  /// The frames after a step's gossip, in which effects fade. More follow until the cards rest.
   private static final int TAIL_FRAMES = 10;
 
   /// How long the picture then stands still before the next step.
@@ -186,7 +186,7 @@ final class AnimationExport {
     long gossipFrames = shot.playedMillis() / (10 * FRAME_CENTIS);
     var slow = (double) shot.recordedMillis() / shot.playedMillis();
     int tailFrames = 0;
-    for (int frame = 0; tailFrames < TAIL_FRAMES; frame++) {
+    for (int frame = 0; tailFrames < TAIL_FRAMES || FxThread.get(graph::areCardsMoving); frame++) {
       boolean isGossip = frame < gossipFrames && graph.position() < shot.settled();
       tailFrames += isGossip ? 0 : 1;
       FxThread.run(() -> graph.setSpeed(isGossip ? slow : 1));

@@ -26,6 +26,7 @@ final class OffscreenGraph {
   private final PictureExport.Options options;
   private final PictureFrame frame;
   private final @Nullable PictureCaption caption;
+  private @Nullable GraphView view;
   private long nowNanos;
 
   OffscreenGraph(Session session, PictureExport.Options options) {
@@ -59,7 +60,8 @@ final class OffscreenGraph {
     var width = options.width() > 0 ? options.width() : OffscreenDiagramView.USUAL_WIDTH;
     var height = options.height() > 0 ? options.height() : HEIGHT;
     frame.resize(width, frame.reserve(all, width, height));
-    frame.setStage(new GraphView(model));
+    view = new GraphView(model);
+    frame.setStage(view);
   }
 
   /// Seeks to a journal position and a wall-clock time.
@@ -96,6 +98,10 @@ final class OffscreenGraph {
   void advance(long nanos) {
     nowNanos += nanos;
     model.pulse(nowNanos);
+  }
+
+  boolean areCardsMoving() {
+    return view != null && view.areCardsMoving();
   }
 
   long position() {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -58,12 +59,16 @@ final class BadgeLayout {
 
   /// Returns the bounds of each badge by its index in `flights`.
   static Map<Integer, Box> of(
-      FlightTable flights, BadgePainter painter, Collection<Box> cards, long clusterNanos) {
+      FlightTable flights,
+      IntFunction<BadgePainter> painters,
+      Collection<Box> cards,
+      long clusterNanos) {
     var badges = new ArrayList<Badge>();
     var dots = byPriority(flights, clusterNanos);
     var busy = dots.stream().map(flights::link).collect(Collectors.toSet());
     for (int dot : dots) {
       var link = flights.route(dot);
+      var painter = painters.apply(dot);
       var size = painter.bounds(flights.content(dot), flights.hasNewState(dot), link.start());
       var at = along(link, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
       var centered = Box.around(link.at(at), size.width(), size.height());
@@ -83,7 +88,7 @@ final class BadgeLayout {
       badges.forEach(badge -> cards.forEach(badge::leave));
       for (var i = 1; i < badges.size(); i++) {
         for (var earlier : badges.subList(0, i)) {
-          var isPeer = flights.hasNewState(earlier.dot) == flights.hasNewState(badges.get(i).dot);
+          var isPeer = rank(flights, earlier.dot) == rank(flights, badges.get(i).dot);
           separate(earlier, badges.get(i), isPeer ? 0.5 : 0);
         }
       }
@@ -93,8 +98,9 @@ final class BadgeLayout {
     }
     var placed = new LinkedHashMap<Integer, Box>();
     for (var badge : badges) {
-      if (badge.box.grown(GAP).overlaps(badge.preferred)
-          && placed.values().stream().noneMatch(badge.box::overlaps)) {
+      if (flights.isLeader(badge.dot)
+          || (badge.box.grown(GAP).overlaps(badge.preferred)
+              && placed.values().stream().noneMatch(badge.box::overlaps))) {
         placed.put(badge.dot, badge.box);
       }
     }
@@ -105,15 +111,20 @@ final class BadgeLayout {
     return badges.stream().map(badge -> badge.box).toList();
   }
 
-  /// Lists the messages that have content: those with new state first, quorum messages before
-  /// gossip, and then the oldest first.
+  /// A badge gives way to those of a lower rank.
+  private static int rank(FlightTable flights, int dot) {
+    return flights.isLeader(dot) ? 0 : flights.hasNewState(dot) ? 1 : 2;
+  }
+
+  /// Lists the messages that have content: by rank, quorum messages before gossip, and then the
+  /// oldest first.
   private static List<Integer> byPriority(FlightTable flights, long clusterNanos) {
     return IntStream.range(0, flights.size())
         .filter(dot -> !flights.content(dot).cells().isEmpty() && flights.route(dot).length() > 1)
         .filter(dot -> !flights.isGone(dot, flights.fraction(dot, clusterNanos)))
         .boxed()
         .sorted(
-            Comparator.<Integer, Boolean>comparing(dot -> !flights.hasNewState(dot))
+            Comparator.<Integer>comparingInt(dot -> rank(flights, dot))
                 .thenComparing(dot -> !flights.kind(dot).isQuorum())
                 .thenComparingLong(flights::position))
         .toList();

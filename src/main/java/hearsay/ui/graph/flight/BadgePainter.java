@@ -40,6 +40,20 @@ public final class BadgePainter {
     this.fontSize = fontSize;
   }
 
+  /// Returns a painter for the largest badge that takes, with its arrowhead, at most `length` along
+  /// a link and `breadth` across it. It is never smaller than this one.
+  BadgePainter enlarged(
+      MessageContent content, Segment heading, double length, double breadth, double maxFontSize) {
+    var size = bounds(content, true, heading.start());
+    var isLevel =
+        Math.abs(heading.end().x() - heading.start().x())
+            >= Math.abs(heading.end().y() - heading.start().y());
+    var along = (isLevel ? size.width() : size.height()) + arrowLength();
+    var scale = Math.min(length / along, breadth / (isLevel ? size.height() : size.width()));
+    return new BadgePainter(
+        palette, Math.max(fontSize, Math.floor(Math.min(scale * fontSize, maxFontSize))));
+  }
+
   /// How far the arrowhead extends beyond the frame, in pixels.
   double arrowLength() {
     return ARROW * fontSize;

@@ -87,16 +87,25 @@ public final class FlightTable {
   }
 
   private final List<Dot> dots;
+
+  /// The list begins with the leaders of these, and their followers come next.
+  private final Crossings crossings;
+
   private final boolean isBeforeFirstUpdate;
   private final int omitted;
   private final ShownMessages shown;
 
   public FlightTable(List<Dot> dots) {
-    this(dots, false, 0, ShownMessages.ALL);
+    this(dots, Crossings.NONE, false, 0, ShownMessages.ALL);
   }
 
   private FlightTable(
-      List<Dot> dots, boolean isBeforeFirstUpdate, int omitted, ShownMessages shown) {
+      List<Dot> dots,
+      Crossings crossings,
+      boolean isBeforeFirstUpdate,
+      int omitted,
+      ShownMessages shown) {
+    this.crossings = crossings;
     this.shown = shown;
     this.omitted = omitted;
     this.isBeforeFirstUpdate = isBeforeFirstUpdate;
@@ -128,7 +137,9 @@ public final class FlightTable {
       boolean isSlowMotion,
       Map<FrameKey, Long> arrivals) {
     var sample = FlightSample.of(snapshot, shown, isSlowMotion);
-    var informative = sample.informative().size();
+    var crossings = Crossings.of(sample.informative(), snapshot, plan);
+    var others = crossings.others();
+    var informative = others.size();
     Function<Message, MessageContent> none = _ -> MessageContent.NONE;
     var isCustom = snapshot.rule().isCustom();
     var size =
@@ -141,6 +152,7 @@ public final class FlightTable {
             .sum();
     var hasRoom =
         informative + redundant <= MAX_REDUNDANT_ENTRIES
+            && crossings.leaders().isEmpty()
             && !snapshot.operations().acknowledged().isEmpty();
     // Every round of whole states ends in a redundant one, which would be too loud at full size.
     var isBrief =
@@ -148,19 +160,22 @@ public final class FlightTable {
     var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;
     Function<Message, MessageContent> redundantContent =
         message -> (hasRoom && hasBadge(message, snapshot) ? quiet : none).apply(message);
-    var dots = dots(sample.informative(), true, plan, arrivals, content);
+    var dots = dots(others, true, plan, arrivals, content);
     if (!isCustom) { // equal badges may stand for different states
       markCopies(dots);
     }
+    dots.addAll(dots(crossings.copies(), false, plan, arrivals, none));
     dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));
     var drawn = dots.size() + sample.omitted() > MAX_UNMERGED ? merged(dots) : dots;
     drawn.sort(FlightTable::topFirst);
-    return new FlightTable(
-        drawn, snapshot.operations().acknowledged().isEmpty(), sample.omitted(), shown);
+    drawn.addAll(0, dots(crossings.followers(), true, plan, arrivals, none));
+    drawn.addAll(0, dots(crossings.leaders(), true, plan, arrivals, it -> whole(it, snapshot)));
+    var isUnused = snapshot.operations().acknowledged().isEmpty();
+    return new FlightTable(drawn, crossings, isUnused, sample.omitted(), shown);
   }
 
-  /// After a heal, several peers send a node the same entries. Only the copy that is due first can
-  /// change its state, so the others are drawn as redundant, which leaves room for one large badge.
+  /// Several peers may send a node the same entries. Only the copy that is due first can change its
+  /// state, so the others are drawn as redundant, which leaves room for one large badge.
   private static void markCopies(List<Dot> dots) {
     var seen = new HashSet<Map.Entry<String, MessageContent>>();
     dots.sort(Comparator.comparingLong(Dot::dueNanos).thenComparingLong(Dot::position));
@@ -171,6 +186,11 @@ public final class FlightTable {
                     || seen.add(Map.entry(dot.link().to(), dot.content()))
                 ? dot
                 : dot.withoutContent(dot.kind(), false));
+  }
+
+  /// A large badge has room for the entries, whatever the cards show.
+  private static MessageContent whole(Message message, ClusterSnapshot snapshot) {
+    return MessageContent.of(message, Replicas.of(snapshot), Replicas.MAX_ROW_ENTRIES);
   }
 
   /// Whether a redundant message gets a badge if there is room.
@@ -270,7 +290,7 @@ public final class FlightTable {
   /// Returns the same messages as plain discs, which look alike for all data types.
   public FlightTable withoutContent() {
     var plain = dots.stream().map(dot -> dot.withoutContent(MessageShape.DELTA, dot.hasNewState()));
-    return new FlightTable(plain.toList(), isBeforeFirstUpdate, omitted, shown);
+    return new FlightTable(plain.toList(), Crossings.NONE, isBeforeFirstUpdate, omitted, shown);
   }
 
   /// Whether the counter has never been updated. Messages are drawn paler until the first update.
@@ -289,6 +309,16 @@ public final class FlightTable {
 
   public int size() {
     return dots.size();
+  }
+
+  /// Whether a dot leads the messages from one island to another, and is drawn large.
+  boolean isLeader(int dot) {
+    return dot < crossings.leaders().size();
+  }
+
+  /// Whether a dot accompanies a leader, and is drawn small.
+  boolean isFollower(int dot) {
+    return !isLeader(dot) && dot < crossings.leaders().size() + crossings.followers().size();
   }
 
   MessageShape kind(int dot) {

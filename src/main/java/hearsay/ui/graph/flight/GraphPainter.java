@@ -20,6 +20,13 @@ public final class GraphPainter {
   /// The smallest font size of a badge, in pixels.
   private static final double MIN_BADGE_EM = 13;
 
+  // The most that a large badge takes: of its link's length, of an island's shorter edge, and as
+  // its
+  // font size in the island's em.
+  private static final double LEADER_SHARE = 0.75;
+  private static final double LEADER_BREADTH = 0.4;
+  private static final double LEADER_EMS = 2.4;
+
   private final BadgePainter badgePainter;
   private final MessagePainter messagePainter;
   private final EffectPainter effectPainter;
@@ -81,24 +88,40 @@ public final class GraphPainter {
             surface.faded(
                 opacity.applyAsDouble(dot),
                 () ->
-                    badgePainter.paintArrowhead(
-                        surface,
-                        flights.hasNewState(dot),
-                        box,
-                        flights.route(dot).headingNear(box.center()))));
+                    painter(flights, dot)
+                        .paintArrowhead(
+                            surface,
+                            flights.hasNewState(dot),
+                            box,
+                            flights.route(dot).headingNear(box.center()))));
     badges.forEach(
         (dot, box) ->
             surface.faded(
                 opacity.applyAsDouble(dot),
                 () ->
-                    badgePainter.paint(
-                        surface, flights.content(dot), flights.hasNewState(dot), box)));
+                    painter(flights, dot)
+                        .paint(surface, flights.content(dot), flights.hasNewState(dot), box)));
     highlightPainter.paintSelectedMessage(surface, highlights, flights, badges, clusterNanos);
   }
 
   /// The bounds of the messages that are drawn as badges, by their index in `flights`.
   Map<Integer, Box> badges(FlightTable flights, long clusterNanos) {
-    return BadgeLayout.of(flights, badgePainter, plan.boxes().values(), clusterNanos);
+    return BadgeLayout.of(
+        flights, dot -> painter(flights, dot), plan.boxes().values(), clusterNanos);
+  }
+
+  private BadgePainter painter(FlightTable flights, int dot) {
+    if (!flights.isLeader(dot)) {
+      return badgePainter;
+    }
+    var island = plan.islands().getFirst();
+    var route = flights.route(dot);
+    return badgePainter.enlarged(
+        flights.content(dot),
+        route.heading(0.5),
+        LEADER_SHARE * route.length(),
+        LEADER_BREADTH * Math.min(island.body().width(), island.body().height()),
+        LEADER_EMS * island.em());
   }
 
   double hitRadius(MessageShape kind) {

@@ -17,6 +17,9 @@ public final class MessagePainter {
 
   private static final double SMALLEST_RADIUS = 2.6;
 
+  /// The largest radius of a message that accompanies a large badge, in pixels.
+  private static final double FOLLOWER_RADIUS = 6;
+
   /// Above this number of dots, links that carry messages are not emphasised. This avoids clutter.
   public static final int MAX_ACTIVE_LINKS = 150;
 
@@ -64,6 +67,10 @@ public final class MessagePainter {
     var x = flights.x(dot, fraction);
     var y = flights.y(dot, fraction);
     var color = color(flights, dot);
+    if (flights.isFollower(dot)) {
+      paintFilled(surface, flights.kind(dot), x, y, Math.min(1, FOLLOWER_RADIUS / radius), color);
+      return;
+    }
     if (hasTails && !isCrowded && flights.hasNewState(dot)) {
       tail(surface, flights, dot, fraction, x, y);
     }

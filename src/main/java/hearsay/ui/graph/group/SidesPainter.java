@@ -75,20 +75,21 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
     var room = value.length() < 2 ? "0" : value;
     var largest = (room.chars().anyMatch(Character::isLetter) ? WORDS_EMS : VALUE_EMS) * em;
     var former = heading.former().isEmpty() ? "" : heading.former() + " → ";
-    var widthPerSize =
-        TextWidth.of(room, 100) / 100 + FORMER_SIZE * TextWidth.of(former, 100) / 100;
-    var size = Math.floor(Math.min(largest, VALUE_SHARE * width / widthPerSize));
+    var widthPerSize = TextWidth.of(room, 1) + TextWidth.of(former, FORMER_SIZE);
+    var size = Math.max(1, Math.floor(Math.min(largest, VALUE_SHARE * width / widthPerSize)));
     var rest = width - size * widthPerSize - padding / 2;
     var y = frame.y() + (Island.TITLE_EMS - 0.35) * em;
     var valueY = Math.max(y, frame.y() + 0.65 * em + 0.73 * size);
-    if (!value.isEmpty()) {
-      surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
-    }
     if (!former.isEmpty()) {
-      var x = left + width - size * widthPerSize;
+      var x = left + width - TextWidth.of(room, size);
       var small = Math.floor(FORMER_SIZE * size);
       var middle = valueY - 0.36 * (size - small);
-      surface.text(former.strip(), x, middle, Anchor.START, small, true, palette.muted());
+      surface.text(
+          former.strip(), x - 0.3 * small, middle, Anchor.END, small, true, palette.muted());
+      surface.text(
+          value.isEmpty() ? "…" : value, x, valueY, Anchor.START, size, true, palette.ink());
+    } else if (!value.isEmpty()) {
+      surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
     }
     var nameSize = TextWidth.fittingSize(heading.name(), NAME_EMS * em, rest);
     surface.text(heading.name(), left, y, Anchor.START, nameSize, true, palette.ink());

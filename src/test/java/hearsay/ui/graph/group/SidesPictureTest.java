@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
@@ -106,6 +107,48 @@ class SidesPictureTest {
         .map(SidesPicture.Tinted::side)
         .containsOnly(0, 1, 2, 3, 4);
     assertThat(drawn).contains(">A<", ">E<");
+  }
+
+  @Test
+  void healedSidesKeepTheirNamesAndShowHowTheirValuesChange() {
+    var story = "nodes 5; split West: n1 n4 n5 | East: n2 n3; manual off; n1+1; n2+2; manual on";
+
+    var picture = healing(story + "; heal all; n2>n1");
+
+    assertThat(picture.islands())
+        .map(it -> it.heading().sentence())
+        .containsExactly(
+            "West: 1 → 3, " + GRAPH.text("side.lacks.from", GRAPH.text("side.got.count", 1), "n2"),
+            "East: 2, " + GRAPH.text("side.lacks.from", GRAPH.text("side.lacks.count", 1), "n1"));
+    assertThat(picture.healMark()).isEmpty();
+    assertThat(picture.gaps()).singleElement().matches(SidesPicture.Gap::isHealed);
+  }
+
+  @Test
+  void onlyTheGapBetweenJoinedSidesLosesItsCrack() {
+    var picture = healing("nodes 3; split n1 | n2 | n3; n1+1; heal n1-n2");
+
+    assertThat(picture.gaps()).map(SidesPicture.Gap::isHealed).containsExactly(true, false);
+    assertThat(picture.gaps().getLast().box().contains(picture.healMark().orElseThrow())).isTrue();
+  }
+
+  @Test
+  void aHealedSideNoLongerSaysThatItHasNoQuorum() {
+    var story = "nodes 3; split n1 n2 | n3; n1+1; consistency majority";
+    var warning = GRAPH.text("side.quorum.none");
+
+    assertThat(headings(story).getLast().sentence()).contains(warning);
+    assertThat(healing(story + "; heal all").islands().getLast().heading().sentence())
+        .doesNotContain(warning);
+  }
+
+  private static SidesPicture healing(String story) {
+    var journal = PlayedStory.of(story);
+    var now = journal.latest();
+    var origin = new MergeHistory(journal).at(now).apart().orElseThrow();
+    var plan = Splits.plan(origin, Stages.WHOLE.get(1));
+    var links = DrawnLinks.of(now, plan, LinkFrames.Emphasis.NONE);
+    return SidesPicture.of(ShownSides.joined(origin, now).orElseThrow(), plan, links, Lag.of(now));
   }
 
   private static List<SideHeading> headings(String story) {
