@@ -6,6 +6,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.layout.Arrangement;
 import hearsay.ui.graph.layout.ClusterLayout;
+import hearsay.ui.graph.link.LinkRouter;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.ArrayList;
@@ -61,7 +62,9 @@ public final class Splits {
   public static CardPlan plan(ClusterSnapshot now, Box stage) {
     var text = TextSize.of(DetailLevel.LECTURE, false, 1);
     var usual = ClusterLayout.plan(stage.width(), stage.height(), now, Map.of(), text);
-    return Arrangement.of(now, usual, 0)
-        .apply(usual, stage.width(), stage.height(), now, Map.of(), text);
+    var plan =
+        Arrangement.of(now, usual, 0)
+            .apply(usual, stage.width(), stage.height(), now, Map.of(), text);
+    return new LinkRouter().route(plan, now, stage);
   }
 }

@@ -7,6 +7,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.flight.MessageShape;
+import hearsay.ui.graph.model.Bends;
+import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,6 +120,22 @@ final class PageMessages {
       flight.isSampled = true;
       if (moving.isExternal()) {
         flight.endTicks = time.ticks(moving.dueNanos());
+      }
+    }
+  }
+
+  /// Adds the paths of a plan's bent links, which messages follow, in one direction each.
+  static void writeBends(ObjectNode json, CardPlan plan, List<String> nodes) {
+    var bends = json.putArray("bends");
+    for (var from = 0; from < nodes.size() && !plan.bends().equals(Bends.NONE); from++) {
+      for (var to = from + 1; to < nodes.size(); to++) {
+        var route = plan.route(new Link(nodes.get(from), nodes.get(to)));
+        if (route != null && !route.isStraight()) {
+          var points = bends.addObject().put("from", from).put("to", to).putArray("points");
+          for (var point : route.points()) {
+            points.addObject().put("x", Math.round(point.x())).put("y", Math.round(point.y()));
+          }
+        }
       }
     }
   }

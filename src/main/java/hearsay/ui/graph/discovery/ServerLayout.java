@@ -4,7 +4,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Detour;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.layout.CardLayout;
 import hearsay.ui.graph.model.CardMetrics;
 import java.util.Collection;
@@ -97,13 +97,14 @@ final class ServerLayout {
         place.isUpright()
             ? ports(seen, server.y(), server.height(), Point::y)
             : ports(seen, server.x(), server.width(), Point::x);
-    var routes = new LinkedHashMap<String, List<Segment>>();
+    var routes = new LinkedHashMap<String, Route>();
+    var detour = new Detour(cards.values(), place.cards(), List.of());
     for (var i = 0; i < seen.size(); i++) {
       var port =
           place.isUpright()
               ? new Point(server.right(), ports[i])
               : new Point(ports[i], server.bottom());
-      routes.put(seen.get(i).getKey(), Detour.legs(seen.get(i).getValue(), port, cards.values()));
+      routes.put(seen.get(i).getKey(), detour.add(seen.get(i).getValue(), Box.around(port, 0, 0)));
     }
     return new ServerPlan(server, routes);
   }

@@ -5,9 +5,8 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.style.LossSign;
-import java.util.List;
 
 /// Paints discovery registrations and requests. Requests are drawn as chevrons, to distinguish them
 /// from gossip messages.
@@ -47,14 +46,14 @@ public final class ServerPainter {
         .forEach(
             (node, route) -> {
               if (model.registered().contains(node)) {
-                route.forEach(leg -> dotted(surface, leg, color));
-                var port = route.getLast().end();
+                dotted(surface, route, color);
+                var port = route.end();
                 surface.square(port.x(), port.y(), 2.5, palette.muted());
               }
             });
   }
 
-  private void dotted(Surface surface, Segment route, int color) {
+  private void dotted(Surface surface, Route route, int color) {
     var length = route.length();
     for (var at = DOT_GAP / 2; at < length; at += DOT_GAP) {
       var dot = route.at(at / length);
@@ -73,18 +72,14 @@ public final class ServerPainter {
   }
 
   private void paint(
-      Surface surface,
-      ServerPlan plan,
-      DiscoveryExchange exchange,
-      List<Segment> route,
-      double age) {
+      Surface surface, ServerPlan plan, DiscoveryExchange exchange, Route route, double age) {
     if (!exchange.isOk()) {
-      route.forEach(leg -> leg.draw(surface, 1.4, Argb.faded(palette.cut(), 0.45 * (1 - age))));
+      route.draw(surface, 1.4, Argb.faded(palette.cut(), 0.45 * (1 - age)));
       // Stop short of the server's card, which would cover the sign.
-      var before = Math.min(1, (dotRadius + 3) / Math.max(1, route.getLast().length()));
-      LossSign.paint(surface, palette, route.getLast().at(1 - before), dotRadius, age);
+      var before = Math.min(1, (dotRadius + 3) / Math.max(1, route.length()));
+      LossSign.paint(surface, palette, route.at(1 - before), dotRadius, age);
     } else if (exchange.isNotable()) {
-      route.forEach(leg -> leg.draw(surface, 2.6, Argb.faded(palette.accent(), 0.8 * (1 - age))));
+      route.draw(surface, 2.6, Argb.faded(palette.accent(), 0.8 * (1 - age)));
       paintChevrons(surface, route, palette.accent(), 1.5, age);
       if (exchange.errand() == DiscoveryRequest.REGISTER) {
         ring(surface, plan.box(), age);
@@ -94,19 +89,17 @@ public final class ServerPainter {
     }
   }
 
-  private void paintChevrons(
-      Surface surface, List<Segment> route, int color, double factor, double age) {
+  private void paintChevrons(Surface surface, Route route, int color, double factor, double age) {
     var asked = isMotionReduced ? 1 - age : Math.min(1, 2 * (1 - age));
-    chevron(surface, route.getLast(), REQUEST_AT, 1, factor * size, Argb.faded(color, asked));
+    chevron(surface, route, REQUEST_AT, 1, factor * size, Argb.faded(color, asked));
     if (age > 0.3 || isMotionReduced) {
-      chevron(
-          surface, route.getFirst(), RESPONSE_AT, -1, factor * size, Argb.faded(color, 1 - age));
+      chevron(surface, route, RESPONSE_AT, -1, factor * size, Argb.faded(color, 1 - age));
     }
   }
 
   /// @param direction 1 toward the server, -1 toward the node
   private static void chevron(
-      Surface surface, Segment route, double fraction, int direction, double arm, int color) {
+      Surface surface, Route route, double fraction, int direction, double arm, int color) {
     var depth = direction * arm;
     route.chevron(surface, fraction, depth, 0.8 * depth, Math.max(1.6, 0.32 * arm), color);
   }

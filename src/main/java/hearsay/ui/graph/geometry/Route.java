@@ -153,6 +153,16 @@ public record Route(List<Segment> legs) {
     return nearest / passed;
   }
 
+  /// Moves from one point near the route (0) to another (1), following the bends between them.
+  public Point carry(Point from, Point to, double fraction) {
+    var first = nearestFraction(from);
+    var last = nearestFraction(to);
+    var along = at(first + (last - first) * fraction);
+    var chord = at(first).toward(at(last), fraction);
+    var direct = from.toward(to, fraction);
+    return new Point(direct.x() + along.x() - chord.x(), direct.y() + along.y() - chord.y());
+  }
+
   public double distance(Point point) {
     var least = Double.MAX_VALUE;
     for (var leg : legs) {

@@ -70,6 +70,31 @@ public record Segment(Point start, Point end) {
     return Math.max(0, Math.min(1, along));
   }
 
+  /// A point in the coordinates in which this segment leads from (0, 0) to (1, 0).
+  public Point relative(Point point) {
+    var dx = end.x() - start.x();
+    var dy = end.y() - start.y();
+    var x = point.x() - start.x();
+    var y = point.y() - start.y();
+    var squared = dx * dx + dy * dy;
+    return new Point((x * dx + y * dy) / squared, (y * dx - x * dy) / squared);
+  }
+
+  /// The angle by which a line turns from this segment into one that starts at its end, in radians
+  /// from 0 to π.
+  double angleTo(Segment next) {
+    var ahead = relative(next.end());
+    return Math.abs(Math.atan2(ahead.y(), ahead.x() - 1));
+  }
+
+  /// The inverse of [#relative].
+  public Point absolute(Point point) {
+    var dx = end.x() - start.x();
+    var dy = end.y() - start.y();
+    return new Point(
+        start.x() + point.x() * dx - point.y() * dy, start.y() + point.x() * dy + point.y() * dx);
+  }
+
   public double distance(Point point) {
     return at(nearestFraction(point)).distance(point);
   }

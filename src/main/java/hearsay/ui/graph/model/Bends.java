@@ -5,12 +5,11 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The shapes of the links that bend around cards. A shape moves, turns and grows with its two
 /// cards, so that neither an animation nor zooming routes a link again.
@@ -30,21 +29,11 @@ public record Bends(Map<Link, Route> shapes) {
 
   /// The shape of a route between two cards.
   public static Route shape(Box from, Route route, Box to) {
-    var origin = from.center();
-    var dx = to.center().x() - origin.x();
-    var dy = to.center().y() - origin.y();
-    var squared = dx * dx + dy * dy;
-    var bends = route.points().subList(1, route.legs().size());
-    return Route.through(
-        Stream.of(List.of(origin), bends, List.of(to.center()))
-            .flatMap(List::stream)
-            .map(it -> new Point(it.x() - origin.x(), it.y() - origin.y()))
-            .map(
-                it ->
-                    new Point(
-                        (it.x() * dx + it.y() * dy) / squared,
-                        (it.y() * dx - it.x() * dy) / squared))
-            .toList());
+    var axis = new Segment(from.center(), to.center());
+    var points = new ArrayList<>(route.points());
+    points.set(0, axis.start());
+    points.set(points.size() - 1, axis.end());
+    return Route.through(points.stream().map(axis::relative).toList());
   }
 
   /// The visible path of a link between the cards `from` and `to`.
@@ -56,17 +45,8 @@ public record Bends(Map<Link, Route> shapes) {
     if (!link.equals(link.undirected())) {
       return route(link.reversed(), to, from).reversed();
     }
-    var origin = from.center();
-    var dx = to.center().x() - origin.x();
-    var dy = to.center().y() - origin.y();
-    var bends =
-        shape.points().stream()
-            .map(
-                it ->
-                    new Point(
-                        origin.x() + it.x() * dx - it.y() * dy,
-                        origin.y() + it.x() * dy + it.y() * dx));
-    return Route.between(from, bends.toList(), to);
+    var axis = new Segment(from.center(), to.center());
+    return Route.between(from, shape.points().stream().map(axis::absolute).toList(), to);
   }
 
   /// Interpolates between these shapes (0) and others (1).

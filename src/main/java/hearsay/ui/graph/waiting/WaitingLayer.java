@@ -8,6 +8,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.pulse.Approach;
@@ -25,9 +26,9 @@ public final class WaitingLayer {
   private static final long TRAVEL_NANOS = 400_000_000;
 
   private record Travel(Point from, Point to, long startNanos) {
-    Point at(long nanos) {
+    Point at(Route link, long nanos) {
       var part = Math.clamp((double) (nanos - startNanos) / TRAVEL_NANOS, 0, 1);
-      return from.toward(to, 1 - (1 - part) * (1 - part));
+      return link.carry(from, to, 1 - (1 - part) * (1 - part));
     }
 
     boolean isOver(long nanos) {
@@ -122,8 +123,9 @@ public final class WaitingLayer {
 
   private Point center(Chip chip, long nanos) {
     var travel = arriving.get(chip.id());
-    var place = travel == null ? chip.center() : travel.at(nanos);
-    return isLeaving(chip) ? place.toward(chip.link().end(), approach.get().progress()) : place;
+    var link = chip.link();
+    var place = travel == null ? chip.center() : travel.at(link, nanos);
+    return isLeaving(chip) ? link.carry(place, link.end(), approach.get().progress()) : place;
   }
 
   private boolean isLeaving(Chip chip) {

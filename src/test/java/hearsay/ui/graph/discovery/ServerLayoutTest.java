@@ -81,10 +81,10 @@ class ServerLayoutTest {
       assertThat(ways).hasSize(count);
       ways.forEach(
           (node, way) -> {
-            assertThat(cards.get(node).grown(1).contains(way.getFirst().start())).isTrue();
-            assertThat(place.server().grown(1).contains(way.getLast().end())).isTrue();
+            assertThat(cards.get(node).grown(1).contains(way.start())).isTrue();
+            assertThat(place.server().grown(1).contains(way.end())).isTrue();
           });
-      var ports = ways.values().stream().map(way -> way.getLast().end()).distinct().toList();
+      var ports = ways.values().stream().map(way -> way.end()).distinct().toList();
       assertThat(ports).as("%d nodes, %s", count, area).hasSize(count);
     }
   }
@@ -100,15 +100,17 @@ class ServerLayoutTest {
         (node, way) -> {
           cards.forEach(
               (other, card) ->
-                  assertThat(!other.equals(node) && way.stream().anyMatch(leg -> passes(leg, card)))
+                  assertThat(
+                          !other.equals(node)
+                              && way.legs().stream().anyMatch(leg -> passes(leg, card)))
                       .as("way of %s behind %s", node, other)
                       .isFalse());
           ways.forEach(
               (other, second) ->
                   assertThat(
                           !other.equals(node)
-                              && way.stream()
-                                  .anyMatch(leg -> second.stream().anyMatch(leg::crosses)))
+                              && way.legs().stream()
+                                  .anyMatch(leg -> second.legs().stream().anyMatch(leg::crosses)))
                       .as("ways of %s and %s cross", node, other)
                       .isFalse());
         });
@@ -126,7 +128,7 @@ class ServerLayoutTest {
         (node, way) ->
             cards.forEach(
                 (other, card) ->
-                    assertThat(way)
+                    assertThat(way.legs())
                         .as("%s behind %s", node, other)
                         .noneMatch(leg -> !other.equals(node) && passes(leg, card))));
   }
@@ -146,7 +148,7 @@ class ServerLayoutTest {
             (node, way) ->
                 cards.forEach(
                     (other, card) ->
-                        assertThat(way)
+                        assertThat(way.legs())
                             .as("%s behind %s, %s in %s", node, other, topology, area)
                             .noneMatch(leg -> !other.equals(node) && passes(leg, card))));
       }
