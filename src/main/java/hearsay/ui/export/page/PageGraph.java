@@ -19,6 +19,7 @@ import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkPainter;
+import hearsay.ui.graph.link.LinkRouter;
 import hearsay.ui.graph.merge.MergePainter;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardForm;
@@ -136,6 +137,7 @@ final class PageGraph {
 
   private NavigableMap<Long, CardPlan> arranged(CardPlan usual, Box area) {
     var known = new HashMap<Arrangement, CardPlan>();
+    var router = new LinkRouter();
     var plans = new TreeMap<Long, CardPlan>();
     for (var moment : moments.entrySet()) {
       var now = moment.getValue().sides().origin();
@@ -143,6 +145,8 @@ final class PageGraph {
           known.computeIfAbsent(
               Arrangement.of(now, usual, moment.getValue().mergeRoom(area).height()),
               it -> it.apply(usual, area.width(), area.height(), now, Map.of(), TEXT).snapped());
+      var top = moment.getValue().mergeRoom(area).height();
+      plan = router.route(plan, now, new Box(0, top, area.width(), area.height() - top));
       if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
         plans.put(moment.getKey(), plan);
       }
@@ -215,6 +219,7 @@ final class PageGraph {
             .put("height", box.height());
       }
     }
+    PageMessages.writeBends(json, plan, nodes);
   }
 
   /// Returns the picture of the sides, the merge and the links, and the legend's keys for their

@@ -4,6 +4,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.link.LinkRouter;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
@@ -29,6 +31,7 @@ public final class CardPositions {
   private final Camera camera;
 
   private final CardAnimation animation = new CardAnimation();
+  private final LinkRouter router = new LinkRouter();
   private final StableLayout layout = new StableLayout();
   private final BooleanProperty compared = new SimpleBooleanProperty();
   private @Nullable LayoutKey layoutKey;
@@ -75,9 +78,11 @@ public final class CardPositions {
       ShownMoment now, ClusterSnapshot origin, TextSize text, double top, long realNanos) {
     var snapshot = now.snapshot();
     layOut(snapshot, origin, text, top);
+    var area = camera.area();
+    var routed = router.route(whole, snapshot, new Box(0, top, area.width(), area.height() - top));
     var animated =
         animation.toward(
-            whole,
+            routed,
             List.of(
                 snapshot.topology(),
                 snapshot.nodes().keySet(),
@@ -96,7 +101,8 @@ public final class CardPositions {
               ? whole.metrics()
               : SemanticZoom.metrics(whole, zoom, graphBounds, text, CardForm.of(snapshot));
     }
-    return SemanticZoom.transform(isMotionReduced() ? whole : animated, metrics, zoom, graphBounds);
+    var shown = isMotionReduced() ? routed : animated;
+    return SemanticZoom.transform(shown, metrics, zoom, graphBounds).with(shown.bends());
   }
 
   /// Whether the graph is one half of a comparison, and must be laid out as the other is.
