@@ -51,7 +51,9 @@ function chooseLayout(time, isMoving) {
     box: layout.boxes[index],
     card: svg('g', cards),
   }));
-  if (isMoving && before?.area === area && !matchMedia('(prefers-reduced-motion)').matches)
+  const isMoved =
+    before?.area === area && JSON.stringify(before.boxes) !== JSON.stringify(plan.boxes);
+  if (isMoving && isMoved && !matchMedia('(prefers-reduced-motion)').matches)
     slideFrom(before.boxes);
 }
 

@@ -6,6 +6,11 @@ const DISC = 0,
   REPLY = 5,
   MAX_MOVING = 300,
   CROSS = 'M-7-7L7 7M7-7L-7 7';
+
+// How far a bent route looks back and ahead for its direction, in pixels, and how many places stand
+// for it.
+const HEADING_REACH = 16,
+  BENT_STEPS = 48;
 const middle = ({ box }) =>
   box ? [box.x + box.width / 2, box.y + box.height / 2] : [layout.width / 2, layout.height / 2];
 
@@ -19,7 +24,42 @@ function edge(node, other, [wide, high] = [0, 0]) {
     (width + wide) / 2 / Math.max(1, Math.abs(toX - x)),
     (height + high) / 2 / Math.max(1, Math.abs(toY - y)),
   );
-  return [x + (toX - x) * part, y + (toY - y) * part];
+  return { x: x + (toX - x) * part, y: y + (toY - y) * part };
+}
+
+// The path of a message of the given size from one node to another. `at` returns the place and the
+// direction after a part of the way, `aside` pixels to the right.
+function routeOf(from, to, size = [0, 0]) {
+  const bend = layout.bends.find(
+    it => it.from === Math.min(from, to) && it.to === Math.max(from, to),
+  );
+  const points = bend
+    ? [...bend.points]
+    : [edge(nodes[from], nodes[to], size), edge(nodes[to], nodes[from], size)];
+  if (bend && from > to) points.reverse();
+  const legs = points.slice(1).map((end, index) => {
+    const { x, y } = points[index];
+    return { x, y, dx: end.x - x, dy: end.y - y, length: Math.hypot(end.x - x, end.y - y) };
+  });
+  const whole = legs.reduce((sum, leg) => sum + leg.length, 0),
+    inset = bend ? Math.min(0.47 * whole, Math.max(...size) / 2) : 0,
+    length = whole - 2 * inset;
+  const point = distance => {
+    let index = 0;
+    while (index < legs.length - 1 && distance > legs[index].length)
+      distance -= legs[index++].length;
+    const leg = legs[index],
+      part = distance / Math.max(1e-9, leg.length);
+    return { x: leg.x + leg.dx * part, y: leg.y + leg.dy * part };
+  };
+  const at = (part, aside = 0) => {
+    const [behind, { x, y }, ahead] = [-HEADING_REACH, 0, HEADING_REACH].map(step =>
+      point(inset + part * length + step),
+    );
+    const angle = Math.atan2(ahead.y - behind.y, ahead.x - behind.x);
+    return { x: x - aside * Math.sin(angle), y: y + aside * Math.cos(angle), angle };
+  };
+  return { length, at, steps: bend ? BENT_STEPS : 1 };
 }
 
 // Draws the messages that were sent from the time `since` on, and are on their way or have just
@@ -43,12 +83,9 @@ function drawMoving(parent, time, since) {
       : linesOf(row)
         ? linesSize(linesOf(row), 0.45 * high)
         : [messageWidth(row, high), high];
-    const [x1, y1] = edge(nodes[from], nodes[to], [width, height]),
-      [x2, y2] = edge(nodes[to], nodes[from], [width, height]);
     // Each direction has its own lane.
-    const lane = (hasEntries ? 0.55 * height : 3) / Math.max(1, Math.hypot(x2 - x1, y2 - y1));
-    const x = x1 + (x2 - x1) * part - (y2 - y1) * lane;
-    const y = y1 + (y2 - y1) * part + (x2 - x1) * lane;
+    const lane = hasEntries ? 0.55 * height : 3;
+    const { x, y, angle } = routeOf(from, to, [width, height]).at(part, lane);
     const transform = `translate(${x} ${y})`;
     const kind = isLost
       ? 'lost'
@@ -64,8 +101,7 @@ function drawMoving(parent, time, since) {
     const style = { class: 'frame ' + kind, transform },
       radius = Math.min(8, 0.4 * em);
     if (isLost) svg('path', parent, { ...style, d: CROSS });
-    else if (hasEntries)
-      drawMessage(svg('g', parent, style), row, Math.atan2(y2 - y1, x2 - x1), width, height);
+    else if (hasEntries) drawMessage(svg('g', parent, style), row, angle, width, height);
     else if (shape === SQUARE)
       svg('rect', parent, {
         ...style,
@@ -80,6 +116,17 @@ function drawMoving(parent, time, since) {
   parent.append(...parent.querySelectorAll('.request, .reply'));
   parent.prepend(...parent.querySelectorAll('.old')); // redundant messages never cover the others
 }
+
+// How far from its place a message is after a part of the way to an end of its route, 0 or 1.
+function travelled(route, place, end, part) {
+  const miss = at => Math.hypot(route.at(at).x - place.x, route.at(at).y - place.y);
+  const start = stepsTo(1, BENT_STEPS).reduce((one, at) => (miss(at) < miss(one) ? at : one));
+  const foot = route.at(start),
+    { x, y } = route.at(start + (end - start) * part);
+  return [x - foot.x + (foot.x - place.x) * part, y - foot.y + (foot.y - place.y) * part];
+}
+
+const stepsTo = (last, count) => Array.from({ length: count + 1 }, (_, at) => (last * at) / count);
 
 // A waiting message travels from its sender to its place, and from there to its receiver.
 function drawWaiting(parent, time) {
@@ -98,11 +145,8 @@ function drawWaiting(parent, time) {
     const coming = 1 - (time - since) / data.travel,
       going = fate === 'delivered' ? 1 - (until - time) / data.travel : 0;
     const away = Math.max(0, coming, going),
-      [farX, farY] = middle(nodes[going > 0 ? to : from]);
-    const group = svg('g', parent, {
-      class: 'waiting',
-      transform: `translate(${(farX - x) * away} ${(farY - y) * away})`,
-    });
+      [dx, dy] = away ? travelled(routeOf(from, to), place, going > 0 ? 1 : 0, away) : [0, 0];
+    const group = svg('g', parent, { class: 'waiting', transform: `translate(${dx} ${dy})` });
     group.innerHTML = (away ? '' : markup(surroundings)) + markup(body);
     svg('title', group).append(description);
   }
@@ -114,25 +158,25 @@ function drawCalls(parent, calls) {
   const bold = Math.min(6, layout.em / 4);
   parent.style.setProperty('--pale', Math.max(0.12, Math.sqrt(18 / Math.max(18, calls.length))));
   for (const { from, to, kind, isReply, lane } of calls.map(index => scene.arrows[index])) {
-    const [x1, y1] = edge(nodes[from], nodes[to]),
-      [x2, y2] = edge(nodes[to], nodes[from]),
-      length = Math.hypot(x2 - x1, y2 - y1);
-    const head = Math.min(0.6 * length, 3 + (kind === 'useful' ? 4 : 2.6) * bold),
-      degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
-    const arrow = svg('g', parent, {
-      class: 'call ' + kind,
-      transform: `translate(${x1} ${y1}) rotate(${degrees}) translate(0 ${3 * bold * lane})`,
-    });
+    const { length, at, steps } = routeOf(from, to),
+      head = Math.min(0.6 * length, 3 + (kind === 'useful' ? 4 : 2.6) * bold),
+      neck = 1 - head / Math.max(1, length);
+    const spot = part => at(part, 3 * bold * lane),
+      place = part => `${spot(part).x} ${spot(part).y}`;
+    const turned = part =>
+      `translate(${place(part)}) rotate(${(spot(part).angle * 180) / Math.PI})`;
+    const arrow = svg('g', parent, { class: 'call ' + kind });
     svg('path', arrow, {
-      d: `M0 0H${length - head}`,
+      d: 'M' + stepsTo(neck, steps).map(place).join('L'),
+      fill: 'none',
       'stroke-width': kind === 'useful' ? bold : 0.42 * bold,
     });
     svg('path', arrow, {
-      d: `M${length} 0l${-head} ${-0.42 * head}v${0.84 * head}z`,
+      d: `M${head} 0L0 ${-0.42 * head}v${0.84 * head}z`,
       stroke: 'none',
+      transform: turned(neck),
     });
-    if (!isReply) svg('circle', arrow, { r: bold, stroke: 'none' });
-    if (kind === 'lost')
-      svg('path', arrow, { class: 'cross', d: CROSS, transform: `translate(${0.35 * length})` });
+    if (!isReply) svg('circle', arrow, { r: bold, stroke: 'none', transform: turned(0) });
+    if (kind === 'lost') svg('path', arrow, { class: 'cross', d: CROSS, transform: turned(0.35) });
   }
 }
