@@ -20,6 +20,12 @@ final class CutMarks {
 
   private static final double MIN_DIAMETER = 28;
 
+  /// The sizes that are tried, as multiples of that diameter. A mark is enlarged where it covers
+  /// nothing and takes at most `MAX_SHARE` of its link.
+  private static final List<Double> ENLARGEMENTS = List.of(1.9, 1.6, 1.3);
+
+  private static final double MAX_SHARE = 0.45;
+
   /// The diameter of a mark as a fraction of a disc's, and the least that shows a cross, in pixels.
   private static final double DISC_FRACTION = 0.5;
 
@@ -30,6 +36,11 @@ final class CutMarks {
 
   /// The cost of being covered entirely, where lying on another link costs 1.
   private static final double COVERED = 100;
+
+  /// The cost at which another link touches the rim of a mark.
+  private static final double FREE = 0.5;
+
+  private record Place(Box mark, double cost) {}
 
   private CutMarks() {}
 
@@ -47,7 +58,16 @@ final class CutMarks {
       if (cut.isSevered() && cut.route().length() > 0) {
         var size =
             Math.max(TINY_DIAMETER, Math.min(diameter(plan.metrics()), cut.route().length()));
-        var mark = place(cut, size, taken, labels, isThinned ? List.of() : lines);
+        var others = isThinned ? List.<LinkLine>of() : lines;
+        var mark =
+            ENLARGEMENTS.stream()
+                .map(factor -> factor * size)
+                .filter(large -> large <= MAX_SHARE * cut.route().length() && !isThinned)
+                .map(large -> place(cut, large, taken, labels, others))
+                .filter(place -> place.cost() < FREE && place.mark().overlapArea(labels) == 0)
+                .findFirst()
+                .orElseGet(() -> place(cut, size, taken, labels, others))
+                .mark();
         marks.put(cut.pair(), mark);
         taken.add(mark);
       }
@@ -61,7 +81,7 @@ final class CutMarks {
         : Math.max(MIN_DIAMETER, DIAMETER_EMS * metrics.em());
   }
 
-  private static Box place(
+  private static Place place(
       LinkLine cut, double size, List<Box> taken, List<Box> labels, List<LinkLine> lines) {
     var best = Box.around(cut.route().at(0.5), size, size);
     var least = Double.MAX_VALUE;
@@ -80,6 +100,6 @@ final class CutMarks {
         least = cost;
       }
     }
-    return best;
+    return new Place(best, least);
   }
 }

@@ -18,10 +18,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// The painter of links. An open link is solid, with a padlock if encrypted. A cut link is dashed
-/// and has a round mark. A one-way cut is a parallel dashed line that ends in a bar. A link to a
-/// crashed node is dotted. A cut link between two islands is faint, and has no mark.
+/// The painter of links. An open link is solid, with a padlock if encrypted. A cut link is dashed,
+/// and has a gap with a round mark. A one-way cut is a parallel dashed line that ends in a bar. A
+/// link to a crashed node is dotted. A cut link between two islands is faint, and has no mark.
 public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
 
@@ -55,6 +56,12 @@ public final class LinkPainter {
 
   private static final double DASH = 6;
   private static final double DASH_GAP = 6;
+
+  /// How far the gap in a cut link reaches from the centre of its mark, in diameters of the mark.
+  private static final double GAP_REACH = 1.1;
+
+  /// The least that remains between a card and the centre of the mark, as a fraction of that way.
+  private static final double MIN_STUB = 0.35;
 
   /// The gap between a link and the parallel line that shows a one-way fault, in `thickness` units.
   private static final double LANE = 3.4;
@@ -202,7 +209,9 @@ public final class LinkPainter {
     }
     if (line.isSevered()) {
       var color = Argb.faded(palette.cut(), 0.92);
-      line.route().dashes(surface, Math.max(1.4, thickness), DASH, DASH_GAP, color);
+      for (var stub : stubs(line.route(), frame.marks().get(line.pair()))) {
+        stub.dashes(surface, Math.max(1.4, thickness), DASH, DASH_GAP, color);
+      }
     } else if (line.isOneWay()) {
       var isForwardCut = line.forward() == LinkState.SEVERED;
       oneWay(surface, line.degradation(), isForwardCut ? line.route() : line.route().reversed());
@@ -211,6 +220,18 @@ public final class LinkPainter {
     } else {
       open(surface, line, tree, thin * (frame.isThinned() ? 1.25 : 2.4));
     }
+  }
+
+  /// What remains of a cut link on both sides of the gap around its mark.
+  private static List<Route> stubs(Route route, @Nullable Box mark) {
+    if (mark == null) {
+      return List.of(route);
+    }
+    var at = route.nearestFraction(mark.center());
+    var reach = GAP_REACH * mark.width() / route.length();
+    return List.of(
+        route.part(0, Math.max(at - reach, MIN_STUB * at)),
+        route.reversed().part(0, Math.max(1 - at - reach, MIN_STUB * (1 - at))));
   }
 
   private void open(Surface surface, LinkLine line, int tree, double treeFactor) {

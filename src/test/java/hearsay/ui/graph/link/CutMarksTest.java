@@ -2,7 +2,10 @@ package hearsay.ui.graph.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.PixelSurface;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
@@ -13,6 +16,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,6 +62,28 @@ class CutMarksTest {
     assertThat(frame(world, plan).marks().values())
         .singleElement()
         .matches(mark -> mark.overlapArea(plan.requestLabels()) == 0);
+  }
+
+  @Test
+  void aSingleCutHasALargeMarkInAGapThatTakesTheClick() {
+    var world = GraphWorld.mesh(3).severBoth("n1", "n2");
+    var frame = frame(world, plan(world, 1366));
+    var line = frame.line(new Link("n1", "n2")).orElseThrow();
+    var mark = frame.marks().get(line.pair());
+    var surface = new PixelSurface(1366, 530, 1);
+
+    new LinkPainter(Palette.of(false), 16).paint(surface, frame);
+
+    var gap =
+        IntStream.range(0, 1000)
+            .mapToObj(step -> line.route().at(step / 1000.0))
+            .filter(at -> Math.abs(at.distance(mark.center()) / mark.width() - 0.82) < 0.18)
+            .toList();
+    assertThat(mark.width()).isGreaterThan(50);
+    assertThat(gap)
+        .isNotEmpty()
+        .allMatch(at -> surface.pixels()[1366 * (int) at.y() + (int) at.x()] == 0)
+        .allMatch(at -> LinkHits.at(frame, at).orElseThrow().equals(line));
   }
 
   private static CardPlan plan(GraphWorld world, int width) {
