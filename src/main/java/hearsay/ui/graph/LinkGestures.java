@@ -1,6 +1,7 @@
 package hearsay.ui.graph;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.teach.lesson.Page.Form;
@@ -34,7 +35,8 @@ import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
 /// Mouse handling for links. A click cuts or heals a link, whatever is moving on it, and dragging a
-/// line (the knife) cuts all links that it crosses. Everything else is in the context menu.
+/// line (the knife) cuts all links that it crosses. A click on a message that stands still inspects
+/// it. Everything else is in the context menu. Only a moving mouse raises a tooltip.
 final class LinkGestures {
   interface HitTester {
     LinkFrame links();
@@ -76,6 +78,12 @@ final class LinkGestures {
 
   /// The link that was under the mouse when the button was pressed, leaving its nearer end.
   private @Nullable Link pressedOn;
+
+  /// The message that was under the mouse when the button was pressed, if it stood still.
+  private @Nullable FrameKey pressedMessage;
+
+  /// Where on the screen the mouse last moved to or clicked. A tremor does not count as a move.
+  private @Nullable Point resting;
 
   /// The mouse position over the graph's background; null while the mouse is elsewhere.
   private @Nullable Point hovering;
@@ -126,6 +134,10 @@ final class LinkGestures {
     return new Point(event.getX(), event.getY());
   }
 
+  private static Point onScreen(MouseEvent event) {
+    return new Point(event.getScreenX(), event.getScreenY());
+  }
+
   /// See [LastLinkClick#shield].
   Node shield() {
     return lastClick.shield();
@@ -134,7 +146,9 @@ final class LinkGestures {
   /// A key may change what is shown, so the next click means whatever is under the pointer then.
   void keyPressed() {
     lastClick.forget();
-    linksChanged();
+    if (hovering != null) {
+      leave();
+    }
   }
 
   private boolean isOnBackground(MouseEvent event) {
@@ -142,8 +156,12 @@ final class LinkGestures {
   }
 
   private void moved(MouseEvent event) {
+    var hasMoved = resting == null || resting.distance(onScreen(event)) > DRAG_THRESHOLD;
+    if (hasMoved) {
+      resting = onScreen(event);
+    }
     if (isOnBackground(event)) {
-      hover(at(event));
+      hover(at(event), hasMoved);
     } else {
       lastClick.forget();
       if (hovering != null) {
@@ -170,6 +188,13 @@ final class LinkGestures {
         .or(() -> lineAt(mouse).map(line -> line.leavingNearer(mouse)));
   }
 
+  /// The message that a click at this point inspects, instead of acting on what is beneath it.
+  private Optional<FrameKey> messageAt(Point mouse) {
+    return isLinkAskedFor() || lastClick.follow(mouse, hitTester.links()).isPresent()
+        ? Optional.empty()
+        : hitTester.messages().standingAt(mouse);
+  }
+
   private Optional<LinkLine> lineAt(Point mouse) {
     return hitTester.isOnHealMark(mouse)
         ? Optional.empty()
@@ -180,21 +205,23 @@ final class LinkGestures {
     return answer.isAskedFor(Form.LINK);
   }
 
-  private void hover(Point mouse) {
+  private void hover(Point mouse, boolean hasMoved) {
     hovering = mouse;
-    var link = target(mouse).orElse(null);
+    var isOnMessage = messageAt(mouse).isPresent();
+    var link = isOnMessage ? null : target(mouse).orElse(null);
     var line = link == null ? null : hitTester.links().line(link).orElse(null);
-    var isOnMark = link == null && heals(mouse);
-    surface.setCursor(line == null && !isOnMark ? viewportGestures.cursor() : Cursor.HAND);
-    if (isOnMark) {
-      feedback.showTooltipOnly(onHealMark(), mouse);
-    } else if (link == null || line == null) {
-      feedback.clear();
-    } else if (isLinkAskedFor()) {
-      feedback.showHover(line, NodeNames.undirected(line.pair()), mouse);
-    } else {
-      feedback.showHover(line, names.get().in(onCut(line, link)), mouse);
+    var text = "";
+    if (isOnMessage) {
+      text = LinkTooltips.onMessage();
+    } else if (link == null && heals(mouse)) {
+      text = onHealMark();
+    } else if (link != null && line != null) {
+      text =
+          isLinkAskedFor() ? NodeNames.undirected(line.pair()) : names.get().in(onCut(line, link));
     }
+    surface.setCursor(text.isEmpty() ? viewportGestures.cursor() : Cursor.HAND);
+    feedback.showHover(line);
+    feedback.showTooltip(hasMoved || feedback.hasTooltip() ? text : "", mouse);
   }
 
   private boolean heals(Point mouse) {
@@ -221,7 +248,7 @@ final class LinkGestures {
   /// Repeats the hit test after the links have changed under a stationary mouse.
   void linksChanged() {
     if (hovering != null && !isCutting && !viewportGestures.isPanning()) {
-      hover(hovering);
+      hover(hovering, false);
     }
   }
 
@@ -239,6 +266,7 @@ final class LinkGestures {
     if (MouseClicks.isPrimary(event) || event.getButton() == MouseButton.MIDDLE) {
       pressed = at(event);
       pressedOn = target(at(event)).orElse(null);
+      pressedMessage = messageAt(at(event)).orElse(null);
       isCutting = false;
       surface.requestFocus();
     }
@@ -289,14 +317,16 @@ final class LinkGestures {
       if (!crossed.isEmpty()) {
         links.cut(crossed);
       }
+    } else if (pressedMessage != null) {
+      messageMenu.inspect(pressedMessage);
     } else {
       click(pressedOn, from, event.isShiftDown());
     }
     isCutting = false;
-    if (hovering == null) {
-      feedback.clear();
-    } else {
-      hover(at(event));
+    resting = onScreen(event);
+    feedback.clear();
+    if (hovering != null) {
+      hover(at(event), false);
     }
   }
 

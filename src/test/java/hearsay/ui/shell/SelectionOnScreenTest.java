@@ -181,6 +181,23 @@ class SelectionOnScreenTest {
   }
 
   @Test
+  void aClickOnAPausedMessageInspectsItAndCutsNothing() {
+    var flight = clickedNewsHalfway();
+    var place = place(flight);
+    lab.robot().moveTo(place);
+    lab.until(
+        () ->
+            lab.isShown("#graph-tip")
+                && lab.text("#graph-tip").equals(GRAPH.text("click.message")));
+
+    lab.click(place);
+
+    lab.until(
+        () -> selection() instanceof Selection.Frame frame && frame.link().equals(flight.link()));
+    assertThat(lab.severed()).isEmpty();
+  }
+
+  @Test
   void aNodeSelectedAnywhereIsSelectedInTheGraph() {
     lab.run(() -> lab.viewModel().selection().selectionProperty().set(new Selection.Node("n3")));
 

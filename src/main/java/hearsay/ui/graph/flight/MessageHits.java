@@ -20,10 +20,13 @@ public record MessageHits(
   /// often miss a moving message by 100 pixels.
   private static final double ALONG_LINK = 160;
 
+  /// The least radius within which a dot takes a click, in pixels.
+  private static final double MIN_CLICK_RADIUS = 8;
+
   /// Finds the message that a context menu at this point is for. Routine messages pass all the
   /// time, so they count only while they stand still.
   public Optional<FrameKey> near(Point point) {
-    var isMoving = now.isLive() && !now.snapshot().isPaused();
+    var isMoving = isMoving();
     var pointedAt =
         LinkHits.at(links, point).filter(_ -> isMoving).map(line -> line.pair().undirected());
     IntToDoubleFunction reach =
@@ -37,6 +40,23 @@ public record MessageHits(
         .filter(dot -> !isMoving || flights.hasNewState(dot))
         .or(() -> flights.near(point, isMoving, reach, since, nanos).stream().boxed().findAny())
         .map(flights::frame);
+  }
+
+  /// Finds the message that a click at this point inspects. Only one that stands still counts, and
+  /// only where it is drawn, so that the rest of its link can still be cut.
+  public Optional<FrameKey> standingAt(Point point) {
+    if (isMoving()) {
+      return Optional.empty();
+    }
+    var nanos = now.clusterNanos();
+    var reach = Math.max(MIN_CLICK_RADIUS, painter.dotRadius());
+    return badgeAt(point)
+        .or(() -> flights.near(point, false, _ -> reach, nanos, nanos).stream().boxed().findAny())
+        .map(flights::frame);
+  }
+
+  private boolean isMoving() {
+    return now.isLive() && !now.snapshot().isPaused();
   }
 
   /// Finds the link of the message whose badge covers a point.

@@ -69,10 +69,16 @@ public final class GesturePane extends Pane {
     return crossed;
   }
 
-  public void showHover(LinkLine line, String text, Point mouse) {
-    showOnly(hovered);
-    place(hovered, line.route());
-    showTooltip(text, mouse);
+  /// Highlights a link, and leaves the tooltip as it is.
+  public void showHover(@Nullable LinkLine line) {
+    showOnly(line == null ? null : hovered);
+    if (line != null) {
+      place(hovered, line.route());
+    }
+  }
+
+  public boolean hasTooltip() {
+    return tip.isVisible();
   }
 
   public void showKnife(Segment stroke, LinkFrame frame, Set<Link> pairs) {
@@ -125,12 +131,15 @@ public final class GesturePane extends Pane {
   /// Shows a tooltip below a card. Empty text hides the tooltip.
   public void showTooltip(String text, Box card) {
     clear();
-    if (!text.isEmpty()) {
-      showTooltip(text, new Point(card.x() - 14, card.bottom() - 8));
-    }
+    showTooltip(text, new Point(card.x() - 14, card.bottom() - 8));
   }
 
-  private void showTooltip(String text, Point mouse) {
+  /// Shows a tooltip beside the mouse. Empty text hides the tooltip.
+  public void showTooltip(String text, Point mouse) {
+    if (text.isEmpty()) {
+      tip.setVisible(false);
+      return;
+    }
     if (!tip.isVisible() || !text.equals(tip.getText())) {
       tip.setText(text);
       tip.setVisible(true);

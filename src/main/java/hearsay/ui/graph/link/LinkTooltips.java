@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 
-/// Tooltips that describe what a click on a link will do.
+/// Tooltips that describe what a click on a link or a message will do.
 public final class LinkTooltips {
   private static final Texts TEXTS = Texts.of(LinkTooltips.class);
 
@@ -26,6 +26,11 @@ public final class LinkTooltips {
 
   public static String onHeal(LinkLine line) {
     return TEXTS.get("click.heal", NodeNames.undirected(line.pair()));
+  }
+
+  /// The tooltip of a message that stands still.
+  public static String onMessage() {
+    return TEXTS.get("click.message");
   }
 
   /// The tooltip of the mark that heals the `links` between islands.

@@ -14,6 +14,7 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.MenuItem;
 
@@ -52,9 +53,17 @@ public final class MessageMenu {
       items.add(command("drop", () -> commands.drop(message)));
       items.add(command("duplicate", () -> commands.duplicate(message)));
     }
-    var frame = new Selection.Frame(message.frame(), message.link(), message.position());
-    items.add(item(TEXTS.get("inspect"), () -> selection.inspect(frame)));
+    items.add(item(TEXTS.get("inspect"), () -> inspect(message)));
     return items;
+  }
+
+  /// Opens a message in the inspector, if it is still in flight.
+  public void inspect(FrameKey frame) {
+    Optional.ofNullable(snapshots.getValue().flights().get(frame)).ifPresent(this::inspect);
+  }
+
+  private void inspect(InFlightMessage message) {
+    selection.inspect(new Selection.Frame(message.frame(), message.link(), message.position()));
   }
 
   /// Stops the messages while a menu is open, and returns what lets them move again.

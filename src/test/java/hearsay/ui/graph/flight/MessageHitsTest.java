@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkHits;
+import hearsay.ui.graph.link.LinkRouter;
+import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MessageHitsTest {
@@ -40,6 +44,43 @@ class MessageHitsTest {
     assertThat(hits.linkOfBadge(corner))
         .contains(LinkHits.at(hits.links(), link.at(0.5)).orElseThrow());
     assertThat(hits.linkOfBadge(new Point(corner.x() + 3, corner.y()))).isEmpty();
+  }
+
+  @Test
+  void aClickFindsAMessageOnlyWhereItStandsStill() {
+    var frame = world.click("n1").send("n1", "n2", HOP_NANOS);
+    var moving = hitsAt(HOP_NANOS / 2);
+    var snapshot = world.snapshot();
+    var past = new ShownMoment(snapshot, snapshot, List.of(), true, false, HOP_NANOS / 2, 0);
+    var still = new MessageHits(moving.flights(), moving.links(), moving.painter(), past);
+
+    assertThat(still.standingAt(link.at(0.5))).contains(frame);
+    assertThat(still.standingAt(link.at(0.05))).isEmpty();
+    assertThat(moving.standingAt(link.at(0.5))).isEmpty();
+  }
+
+  @Test
+  void aMessageAndItsBadgeFollowABentLink() {
+    var stage = new Box(0, 0, 1000, 600);
+    var cards =
+        Map.of(
+            "n1",
+            new Box(0, 250, 150, 100),
+            "n2",
+            new Box(850, 250, 150, 100),
+            "n3",
+            new Box(425, 200, 150, 400));
+    world.click("n1").send("n1", "n2", HOP_NANOS);
+    var plan =
+        new LinkRouter()
+            .route(new CardPlan(world.plan().metrics(), cards), world.snapshot(), stage);
+
+    var flights = FlightTable.of(world.snapshot(), plan, ShownMessages.ALL);
+    var badges = new GraphPainter(Palette.of(false), plan, false).badges(flights, HOP_NANOS / 2);
+
+    var place = flights.pointAt(0, HOP_NANOS / 2);
+    assertThat(place.y()).isLessThan(200);
+    assertThat(badges.values()).singleElement().matches(badge -> badge.contains(place));
   }
 
   private MessageHits hitsAt(long clusterNanos) {
