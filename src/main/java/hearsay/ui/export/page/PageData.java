@@ -73,8 +73,8 @@ final class PageData {
   private Map<String, Badge> badges = Map.of();
   private ShownSides sides = ShownSides.of(ClusterSnapshot.EMPTY);
 
-  /// When the sides of a heal last closed up.
-  private long closedMillis;
+  /// Whether the run is held so that the values of healed sides can be read.
+  private final Track lingers = new Track();
 
   private Lag lag = Lag.NONE;
   private long pressMillis;
@@ -170,7 +170,7 @@ final class PageData {
     sample(/* isAtRest= */ false);
     long changedMillis =
         LongStream.of(
-                closedMillis,
+                lingers.changedMillis(),
                 states.changedMillis(),
                 waits.changedMillis(),
                 rounds.changedMillis(),
@@ -248,8 +248,9 @@ final class PageData {
           .ifPresent(
               agreed -> {
                 sample(agreed, Optional.empty(), /* isAtRest= */ false);
+                lingers.set(time.millis(), true);
                 time.hold(Recovery.LINGER.toMillis());
-                closedMillis = time.millis();
+                lingers.set(time.millis(), false);
               });
     }
     var apart = recovery.apart().flatMap(origin -> ShownSides.joined(origin, shown));
@@ -286,6 +287,7 @@ final class PageData {
         .put("end", time.millis())
         .put("isSlowed", time.isSlowed())
         .put("canSwitch", press.canSwitch())
+        .putPOJO("lingers", lingers.json())
         .putPOJO("silences", silences.json());
     scene.set("real", time.real()).set("clock", time.samples());
     messages.writeTo(scene);

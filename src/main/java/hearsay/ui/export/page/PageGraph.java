@@ -213,6 +213,7 @@ final class PageGraph {
       } else {
         boxes
             .addObject()
+            .put("island", plan.islandOf(node))
             .put("x", box.x())
             .put("y", box.y())
             .put("width", box.width())

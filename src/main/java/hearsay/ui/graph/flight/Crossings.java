@@ -10,7 +10,6 @@ import hearsay.ui.graph.model.Island;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,24 +51,16 @@ record Crossings(
 
   /// @param informative the moving messages that would change their receivers
   static Crossings of(List<InFlightMessage> informative, ClusterSnapshot now, CardPlan plan) {
-    var islands = plan.islands();
-    if (informative.isEmpty() || now.rounds().isOn() || islands.isEmpty()) {
+    if (informative.isEmpty() || now.rounds().isOn() || plan.islands().isEmpty()) {
       return new Crossings(List.of(), List.of(), List.of(), informative);
-    }
-    var places = new HashMap<String, Integer>();
-    for (var i = 0; i < islands.size(); i++) {
-      for (var card : islands.get(i).cards()) {
-        places.put(card, i);
-      }
     }
     var byIslands = new LinkedHashMap<List<Integer>, List<InFlightMessage>>();
     var others = new ArrayList<InFlightMessage>();
     for (var flight : informative) {
-      var from = places.get(flight.link().from());
-      var to = places.get(flight.link().to());
-      if (from != null
-          && to != null
-          && !from.equals(to)
+      int from = plan.islandOf(flight.link().from());
+      int to = plan.islandOf(flight.link().to());
+      if (Math.min(from, to) >= 0
+          && from != to
           && !flight.message().kind().isQuorum()
           && now.canArrive(flight)) {
         byIslands.computeIfAbsent(List.of(from, to), _ -> new ArrayList<>()).add(flight);

@@ -65,6 +65,15 @@ public record CardPlan(
     return box;
   }
 
+  /// The position among the islands of the one on which a card stands, or -1.
+  public int islandOf(String card) {
+    int place = islands.size() - 1;
+    while (place >= 0 && !islands.get(place).cards().contains(card)) {
+      place--;
+    }
+    return place;
+  }
+
   /// The visible path of a link, from sender to receiver; null if either has no card.
   public @Nullable Route route(Link link) {
     var from = find(link.from());

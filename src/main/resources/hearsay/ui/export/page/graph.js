@@ -69,7 +69,7 @@ function slideFrom(boxes) {
 }
 
 // A story shows only the messages of the current press, and none that move once it has come to
-// rest.
+// rest. They would also stand still while healed sides linger.
 function showGraph(time, press, isMoving) {
   chooseLayout(time, isMoving);
   nodes.forEach(node => showNode(node, time, data.isStory ? press.from - 1 : time - HIGHLIGHT));
@@ -81,7 +81,7 @@ function showGraph(time, press, isMoving) {
     drawCalls(calls, arrows);
   }
   flying.replaceChildren();
-  if (!data.isStory || time < press.time)
+  if ((!data.isStory || time < press.time) && !valueAt(scene.lingers, time))
     drawMoving(flying, time, data.isStory ? press.from : -Infinity);
   drawWaiting(flying, time);
 }

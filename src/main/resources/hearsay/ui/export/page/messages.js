@@ -7,6 +7,10 @@ const DISC = 0,
   MAX_MOVING = 300,
   CROSS = 'M-7-7L7 7M7-7L-7 7';
 
+// How much longer than the shortest link that of a leader may be, and its most pixels of height.
+const LEADER_LONGEST = 1.3,
+  LEADER_HEIGHT = 76;
+
 // How far a bent route looks back and ahead for its direction, in pixels, and how many places stand
 // for it.
 const HEADING_REACH = 16,
@@ -62,31 +66,80 @@ function routeOf(from, to, size = [0, 0]) {
   return { length, at, steps: bend ? BENT_STEPS : 1 };
 }
 
-// Draws the messages that were sent from the time `since` on, and are on their way or have just
-// been lost.
-function drawMoving(parent, time, since) {
+// The messages that were sent from the time `since` on, and still move or have just been lost.
+function movingAt(time, since) {
   const now = along(scene.clock, time),
-    em = Math.min(layout.em, 22);
-  for (const { left, sent, took, lostAt, from, to, shape, row, turns } of scene.messages) {
-    if (left > time) break;
+    moving = [];
+  for (const message of scene.messages) {
+    const { left, sent, took, lostAt, turns } = message;
+    if (left > time || moving.length >= MAX_MOVING) break;
     const isLost = lostAt >= 0 && time >= lostAt,
       isOver = isLost ? time >= lostAt + data.travel : took <= 0 || now >= sent + took;
-    if (left < since || isOver || parent.childElementCount >= MAX_MOVING) continue;
+    if (left < since || isOver) continue;
     const age = Math.max(0, now - sent),
       part = (isLost ? 1 : age / took) * (lostAt >= 0 ? 0.5 : 1);
-    const isNews = turns.filter(at => at <= age).length % 2 === 1,
+    const isNews = turns.filter(at => at <= age).length % 2 === 1;
+    moving.push({ ...message, isLost, part, isNews });
+  }
+  return moving;
+}
+
+// The islands between which a message carries new state, as a key; empty if it crosses no gap.
+function crossingOf({ from, to, isNews, lostAt, shape }) {
+  const ends = [from, to].map(node => nodes[node].box?.island);
+  return isNews && lostAt < 0 && shape < REQUEST && ends[0] !== ends[1] ? ends.join() : '';
+}
+
+// One message leads in each direction across a gap, as in the window: of those on short links, the
+// two that lie furthest apart.
+function leadersOf(moving) {
+  return [...new Set(moving.map(crossingOf))].filter(Boolean).map(key => {
+    const [one, other] = key.split(',');
+    const rivals = moving
+      .filter(it => crossingOf(it) === key)
+      .map(it => ({ it, route: routeOf(it.from, it.to) }));
+    const longest = LEADER_LONGEST * Math.min(...rivals.map(({ route }) => route.length));
+    const across = ({ route }) =>
+      (one < other ? 1 : -1) * route.at(0.5)[layout.width < layout.height ? 'x' : 'y'];
+    return rivals
+      .filter(({ route }) => route.length <= longest)
+      .reduce((best, next) => (across(next) < across(best) ? next : best)).it;
+  });
+}
+
+// How much a leader is enlarged, so that it takes most of its link.
+function leaderScale({ from, to }, width, height) {
+  const route = routeOf(from, to),
+    { angle } = route.at(0.5);
+  const extent = Math.abs(Math.cos(angle)) > Math.SQRT1_2 ? width : height;
+  return Math.max(1, Math.min(LEADER_HEIGHT / height, (0.7 * route.length) / (extent + 20)));
+}
+
+function drawMoving(parent, time, since) {
+  const em = Math.min(layout.em, 22),
+    moving = movingAt(time, since),
+    leaders = leadersOf(moving);
+  for (const message of [...moving.filter(it => !leaders.includes(it)), ...leaders]) {
+    const { from, to, shape, row, isLost, part, isNews } = message;
+    const isLeader = leaders.includes(message),
+      isBeside = !isLeader && (crossingOf(message) || (leaders.length && !isNews)),
       high = (isNews ? 2.1 : 1.5) * em;
     const hasEntries =
-      row >= 0 && layout.card !== 'dot' && !(linesOf(row) && shape === DIAMOND && !isNews);
+      row >= 0 &&
+      !isBeside &&
+      (isLeader || layout.card !== 'dot') &&
+      !(linesOf(row) && shape === DIAMOND && !isNews);
     const [width, height] = !hasEntries
       ? [0, 0]
       : linesOf(row)
         ? linesSize(linesOf(row), 0.45 * high)
         : [messageWidth(row, high), high];
-    // Each direction has its own lane.
-    const lane = hasEntries ? 0.55 * height : 3;
-    const { x, y, angle } = routeOf(from, to, [width, height]).at(part, lane);
-    const transform = `translate(${x} ${y})`;
+    const scale = isLeader && hasEntries ? leaderScale(message, width, height) : isBeside ? 0.6 : 1;
+    // Each direction has its own lane, which a leader needs only if another shares its link.
+    const isAlone = isLeader && !leaders.some(it => it.from === to && it.to === from);
+    const lane = isAlone ? 0 : hasEntries ? 0.58 * scale * height : 3;
+    const { x, y, angle } = routeOf(from, to, [scale * width, scale * height]).at(part, lane);
+    const transform = `translate(${x} ${y}) scale(${scale})`;
     const kind = isLost
       ? 'lost'
       : shape === REPLY
