@@ -68,7 +68,7 @@ record Window(Venue venue) implements Benchmark {
             Unit.FRAMES_PER_SECOND,
             run.value("split"))
         .noting(
-            "%.0f while they merge, %.1f at rest"
-                .formatted(run.value("merge"), run.value("standing-pictures")));
+            "%.0f while they merge, %.0f while they slide together, %.1f at rest"
+                .formatted(run.value("heal"), run.value("merge"), run.value("standing-pictures")));
   }
 }
