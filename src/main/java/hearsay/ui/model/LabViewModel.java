@@ -230,7 +230,7 @@ public final class LabViewModel implements AutoCloseable {
     steps = new Steps(run, modes, presentation, afterLast, lessons, editor::keepingClicks);
     var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
-    pulses.add(_ -> presets.onFrame());
+    pulses.addStill(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     loaded = settings;
     var compared = twin.shownProperty().map(LabViewModel::selection);
@@ -563,7 +563,7 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Records user input, which raises the frame rate.
   public void onInput(long realNanos) {
-    rate.markActive(realNanos);
+    rate.markInput(realNanos);
   }
 
   /// Updates all view models for one frame, in this required order:
@@ -590,9 +590,7 @@ public final class LabViewModel implements AutoCloseable {
 
     var reading = reader.read(timeline.liveRun().journal());
     updateLiveParts(reading, realNanos);
-    var clusterNow = shownCluster().map(Engine::nowNanos).orElse(0L);
-    long wallNanos = run.settings().host().scheduler().wallNanosAt(realNanos);
-    var showing = timeline.onFrame(reading, clusterNow, wallNanos, realNanos);
+    var showing = timeline.onFrame(reading, clusterNanos(), wallNanos(), realNanos);
     followPress();
     announce(reading);
     gate.onFrame();
@@ -615,9 +613,36 @@ public final class LabViewModel implements AutoCloseable {
     }
     var isActive = isBusy() || timeline.playingProperty().get();
     rate.onFrame(paced, isActive, discovery.shownProperty().get(), realNanos);
+    rate.markPulsed(timeline.journal(), realNanos);
   }
 
-  /// The `realNanos` of the latest [#pulse].
+  /// Shows a frame at the screen's refresh rate. If nothing has happened since a recent [#pulse],
+  /// the views move on with the time, and the view models stay as they are.
+  public void frame(long realNanos) {
+    var shown = snapshot.get();
+    if (rate.needsPulse(timeline.journal(), realNanos)
+        || shown.position() != timeline.journal().end()
+        || !timeline.isLive()
+        || isBusy()
+        || twin.shownProperty().get() != null) {
+      pulse(realNanos);
+    } else {
+      frameNanos = realNanos;
+      var later =
+          new ShownMoment(shown, shown, List.of(), false, true, clusterNanos(), wallNanos());
+      pulses.animate(arrivals.onFrame(later, areArrivalsAnimated(), realNanos));
+    }
+  }
+
+  private long clusterNanos() {
+    return shownCluster().map(Engine::nowNanos).orElse(0L);
+  }
+
+  private long wallNanos() {
+    return run.settings().host().scheduler().wallNanosAt(frameNanos);
+  }
+
+  /// The `realNanos` of the latest [#pulse] or [#frame].
   public long frameNanos() {
     return frameNanos;
   }

@@ -17,7 +17,7 @@ final class WindowClock {
       new AnimationTimer() {
         @Override
         public void handle(long nowNanos) {
-          viewModel.pulse(nowNanos);
+          viewModel.frame(nowNanos);
           var pause = viewModel.pauseMillis(nowNanos);
           if (pause > 0) {
             timer.stop();

@@ -9,9 +9,11 @@ public final class PulseListeners {
   private static final class Registration {
     final BooleanSupplier isVisible;
     final PulseListener listener;
+    final boolean isAnimated;
     boolean hasMissed = true;
 
-    Registration(BooleanSupplier isVisible, PulseListener listener) {
+    Registration(BooleanSupplier isVisible, PulseListener listener, boolean isAnimated) {
+      this.isAnimated = isAnimated;
       this.isVisible = isVisible;
       this.listener = listener;
     }
@@ -32,7 +34,12 @@ public final class PulseListeners {
   /// Adds a listener that is skipped while its view is hidden. The first frame after skipped frames
   /// has `isJump` set, so that the view discards its cached state.
   public void add(BooleanSupplier isVisible, PulseListener listener) {
-    registrations.add(new Registration(isVisible, listener));
+    registrations.add(new Registration(isVisible, listener, true));
+  }
+
+  /// Adds a listener whose view does not change with time alone, so that [#animate] skips it.
+  public void addStill(PulseListener listener) {
+    registrations.add(new Registration(() -> true, listener, false));
   }
 
   /// Whether this frame's time budget is used up. If so, expensive work should wait one frame.
@@ -41,8 +48,17 @@ public final class PulseListeners {
   }
 
   public void dispatch(ShownMoment showing) {
+    dispatch(showing, List.copyOf(registrations));
+  }
+
+  /// Dispatches a moment that differs from the previous one only in its time.
+  public void animate(ShownMoment showing) {
+    dispatch(showing, registrations.stream().filter(it -> it.isAnimated).toList());
+  }
+
+  private void dispatch(ShownMoment showing, List<Registration> listeners) {
     frameStartNanos = System.nanoTime();
-    for (var registration : List.copyOf(registrations)) {
+    for (var registration : listeners) {
       if (registration.isVisible.getAsBoolean()) {
         registration.listener.onFrame(registration.hasMissed ? showing.asJump() : showing);
         registration.hasMissed = false;

@@ -2,11 +2,13 @@ package hearsay.ui.model.pulse;
 
 import hearsay.base.concurrent.Scheduler;
 import hearsay.engine.node.peer.Reception;
+import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Chooses the frame rate. The screen's refresh rate is used while the user acts or an update
 /// spreads, and a lower idle rate is used otherwise. Idle frames that would change nothing are
@@ -43,12 +45,36 @@ public final class PulseRate {
   private long activeUntilNanos;
   private long fadedAtNanos;
   private long floodedUntilNanos;
+  private long inputUntilNanos;
+  private long pulsedNanos;
+  private @Nullable Journal pulsedJournal;
 
   public PulseRate(MessageFilter messages, long realNanos) {
     this.messages = messages;
     fadedAtNanos = realNanos;
     floodedUntilNanos = realNanos;
+    inputUntilNanos = realNanos;
     markActive(realNanos);
+  }
+
+  /// Records user input, whose effects the next frames must show at once.
+  public void markInput(long realNanos) {
+    markActive(realNanos);
+    inputUntilNanos = realNanos + IDLE_MILLIS * 1_000_000L;
+  }
+
+  /// Records that the view models have been updated from a journal.
+  public void markPulsed(Journal journal, long realNanos) {
+    pulsedJournal = journal;
+    pulsedNanos = realNanos;
+  }
+
+  /// Whether the view models need an update even if the journal has no new entry. They get one at
+  /// the idle rate in any case.
+  public boolean needsPulse(Journal journal, long realNanos) {
+    return !journal.equals(pulsedJournal)
+        || pulsedNanos - inputUntilNanos < 0
+        || realNanos - pulsedNanos >= IDLE_MILLIS * 1_000_000L;
   }
 
   /// Switches to the full frame rate for a short time.

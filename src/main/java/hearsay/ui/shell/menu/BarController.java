@@ -124,7 +124,7 @@ public final class BarController {
         .forEach(input -> input.subscribe(this::showParts));
     showParts();
     keepFitted();
-    lab.pulses().add(moment -> refresh());
+    lab.pulses().addStill(moment -> refresh());
   }
 
   /// The button keeps its room while it is invisible, so that it moves nothing when it appears.
