@@ -2,6 +2,8 @@ package hearsay.journal.event;
 
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -149,7 +151,8 @@ public record Lineages(
     var changed = nodes;
     for (var name : names) {
       if (!heldBy(name).equals(operations)) {
-        var corrected = nodeOrNew(name).corrected(new Lineage(operations, null));
+        var old = nodeOrNew(name);
+        var corrected = old.with(old.state(), new Lineage(operations, null));
         changed = changed.plus(name, corrected);
       }
     }
@@ -223,6 +226,33 @@ public record Lineages(
           });
     }
     return result;
+  }
+
+  /// Returns the nodes that made the last operation of a state with this version, which some node
+  /// still has. Each comes with its operations that another such state lacks.
+  public Map<String, Tally> writersOf(BigInteger version) {
+    var states = new HashSet<OperationSet>();
+    for (var node : nodes.values()) {
+      for (var revision : node.recent().reversed()) {
+        if (!revision.state().version().equals(version)) {
+          break;
+        }
+        states.add(resolve(revision.lineage()).operations());
+      }
+    }
+    // An incomplete lineage cannot tell who came last.
+    states.removeIf(it -> it.isEmpty() || it.size() != version.longValue());
+    var shared = states.stream().reduce(OperationSet::intersection).orElse(OperationSet.EMPTY);
+    var all = states.stream().reduce(OperationSet.EMPTY, OperationSet::union);
+    var writers = countByOrigin(all.minus(shared));
+    writers
+        .keySet()
+        .removeIf(
+            node -> {
+              var own = byOrigin.getOrDefault(node, OperationSet.EMPTY);
+              return states.stream().noneMatch(it -> own.contains(it.last()));
+            });
+    return writers;
   }
 
   public Tally tally(OperationSet operations) {

@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /// The recent versioned counter states of one node, each with the operations that it includes.
 ///
-/// @param recent 1 to [#MAX_RECENT] states in ascending version order
+/// @param recent 1 to [#MAX_RECENT] states in ascending version order; a state whose lineage was
+///   corrected appears again
 /// @param causalPast the operations in the node's causal past, even if its state has lost them
 public record NodeLineage(List<Revision> recent, OperationSet causalPast) {
   /// The number of states retained per node. Past states are needed because a queued message can
@@ -63,12 +64,6 @@ public record NodeLineage(List<Revision> recent, OperationSet causalPast) {
     var revisions = new ArrayList<Revision>(recent.size() + 1);
     revisions.addAll(recent.size() < MAX_RECENT ? recent : recent.subList(1, recent.size()));
     revisions.add(new Revision(state, lineage));
-    return new NodeLineage(revisions, causalPast);
-  }
-
-  NodeLineage corrected(Lineage lineage) {
-    var revisions = new ArrayList<>(recent);
-    revisions.set(revisions.size() - 1, new Revision(recent.getLast().state(), lineage));
     return new NodeLineage(revisions, causalPast);
   }
 

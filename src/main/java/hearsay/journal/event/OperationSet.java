@@ -46,6 +46,11 @@ public final class OperationSet {
     return bits.nextSetBit(0);
   }
 
+  public int last() {
+    require(!isEmpty(), "an empty set has no last number");
+    return bits.length() - 1;
+  }
+
   public boolean contains(int number) {
     return bits.get(number);
   }

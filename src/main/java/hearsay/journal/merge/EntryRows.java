@@ -14,7 +14,6 @@ import hearsay.journal.merge.MergeTable.Cell;
 import hearsay.journal.merge.MergeTable.Column;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
-import hearsay.journal.text.SideNames;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,7 +64,6 @@ final class EntryRows {
 
   EntryRows(Merge merge, Replicas replicas) {
     this.merge = merge;
-
     columns =
         combined(
             replicas.entries(merge.updates()).stream()
@@ -86,7 +84,8 @@ final class EntryRows {
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  /// Combines the columns on which all sides agree first, and then the largest groups.
+  /// Combines the columns on which all sides agree first, and then the largest groups. Sums of
+  /// decrements follow all increments, as the decrements of one entry do.
   private List<Counts> combined(List<Counts> single) {
     var groups =
         single.stream()
@@ -105,58 +104,44 @@ final class EntryRows {
         left.set(left.indexOf(group.getFirst()), counts(entries, group.getFirst().isSubtracted()));
       }
     }
+    if (left.size() < single.size()) {
+      left.sort(Comparator.comparing(Counts::isSubtracted));
+    }
     return left;
   }
 
-  /// Whether a node has merged a message from another side, and holds the column's maximum.
-  private boolean hasArrived(Counts column) {
-    return merge.received().stream()
-        .anyMatch(it -> sum(it, column.entries(), column.isSubtracted()).equals(column.maximum()));
-  }
-
   MergeTable table() {
-    var arrived = columns.stream().filter(this::hasArrived).toList();
-    var sides = IntStream.range(0, merge.sides().size()).mapToObj(i -> side(i, arrived)).toList();
-    var cells =
-        columns.stream()
-            .map(
-                it ->
-                    arrived.contains(it)
-                        ? new Cell(NumberText.of(it.maximum()), Fate.KEPT)
-                        : new Cell("", Fate.OPEN))
-            .toList();
-    var value = merge.result().map(it -> Description.value(it, NumberText::of)).orElse("");
-    var result = new Row(TEXTS.get("row.maximum"), Row.RESULT, cells, value);
-    var sentences = new ArrayList<String>();
-    var had = sides.stream().map(it -> TEXTS.get("had", it.name(), it.value()));
-    sentences.add(TEXTS.get("before", had.collect(joining("; "))));
-    var maxima = arrived.stream().filter(it -> !it.isShared()).map(EntryRows::formula).toList();
-    if (!maxima.isEmpty()) {
-      sentences.add(TEXTS.get("maxima", String.join("; ", maxima)));
-    }
-    sentences.add(value.isEmpty() ? TEXTS.get("pending") : TEXTS.get("sum", total(value)));
-    return new MergeTable(
-        columns.stream().map(Counts::heading).toList(),
-        sides,
-        result,
-        "",
-        String.join(" ", sentences));
+    var sides = IntStream.range(0, merge.sides().size()).mapToObj(this::side).toList();
+    var result = merge.result().map(this::result);
+    var note = result.isEmpty() ? TEXTS.get("pending") : "";
+    var text = SideRows.had(sides, Row::value) + " " + result.map(this::arithmetic).orElse(note);
+    var headings = columns.stream().map(Counts::heading).toList();
+    return new MergeTable(TEXTS.get("caption"), headings, sides, result, note, text);
   }
 
-  private Row side(int index, List<Counts> arrived) {
+  private Row side(int index) {
     var side = merge.sides().get(index);
+    var hasResult = merge.result().isPresent();
     var cells = new ArrayList<Cell>();
     for (var column : columns) {
       var count = column.bySide().get(index);
       var fate = count.equals(column.maximum()) ? Fate.KEPT : Fate.DROPPED;
-      var isDecided = arrived.contains(column) && !column.isShared();
-      cells.add(new Cell(NumberText.of(count), isDecided ? fate : Fate.OPEN));
+      cells.add(new Cell(NumberText.of(count), hasResult && !column.isShared() ? fate : Fate.OPEN));
     }
-    return new Row(
-        SideNames.alone(merge.before(), side.group()),
-        side.group().index(),
-        cells,
-        Description.value(side.state(), NumberText::of));
+    return SideRows.row(merge, side, cells, Description.value(side.state(), NumberText::of));
+  }
+
+  private Row result(ReplicaState state) {
+    var cells = columns.stream().map(it -> new Cell(NumberText.of(it.maximum()), Fate.KEPT));
+    return Row.result(
+        TEXTS.get("row.maximum"), cells.toList(), Description.value(state, NumberText::of));
+  }
+
+  private String arithmetic(Row result) {
+    var maxima = columns.stream().filter(it -> !it.isShared()).map(EntryRows::formula);
+    return TEXTS.get("maxima", maxima.collect(joining("; ")))
+        + " "
+        + TEXTS.get("sum", total(result.value()));
   }
 
   /// Digit grouping would make the commas between the arguments ambiguous.

@@ -2,7 +2,7 @@ package hearsay.journal.merge;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -15,6 +15,7 @@ import java.util.Optional;
 /// node has held; nothing is merged on the nodes' behalf.
 ///
 /// @param before the snapshot before the heal
+/// @param sides in the order in which their islands stood
 /// @param states the distinct states that the nodes of the sides hold `now`
 /// @param received those of `states` that a node reached through an update from another side
 record Merge(
@@ -29,7 +30,13 @@ record Merge(
   private static final int MAX_ENTRIES = 25_000;
 
   /// A side with its state before the heal.
-  record Side(Group group, ReplicaState state) {}
+  ///
+  /// @param updates the updates in the state of a versioned counter; empty for any other state
+  record Side(Group group, ReplicaState state, OperationSet updates) {
+    boolean has(String node) {
+      return group.members().contains(node);
+    }
+  }
 
   /// Returns the merge of the first sides that have rejoined, unless rows would mislead about it.
   static Optional<Merge> between(ClusterSnapshot before, ClusterSnapshot now) {
@@ -42,6 +49,7 @@ record Merge(
       var groups =
           before.groups().stream()
               .filter(it -> joined.members().containsAll(it.members()))
+              .sorted(Comparator.comparingInt(it -> before.sideOrder().indexOf(it.index())))
               .toList();
       if (groups.size() > 1) {
         return groups.size() > MAX_SIDES ? Optional.empty() : of(groups, before, now);
@@ -60,7 +68,7 @@ record Merge(
       if (state == null) {
         return Optional.empty();
       }
-      sides.add(new Side(group, state));
+      sides.add(new Side(group, state, before.lineageOf(members(group, before))));
       var held = members(group, now).stream().map(NodeSnapshot::state).distinct().toList();
       states.addAll(held);
       held.stream().filter(state::lacks).forEach(received::add);
@@ -90,12 +98,14 @@ record Merge(
         .map(NodeSnapshot::state);
   }
 
-  /// Whether the sides have something to merge, reach one result, and get no update from elsewhere.
+  /// Whether the sides tie or reach one result from different states, and get no update from
+  /// elsewhere.
   private boolean isExplainedBySides() {
     var all = updates();
     var hasHistory = now.rule().type().hasHistory();
-    return sides.stream().anyMatch(side -> !hasAll(side.state()))
-        && states.stream().filter(this::hasAll).count() <= 1
+    var hasOneResult =
+        leaders().size() < sides.size() && states.stream().filter(this::hasAll).count() <= 1;
+    return (hasOneResult || isTie())
         && states.stream().allMatch(it -> hasHistory ? all.covers(it.history()) : !isAboveAll(it));
   }
 
@@ -104,6 +114,16 @@ record Merge(
     return sides.stream()
         .map(it -> it.state().history())
         .reduce(PnCounter.empty(), PnCounter::merge);
+  }
+
+  /// Returns the sides that had nothing to learn from any other.
+  List<Side> leaders() {
+    return sides.stream().filter(side -> hasAll(side.state())).toList();
+  }
+
+  /// Whether sides of a versioned counter have reached the highest version by different updates.
+  boolean isTie() {
+    return leaders().stream().map(Side::updates).distinct().count() > 1;
   }
 
   private boolean hasAll(ReplicaState state) {
@@ -119,18 +139,8 @@ record Merge(
     return received.stream().filter(this::hasAll).findFirst();
   }
 
+  /// Whether no node has anything left to learn. After a tie, their values may still differ.
   boolean isComplete() {
-    return states.size() == 1;
-  }
-
-  /// Sums the updates of a versioned counter that a side held and no node holds any more. An update
-  /// that several sides held counts for the first.
-  Tally lost(Side side) {
-    var lineages = now.operations().lineages();
-    var lost = lineages.lost().intersection(before.lineageOf(members(side.group(), before)));
-    for (var earlier : sides.subList(0, sides.indexOf(side))) {
-      lost = lost.minus(before.lineageOf(members(earlier.group(), before)));
-    }
-    return lineages.tally(lost);
+    return states.size() == 1 || states.stream().allMatch(this::hasAll);
   }
 }

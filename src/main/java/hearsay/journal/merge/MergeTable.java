@@ -3,16 +3,25 @@ package hearsay.journal.merge;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The states of the sides before a heal and the result of their merge, in the current language.
 ///
+/// @param caption says what the `columns` count; empty if there are none
 /// @param columns the headings of entries that add up to the value; empty for any other state,
 ///   whose cells are not aligned
-/// @param result has blank cells and a blank value where nothing has arrived
+/// @param sides in the order in which their islands stood
+/// @param result empty until a node has merged the states of all sides
 /// @param note one line beneath the rows, or empty
 /// @param text the same merge in words, for *Why?* and screen readers
 public record MergeTable(
-    List<Column> columns, List<Row> sides, Row result, String note, String text) {
+    String caption,
+    List<Column> columns,
+    List<Row> sides,
+    Optional<Row> result,
+    String note,
+    String text) {
   public MergeTable {
     columns = List.copyOf(columns);
     sides = List.copyOf(sides);
@@ -25,38 +34,67 @@ public record MergeTable(
 
   /// A side or the result.
   ///
+  /// @param nodes the side's nodes; empty for the result, and if they are the `name`
   /// @param side the index of the side, or [#RESULT]
-  public record Row(String name, int side, List<Cell> cells, String value) {
+  /// @param value empty if the sides cannot agree on one
+  public record Row(String name, String nodes, int side, List<Cell> cells, String value) {
     public static final int RESULT = -1;
 
     public Row {
       cells = List.copyOf(cells);
     }
+
+    static Row result(String name, List<Cell> cells, String value) {
+      return new Row(name, "", RESULT, cells, value);
+    }
+
+    /// The name with the nodes, for a sentence.
+    String label() {
+      return nodes.isEmpty() ? name : name + " (" + nodes + ")";
+    }
   }
 
   /// A count or another part of a state, such as a version or a dot.
-  public record Cell(String text, Fate fate) {}
+  ///
+  /// @param colour the index of a node colour, or [Description.Cell#NEUTRAL]
+  public record Cell(String text, Fate fate, int colour) {
+    public Cell(String text, Fate fate) {
+      this(text, fate, Description.Cell.NEUTRAL);
+    }
+  }
 
-  /// What the merge has done with a cell.
+  /// What the merge has done with a cell. The last three are no part of a state.
   public enum Fate {
-    /// Nothing yet, or nothing that can be told.
+    /// Nothing, or nothing that can be told.
     OPEN,
     KEPT,
     DROPPED,
-    /// The cell is no part of the state, but names the updates that were lost with it.
-    LOST
+    /// The cell names updates that made the state.
+    WRITTEN,
+    /// The cell names updates that were lost with the state.
+    LOST,
+    /// The cell says what the result should be.
+    EXPECTED
   }
 
   /// Returns a table without rows, for a merge about which only one line can be said.
   public static MergeTable ofNote(String note) {
-    return new MergeTable(List.of(), List.of(), new Row("", Row.RESULT, List.of(), ""), note, note);
+    return new MergeTable("", List.of(), List.of(), Optional.empty(), note, note);
   }
 
   static MergeTable of(Merge merge) {
     var replicas = Replicas.of(merge.before());
     var sample = Description.of(merge.sides().getFirst().state(), null, replicas);
-    return sample.has(Description.Kind.ENTRIES)
-        ? new EntryRows(merge, replicas).table()
-        : new StateRows(merge, replicas).table();
+    if (sample.has(Description.Kind.ENTRIES)) {
+      return new EntryRows(merge, replicas).table();
+    }
+    return merge.now().rule().type().hasHistory()
+        ? new StateRows(merge, replicas).table()
+        : new VersionRows(merge).table();
+  }
+
+  /// Returns the sides, followed by the result.
+  public List<Row> rows() {
+    return Stream.concat(sides.stream(), result.stream()).toList();
   }
 }

@@ -1,74 +1,47 @@
 package hearsay.journal.merge;
 
-import static java.util.stream.Collectors.joining;
-
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.Description;
-import hearsay.journal.description.NumberText;
 import hearsay.journal.description.PrintedText;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.merge.MergeTable.Cell;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
-import hearsay.journal.text.SideNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Builds the table of a state without entries. The parts of its [Description], such as a version,
-/// a sibling or a dot, are kept if the result has them too.
+/// Builds the table of a state without entries. The parts of its [Description], such as a
+/// timestamp, a sibling or a dot, are kept if the result has them too.
 record StateRows(Merge merge, Replicas replicas) {
   private static final Texts TEXTS = Texts.of(StateRows.class);
   private static final int MAX_PRINTED_CHARACTERS = 60;
 
   MergeTable table() {
-    var isVersioned = describe(merge.sides().getFirst().state()).has(Description.Kind.VERSION);
     var result =
-        new Row(
-            TEXTS.get(isVersioned ? "row.version" : "row.merged"),
-            Row.RESULT,
-            merge.result().map(this::parts).orElse(List.of()),
-            merge.result().map(StateRows::value).orElse(""));
+        merge
+            .result()
+            .map(it -> Row.result(TEXTS.get("row.merged"), parts(it), SideRows.value(it)));
     var sides = merge.sides().stream().map(side -> row(side, result)).toList();
-    var had = sides.stream().map(it -> TEXTS.get("had", it.name(), words(it)));
-    var sentences = new ArrayList<>(List.of(TEXTS.get("before", had.collect(joining("; ")))));
-    sentences.add(
-        merge.result().isEmpty()
-            ? TEXTS.get("pending")
-            : TEXTS.get(isVersioned ? "won" : "merged", words(result)));
-    for (var side : sides) {
-      side.cells().stream()
-          .filter(it -> it.fate() == Fate.LOST)
-          .forEach(it -> sentences.add(TEXTS.get("overwritten", side.name(), it.text())));
-    }
-    return new MergeTable(List.of(), sides, result, "", String.join(" ", sentences));
+    var note = result.isEmpty() ? TEXTS.get("pending") : "";
+    var outcome = result.map(it -> TEXTS.get("merged", words(it))).orElse(note);
+    var text = SideRows.had(sides, StateRows::words) + " " + outcome;
+    return new MergeTable("", List.of(), sides, result, note, text);
   }
 
-  private Row row(Merge.Side side, Row result) {
+  private Row row(Merge.Side side, Optional<Row> result) {
     var cells = new ArrayList<Cell>();
     for (var part : parts(side.state())) {
-      var fate = result.cells().contains(part) ? Fate.KEPT : Fate.DROPPED;
-      var isOpen = part.fate() == Fate.OPEN || merge.result().isEmpty();
-      cells.add(new Cell(part.text(), isOpen ? Fate.OPEN : fate));
+      var fate =
+          result
+              .filter(_ -> part.fate() != Fate.OPEN)
+              .map(it -> it.cells().contains(part) ? Fate.KEPT : Fate.DROPPED);
+      cells.add(new Cell(part.text(), fate.orElse(Fate.OPEN)));
     }
-    var lost = merge.lost(side);
-    if (!lost.equals(Tally.ZERO) && merge.result().isPresent()) {
-      cells.add(new Cell(TEXTS.get("lost", NodeNames.signed(lost)), Fate.LOST));
-    }
-    return new Row(
-        SideNames.alone(merge.before(), side.group()),
-        side.group().index(),
-        cells,
-        value(side.state()));
-  }
-
-  /// A bare number could be taken for a part of the state.
-  private static String value(ReplicaState state) {
-    return Description.value(state, number -> TEXTS.get("value", NumberText.of(number)));
+    return SideRows.row(merge, side, cells, SideRows.value(side.state()));
   }
 
   private Description describe(ReplicaState state) {
@@ -96,7 +69,7 @@ record StateRows(Merge merge, Replicas replicas) {
 
   /// The parts already have the names of the nodes, and a printed state is the user's own text.
   private static String words(Row row) {
-    var parts = row.cells().stream().filter(it -> it.fate() != Fate.LOST).map(Cell::text).toList();
+    var parts = row.cells().stream().map(Cell::text).toList();
     return parts.isEmpty()
         ? row.value()
         : row.value() + " [" + ProcessNames.verbatim(String.join(", ", parts)) + "]";

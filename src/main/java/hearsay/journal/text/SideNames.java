@@ -16,16 +16,6 @@ public final class SideNames {
     return side.givenName(snapshot).orElseGet(() -> TEXTS.get("side", side.letter()));
   }
 
-  /// Returns the title for a place that does not show the side's nodes. An unnamed side of one
-  /// named node has that node's name.
-  public static String alone(ClusterSnapshot snapshot, Group side) {
-    var node = side.members().iterator().next();
-    var name = snapshot.names().name(node);
-    return side.members().size() == 1 && !name.equals(node)
-        ? side.givenName(snapshot).orElse(name)
-        : title(snapshot, side);
-  }
-
   /// Returns the name for a sentence or a table, such as "America" or "A".
   public static String brief(ClusterSnapshot snapshot, Group side) {
     return side.givenName(snapshot).orElseGet(side::letter);

@@ -19,6 +19,7 @@ import hearsay.journal.merge.MergeTable.Row;
 import hearsay.journal.text.SideNames;
 import hearsay.run.PlayedStory;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,8 @@ class MergeTableTest {
   @Test
   void theMaximumAppearsOnlyWhenANodeHasMerged() {
     var story = healAll(Merges.diverged());
-    assertThat(rows(story)).containsExactly("2 0 = 2", "1 2 = 3", "_ _ =");
+    assertThat(rows(story)).containsExactly("2 0 = 2", "1 2 = 3");
+    assertThat(table(story).orElseThrow().note()).isEqualTo(TEXTS.get("pending"));
     assertThat(table(story).orElseThrow().text()).doesNotContain("max(", "4");
     story.tell("n3", "n1");
     assertThat(rows(story)).containsExactly("[2] (0) = 2", "(1) [2] = 3", "[2] [2] = 4");
@@ -50,26 +52,55 @@ class MergeTableTest {
     assertThat(sides).map(Row::side).containsExactly(0, 1);
   }
 
-  @Test
-  void aSideOfOneNamedNodeHasItsName() {
-    var journal = PlayedStory.of("names Ana Ben Cem; split Ana | Ben Cem; Ana+1; heal all");
+  private static List<Row> sides(String story) {
+    return table(PlayedStory.of(story)).orElseThrow().sides();
+  }
 
-    assertThat(new MergeHistory(journal).at(journal.latest()).table().orElseThrow().sides())
-        .map(Row::name)
-        .containsExactlyInAnyOrder("Ana", Texts.of(SideNames.class).get("side", "B"));
+  @Test
+  void rowsStandInTheOrderOfTheIslandsAndListTheirNodes() {
+    assertThat(sides("nodes 5; split n2 n3 | n1 n4 n5; n1+1; heal all"))
+        .map(Row::nodes)
+        .containsExactly("n2, n3", "n1, n4, n5");
+  }
+
+  @Test
+  void aLargeSideHasRangesOfNodesOrElseTheirNumber() {
+    assertThat(sides("nodes 9; split n1 n5 n6 n7 n8 n9 | n2 n3 n4; n1+1; heal all"))
+        .map(Row::nodes)
+        .containsExactly("n1, n5…n9", "n2, n3, n4");
+    assertThat(sides("nodes 12; split n1 n3 n5 n7 n9 n11 | n2 n4 n6 n8 n10 n12; n1+1; heal all"))
+        .map(Row::nodes)
+        .containsOnly(TEXTS.get("nodes", 6));
+  }
+
+  @Test
+  void aSideOfOneNamedNodeHasTheTitleOfItsIsland() {
+    var texts = Texts.of(SideNames.class);
+    assertThat(sides("names Ana Ben Cem; split Ana | Ben Cem; Ana+1; heal all"))
+        .map(Row::label)
+        .containsExactly(texts.get("side", "A") + " (Ana)", texts.get("side", "B") + " (Ben, Cem)");
+  }
+
+  @Test
+  void sidesThatJoinWhileThePartitionLastsAreNamedByTheirNodes() {
+    assertThat(sides("nodes 4; isolate n1; n1+1; cut n2-n3, n2-n4; heal n1-n2"))
+        .map(Row::label)
+        .containsExactlyInAnyOrder("n1", "n2");
+    var ofFive = Merges.heal(isolated(Rule.PN, 1, 1, 1, 1, 1), "n4", "n5");
+    assertThat(table(ofFive).orElseThrow().sides()).map(Row::label).containsExactly("n4", "n5");
   }
 
   @Test
   void aSideThatHadEverythingIsNoResultUntilTheOtherHasIt() {
     var story = healAll(Story.of(Rule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1));
-    assertThat(rows(story)).endsWith("_ =");
+    assertThat(table(story).orElseThrow().result()).isEmpty();
     assertThat(rows(story.tell("n1", "n2"))).endsWith("[1] = 1");
   }
 
   @Test
-  void cellsOfSeveralSidesArriveOneByOne() {
+  void theResultNeedsTheStatesOfAllSides() {
     var story = healAll(isolated(Rule.PN, 1, 2, 3)).tell("n1", "n2");
-    assertThat(rows(story)).hasSize(4).endsWith("[1] [2] _ =");
+    assertThat(table(story).orElseThrow().result()).isEmpty();
     assertThat(rows(story.tell("n2", "n3"))).endsWith("[1] [2] [3] = 6");
   }
 
@@ -94,19 +125,59 @@ class MergeTableTest {
   }
 
   @Test
+  void summedDecrementsFollowTheIncrements() {
+    var story =
+        PlayedStory.of(
+            "nodes 7; manual off; isolate n7; n1-1; n2+1; n3+1; n4+1; n5+1; n6-1; n7+1; wait; heal"
+                + " all");
+    assertThat(table(story).orElseThrow().columns())
+        .map(Column::isSubtracted)
+        .isSorted()
+        .contains(true);
+  }
+
+  @Test
   void theHighestVersionWinsAndTheOtherSidesUpdatesAreLost() {
     var story = Merges.versioned();
-    assertThat(rows(story)).containsExactly("version 3 = value 3", "version 1 = value 1", "=");
+    assertThat(rows(story))
+        .containsExactly("version 3 <n1 +3> = value 3", "version 1 <n2 +1> = value 1");
     assertThat(rows(story.tell("n1", "n2")))
         .containsExactly(
-            "[version 3] = value 3", "(version 1) !+1 lost = value 1", "[version 3] = value 3");
+            "[version 3] <n1 +3> = value 3",
+            "(version 1) !n2 +1 lost = value 1",
+            "!should be 4 = value 3");
+  }
+
+  @Test
+  void aTieHasNoWinnerAndMarksBothWriters() {
+    var story = healAll(isolated(Rule.VERSIONED, 1, 1));
+    assertThat(rows(story))
+        .containsExactly(
+            "version 1 <n1 +1> = value 1", "version 1 <n2 +1> = value 1", "!should be 2 = value 1");
+    assertThat(table(story).orElseThrow().note()).isEqualTo(TEXTS.get("note.tied"));
+  }
+
+  @Test
+  void aTieWithDifferentValuesHasNoMergedValueAndLeavesNothingToWaitFor() {
+    var story = isolated(Rule.VERSIONED, 2, 1).click("n2", -1);
+    var before = story.snapshot();
+    var merge = Merge.between(before, healAll(story).snapshot()).orElseThrow();
+    assertThat(merge.isComplete()).isTrue();
+    assertThat(MergeTable.of(merge).note()).isEqualTo(TEXTS.get("note.stuck"));
+    assertThat(rows(story)).endsWith("!should be 2 =");
+  }
+
+  @Test
+  void theExpectedValueLeavesOutASideThatIsStillCutOff() {
+    var story = Merges.heal(isolated(Rule.VERSIONED, 1, 1, 5), "n1", "n2");
+    assertThat(rows(story)).endsWith("!should be 2 = value 1");
   }
 
   @Test
   void anOlderVersionWithoutUpdatesOfItsOwnLosesNothing() {
     var story = Story.of(Rule.VERSIONED, "n1", "n2").click("n2", 1).tell("n2", "n1");
     healAll(story.cut("n1", "n2").click("n1", 1)).tell("n1", "n2");
-    assertThat(rows(story)).contains("(version 1) = value 1");
+    assertThat(rows(story)).contains("(version 1) = value 1").endsWith("= value 2");
   }
 
   @Test
@@ -131,7 +202,7 @@ class MergeTableTest {
     assertThat(table.sides())
         .map(Row::value)
         .containsExactly(TEXTS.get("value", 1), TEXTS.get("value", 2));
-    assertThat(table.result().value()).isEqualTo(TEXTS.get("value", 2));
+    assertThat(table.result().orElseThrow().value()).isEqualTo(TEXTS.get("value", 2));
     assertThat(table.text()).doesNotContain("\n", "\u001b");
   }
 
@@ -147,10 +218,10 @@ class MergeTableTest {
   }
 
   @Test
-  void equalStatesTiedVersionsAndFiveSidesHaveNoTable() {
+  void equalStatesAndFiveSidesHaveNoTable() {
     assertThat(table(healAll(Story.of(Rule.PN, "n1", "n2").cut("n1", "n2")))).isEmpty();
-    assertThat(table(healAll(isolated(Rule.VERSIONED, 2, 1).click("n2", -1)))).isEmpty();
-    assertThat(table(healAll(isolated(Rule.VERSIONED, 2, 1, 1).click("n2", -1)))).isEmpty();
+    var versioned = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).tell("n1", "n2");
+    assertThat(table(healAll(versioned.cut("n1", "n2")))).isEmpty();
     assertThat(table(healAll(isolated(Rule.PN, 1, 1, 1, 1, 1)))).isEmpty();
   }
 

@@ -56,6 +56,12 @@ public final class Merges {
     return healAll(isolated(Rule.VERSIONED, 3, 1));
   }
 
+  /// n1 and n2 both have 1. Then n1 adds 1, and n2 makes the same version with `amount`.
+  public static Story tied(Rule rule, int amount) {
+    var story = Story.of(rule, "n1", "n2").click("n1", 1).tell("n1", "n2").cut("n1", "n2");
+    return healAll(story.click("n1", 1).click("n2", amount));
+  }
+
   /// n1 removes the milk that both have, while n2 adds eggs.
   public static CartJournal cart(Rule rule) {
     var cart = new CartJournal(rule, "n1", "n2").play("n1+milk n1>n2").cut("n1", "n2");
@@ -99,10 +105,10 @@ public final class Merges {
     return new MergeHistory(journal).at(journal.latest()).table();
   }
 
-  /// Returns rows such as `[2] (0) _ = 2`: a kept, a dropped and a blank cell, and the value.
+  /// Returns rows such as `[2] (0) 1 = 3`: a kept, a dropped and an open cell, and the value.
   static List<String> rows(Optional<MergeTable> table) {
     return table.stream()
-        .flatMap(it -> Stream.concat(it.sides().stream(), Stream.of(it.result())))
+        .flatMap(it -> it.rows().stream())
         .map(
             row ->
                 row.cells().stream()
@@ -118,10 +124,11 @@ public final class Merges {
 
   private static String text(MergeTable.Cell cell) {
     return switch (cell.fate()) {
-      case OPEN -> cell.text().isEmpty() ? "_" : cell.text();
+      case OPEN -> cell.text();
+      case WRITTEN -> "<" + cell.text() + ">";
       case KEPT -> "[" + cell.text() + "]";
       case DROPPED -> "(" + cell.text() + ")";
-      case LOST -> "!" + cell.text();
+      case LOST, EXPECTED -> "!" + cell.text();
     };
   }
 }

@@ -10,114 +10,121 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The sizes of a table's parts, as multiples of the font size of its figures. They depend only on
-/// what is known at the heal, so nothing moves when the result arrives.
+/// The sizes of a table's parts, as multiples of the font size of its figures.
 record MergeLayout(MergeTable table) {
-  static final double ROW = 1.45;
-  static final double CELL = 1.2;
-  static final double MARGIN = 0.2;
+  static final double ROW = 1.3;
+  static final double CELL = 1.1;
+  static final double MARGIN = 0.15;
   static final double PADDING = 0.45;
   static final double SIGN = 0.95;
-  static final double HEADING = 0.95;
-  static final double HEADING_FONT = 0.72;
+  static final double HEADING = 0.8;
+
+  /// The gap above the result of columns, in which their arrows stand.
+  static final double DROP = 0.45;
+
+  /// A note takes as much height as columns do, so that two rules side by side have one layout.
+  static final double NOTE = HEADING + DROP;
+
+  static final double SMALL_FONT = 0.72;
   static final double NAME_FONT = 0.88;
+  static final double NOTE_FONT = 0.8;
   static final double PART_FONT = 0.8;
-  static final double NOTE = 1.1;
-  static final double NOTE_FONT = 0.72;
   static final double PART_GAP = 0.3;
 
   private static final double MAX_NAME = 8;
   private static final double MAX_VALUE = 10;
-  private static final double MIN_COLUMN = 1.6;
+  private static final double MIN_COLUMN = 1.5;
 
-  /// The width beyond which the parts of a state shrink, instead of the whole table.
+  /// The widths beyond which the parts of a state and a note shrink, instead of the whole table.
   private static final double MAX_PARTS = 11;
 
-  /// The room for the result and for lost updates, relative to the widest side.
-  private static final double RESULT_SLACK = 1.8;
+  private static final double MAX_NOTE = 19;
 
   boolean hasColumns() {
     return !table.columns().isEmpty();
   }
 
   double height() {
-    var rows = table.sides().isEmpty() ? 0 : table.sides().size() + 1;
-    return 2 * MARGIN
-        + (hasColumns() ? HEADING : 0)
-        + ROW * rows
-        + (table.note().isEmpty() ? 0 : NOTE);
+    var columns = HEADING + (table.result().isPresent() ? DROP : 0);
+    var note = table.note().isEmpty() ? 0 : NOTE;
+    return 2 * MARGIN + (hasColumns() ? columns : 0) + ROW * table.rows().size() + note;
   }
 
   /// The width that the table needs.
   double minWidth() {
-    if (table.sides().isEmpty()) {
-      return noteWidth();
-    }
-    return around(hasColumns() ? sumWidth() : valueWidth() + Math.min(MAX_PARTS, partsWidth()));
+    return width(Math.min(MAX_PARTS, partsWidth()), Math.min(MAX_NOTE, noteWidth()));
   }
 
   /// The width that the table takes if there is room.
   double maxWidth() {
-    if (table.sides().isEmpty()) {
-      return noteWidth();
-    }
-    return around(hasColumns() ? sumWidth() : valueWidth() + partsWidth());
+    return width(partsWidth(), noteWidth());
   }
 
-  private double around(double content) {
-    return Math.max(noteWidth(), 2 * (MARGIN + PADDING) + nameWidth() + content);
+  private double width(double parts, double note) {
+    var row = labelWidth() + valueWidth() + (hasColumns() ? sumWidth() : parts);
+    return 2 * (MARGIN + PADDING) + Math.max(row, note);
   }
 
   private double noteWidth() {
-    return 2 * (MARGIN + PADDING) + TextWidth.of(table.note(), NOTE_FONT);
+    return TextWidth.of(table.note(), NOTE_FONT);
   }
 
   double nameWidth() {
-    var names = Stream.concat(table.sides().stream(), Stream.of(table.result())).map(Row::name);
-    return Math.min(MAX_NAME, widest(names, NAME_FONT)) + PADDING;
+    return Math.min(MAX_NAME, widest(table.sides().stream().map(Row::name), NAME_FONT)) + PADDING;
   }
 
-  /// The width of a column without the sign before it.
+  /// The width of a side's name and nodes. The name of the result has the same room and, beside
+  /// columns, also that of the sides' values.
+  double labelWidth() {
+    var nodes = widest(table.sides().stream().map(Row::nodes), SMALL_FONT);
+    var result = widest(table.result().stream().map(Row::name), NAME_FONT);
+    return PADDING + Math.max(nameWidth() + nodes, result - (hasColumns() ? valueWidth() : 0));
+  }
+
+  /// The width of the values that follow the labels. The sum of columns stands after them instead.
+  double valueWidth() {
+    var values = (hasColumns() ? table.sides() : table.rows()).stream().map(Row::value);
+    return Math.min(MAX_VALUE, widest(values, 1)) + (hasColumns() ? SIGN : PADDING);
+  }
+
+  /// The width of the sign before a column. The first needs one only if it is subtracted.
+  double signWidth(int index) {
+    return index > 0 || table.columns().getFirst().isSubtracted() ? SIGN : PART_GAP;
+  }
+
   double columnWidth(int index) {
-    var figures = table.sides().stream().map(row -> row.cells().get(index).text());
+    var figures = table.rows().stream().map(row -> row.cells().get(index).text());
     return Math.max(
         Math.max(MIN_COLUMN, widest(figures, 1) + PADDING),
-        TextWidth.of(heading(table.columns().get(index)), HEADING_FONT) - SIGN / 2);
+        TextWidth.of(heading(table.columns().get(index)), SMALL_FONT) - SIGN / 2);
   }
 
   static String heading(Column column) {
     return column.isSubtracted() ? column.label() + " −" : column.label();
   }
 
-  /// The merged value may have a sign or a digit more than those of the sides.
   private double sumWidth() {
-    return IntStream.range(0, table.columns().size()).mapToDouble(i -> SIGN + columnWidth(i)).sum()
-        + SIGN
+    var columns = IntStream.range(0, table.columns().size());
+    return columns.mapToDouble(i -> signWidth(i) + columnWidth(i)).sum()
         + PADDING
-        + widest(table.sides().stream().map(row -> row.value() + "0"), 1);
-  }
-
-  /// The merged cart may have the items of two sides.
-  double valueWidth() {
-    var widths = table.sides().stream().map(row -> TextWidth.of(row.value(), 1)).sorted().toList();
-    return Math.min(MAX_VALUE, widths.getLast() + widths.get(widths.size() - 2) / 2) + PADDING;
+        + SIGN
+        + widest(table.result().stream().map(Row::value), 1);
   }
 
   private double partsWidth() {
-    return RESULT_SLACK
-        * table.sides().stream()
-            .map(row -> row.cells().stream().filter(it -> it.fate() != Fate.LOST).toList())
-            .mapToDouble(MergeLayout::partsWidth)
-            .max()
-            .orElse(0);
+    return table.rows().stream().mapToDouble(row -> partsWidth(row.cells())).max().orElse(0);
   }
 
   static double partsWidth(List<Cell> cells) {
-    return cells.stream().mapToDouble(cell -> partWidth(cell.text()) + PART_GAP).sum();
+    return cells.stream().mapToDouble(cell -> partWidth(cell.text(), cell) + PART_GAP).sum();
   }
 
-  static double partWidth(String text) {
-    return TextWidth.of(text, PART_FONT) + PADDING;
+  static double partWidth(String text, Cell cell) {
+    return TextWidth.of(text, partFont(cell)) + PADDING;
+  }
+
+  static double partFont(Cell cell) {
+    return cell.fate() == Fate.EXPECTED ? 1 : PART_FONT;
   }
 
   private static double widest(Stream<String> texts, double size) {

@@ -1,19 +1,21 @@
 package hearsay.ui.graph.merge;
 
 import static hearsay.ui.graph.merge.MergeLayout.CELL;
+import static hearsay.ui.graph.merge.MergeLayout.DROP;
 import static hearsay.ui.graph.merge.MergeLayout.HEADING;
-import static hearsay.ui.graph.merge.MergeLayout.HEADING_FONT;
 import static hearsay.ui.graph.merge.MergeLayout.MARGIN;
 import static hearsay.ui.graph.merge.MergeLayout.NAME_FONT;
+import static hearsay.ui.graph.merge.MergeLayout.NOTE;
+import static hearsay.ui.graph.merge.MergeLayout.NOTE_FONT;
 import static hearsay.ui.graph.merge.MergeLayout.PADDING;
 import static hearsay.ui.graph.merge.MergeLayout.PART_FONT;
 import static hearsay.ui.graph.merge.MergeLayout.PART_GAP;
 import static hearsay.ui.graph.merge.MergeLayout.ROW;
 import static hearsay.ui.graph.merge.MergeLayout.SIGN;
+import static hearsay.ui.graph.merge.MergeLayout.SMALL_FONT;
 
 import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.MergeTable.Cell;
-import hearsay.journal.merge.MergeTable.Column;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
 import hearsay.ui.draw.Palette;
@@ -37,8 +39,8 @@ public record MergePainter(MergeTable table, Palette palette) {
   /// The distance from the middle of a figure to its baseline, as a multiple of its font size.
   private static final double BASELINE = 0.36;
 
-  /// Returns the height to reserve at the top of `area`, which is the same throughout one merge. It
-  /// is at most a third of the area, and 0 if the table would be too small to read.
+  /// Returns the height to reserve at the top of `area`. It is at most a third of the area, and 0
+  /// if the table would be too small to read.
   ///
   /// @param em the font size of other text on the stage
   public static double height(MergeTable table, Box area, double em) {
@@ -68,70 +70,104 @@ public record MergePainter(MergeTable table, Palette palette) {
     void paint() {
       box(panel, 0.45 * font, 0, palette.surface());
       box(panel, 0.45 * font, 1, palette.line());
+      var table = layout.table();
       var inner = panel.grown(-MARGIN * font);
-      var noteY = inner.bottom() - MergeLayout.NOTE * font / 2;
-      text(
-          layout.table().note(),
-          inner.center().x(),
-          noteY,
-          Anchor.MIDDLE,
-          MergeLayout.NOTE_FONT * font,
-          palette.ink());
-      if (layout.table().sides().isEmpty()) {
-        return;
-      }
       var top = inner.y() + (layout.hasColumns() ? HEADING * font : 0);
-      for (var row : layout.table().sides()) {
+      for (var row : table.rows()) {
+        top += row.side() == Row.RESULT && layout.hasColumns() ? DROP * font : 0;
         row(row, new Box(inner.x(), top, inner.width(), ROW * font));
         top += ROW * font;
       }
-      row(layout.table().result(), new Box(inner.x(), top, inner.width(), ROW * font));
+      if (layout.hasColumns()) {
+        headings(inner.y());
+      }
+      var room = inner.width() - 2 * PADDING * font;
+      var size = TextWidth.fittingSize(table.note(), NOTE_FONT * font, room);
+      text(
+          table.note(),
+          inner.center().x(),
+          top + NOTE * font / 2,
+          Anchor.MIDDLE,
+          size,
+          palette.ink());
     }
 
     private void row(Row row, Box bounds) {
-      var band = bounds.grown(-0.04 * font);
-      if (row.side() == Row.RESULT) {
-        box(band, 0.3 * font, Math.max(1, 0.06 * font), palette.ink());
-      } else {
-        box(band, 0.3 * font, 0, palette.side(row.side()));
-      }
+      var band = bounds.grown(-0.03 * font);
       var y = bounds.center().y();
       var left = bounds.x() + PADDING * font;
-      var room = (layout.nameWidth() - PADDING) * font;
-      var size = TextWidth.fittingSize(row.name(), NAME_FONT * font, room);
-      text(row.name(), left, y, Anchor.START, size, palette.ink());
-      left += layout.nameWidth() * font;
-      if (layout.hasColumns()) {
-        sum(row, left, bounds.right() - PADDING * font, y);
+      var right = bounds.right() - PADDING * font;
+      if (row.side() == Row.RESULT) {
+        box(band, 0.3 * font, Math.max(1, 0.06 * font), palette.ink());
+        text(row.name(), left, y, Anchor.START, NAME_FONT * font, palette.ink());
       } else {
-        state(row, left, bounds.right() - PADDING * font, y);
+        box(band, 0.3 * font, 0, palette.side(row.side()));
+        var room = (layout.nameWidth() - PADDING) * font;
+        var size = TextWidth.fittingSize(row.name(), NAME_FONT * font, room);
+        text(row.name(), left, y, Anchor.START, size, palette.ink());
+        var x = left + layout.nameWidth() * font;
+        text(row.nodes(), x, y, Anchor.START, SMALL_FONT * font, palette.ink());
+      }
+      if (layout.hasColumns()) {
+        sum(row, y);
+      } else {
+        state(row, left + layout.labelWidth() * font, right, y);
       }
     }
 
-    /// Draws "2 + 0 − 1 = 1". The result row also draws the headings.
-    private void sum(Row row, double left, double right, double y) {
-      var x = left;
-      for (var i = 0; i < row.cells().size(); i++) {
+    /// Draws a side as "3 = 2 + 1" and the result as "2 + 2 = 4". The merged value stands below no
+    /// other, because it is not their maximum.
+    private void sum(Row row, double y) {
+      var isResult = row.side() == Row.RESULT;
+      var ink = isResult ? palette.ink() : palette.muted();
+      var count = row.cells().size();
+      for (var i = 0; i < count; i++) {
         var column = layout.table().columns().get(i);
         var sign = column.isSubtracted() ? "−" : i == 0 ? "" : "+";
-        text(sign, x + SIGN * font / 2, y, Anchor.MIDDLE, PART_FONT * font, palette.muted());
-        var width = layout.columnWidth(i) * font;
-        var bounds = new Box(x + SIGN * font, y - CELL * font / 2, width, CELL * font);
-        cell(row.cells().get(i), bounds, font, colour(column));
-        if (row.side() == Row.RESULT) {
-          text(
-              MergeLayout.heading(column),
-              bounds.center().x(),
-              panel.y() + (MARGIN + 0.45 * HEADING) * font,
-              Anchor.MIDDLE,
-              HEADING_FONT * font,
-              colour(column));
-        }
-        x = bounds.right();
+        var bounds = column(i, y - CELL * font / 2, CELL * font);
+        var size = (isResult ? 1 : PART_FONT) * font;
+        text(sign, bounds.x() - SIGN * font / 2, y, Anchor.MIDDLE, size, ink);
+        cell(row.cells().get(i), bounds, font, colour(column.colour()));
       }
-      x += PADDING * font;
-      text("=", x, y, Anchor.START, font, palette.ink());
-      value(row, x + SIGN * font, y, right - x - SIGN * font);
+      if (isResult) {
+        var x = column(count - 1, y, 0).right() + PADDING * font;
+        text("=", x, y, Anchor.START, font, ink);
+        value(row, x + SIGN * font, y, panel.right() - x);
+      } else {
+        var x = columnsLeft() - SIGN * font;
+        value(row, x - (layout.valueWidth() - SIGN) * font, y, (layout.valueWidth() - SIGN) * font);
+        text("=", x + 0.6 * SIGN * font, y, Anchor.MIDDLE, PART_FONT * font, ink);
+      }
+    }
+
+    /// Draws each column's heading, a frame around its counts, and an arrow into the result.
+    private void headings(double top) {
+      var table = layout.table();
+      var y = top + 0.42 * HEADING * font;
+      var size = SMALL_FONT * font;
+      text(table.caption(), columnsLeft() - PART_GAP * font, y, Anchor.END, size, palette.muted());
+      for (var i = 0; i < table.columns().size(); i++) {
+        var colour = colour(table.columns().get(i).colour());
+        var frame = column(i, top + HEADING * font, table.sides().size() * ROW * font);
+        var x = frame.center().x();
+        text(MergeLayout.heading(table.columns().get(i)), x, y, Anchor.MIDDLE, size, colour);
+        box(frame, 0.22 * font, Math.max(1, 0.07 * font), colour);
+        if (table.result().isPresent()) {
+          surface.arrowhead(x, frame.bottom(), 0, DROP * font, 0.42 * font, colour);
+        }
+      }
+    }
+
+    private double columnsLeft() {
+      return panel.x() + (MARGIN + PADDING + layout.labelWidth() + layout.valueWidth()) * font;
+    }
+
+    private Box column(int index, double top, double height) {
+      var x = columnsLeft() + layout.signWidth(index) * font;
+      for (var i = 0; i < index; i++) {
+        x += (layout.signWidth(i) + layout.columnWidth(i)) * font;
+      }
+      return new Box(x, top, layout.columnWidth(index) * font, height);
     }
 
     /// Draws the value of a state, then its parts. The parts shrink first, and are cut off last.
@@ -141,10 +177,11 @@ public record MergePainter(MergeTable table, Palette palette) {
       var fitting = (right - x) / MergeLayout.partsWidth(row.cells());
       var unit = Math.min(font, Math.max(fitting, MIN_FONT / PART_FONT));
       for (var cell : row.cells()) {
-        var text = shortened(cell.text(), PART_FONT * unit, right - x - PADDING * unit);
-        var width = MergeLayout.partWidth(text) * unit;
+        var size = MergeLayout.partFont(cell) * unit;
+        var text = shortened(cell.text(), size, right - x - PADDING * unit);
+        var width = MergeLayout.partWidth(text, cell) * unit;
         var bounds = new Box(x, y - CELL * unit / 2, width, CELL * unit);
-        cell(new Cell(text, cell.fate()), bounds, PART_FONT * unit, palette.accent());
+        cell(new Cell(text, cell.fate()), bounds, size, colour(cell.colour()));
         if (cell.fate() == Fate.DROPPED) {
           var inset = PADDING * unit / 2;
           surface.line(
@@ -158,37 +195,30 @@ public record MergePainter(MergeTable table, Palette palette) {
     }
 
     private void value(Row row, double x, double y, double room) {
-      if (row.value().isEmpty()) {
-        text("?", x, y, Anchor.START, font, palette.muted());
-      } else {
-        text(
-            row.value(),
-            x,
-            y,
-            Anchor.START,
-            TextWidth.fittingSize(row.value(), font, room),
-            palette.ink());
-      }
+      var size = TextWidth.fittingSize(row.value(), font, room + 0.5);
+      text(row.value(), x, y, Anchor.START, size, palette.ink());
     }
 
     private void cell(Cell cell, Box bounds, double size, int colour) {
-      if (cell.text().isEmpty()) {
-        box(bounds, 0.22 * size, 1, palette.link());
-      } else if (cell.fate() == Fate.KEPT) {
-        box(bounds, 0.22 * size, 0, colour);
-      }
       var ink =
           switch (cell.fate()) {
             case OPEN -> palette.ink();
-            case KEPT -> palette.onNode();
             case DROPPED -> palette.muted();
             case LOST -> palette.cutText();
+            case KEPT, WRITTEN, EXPECTED -> {
+              box(
+                  bounds,
+                  0.22 * size,
+                  0,
+                  cell.fate() == Fate.EXPECTED ? palette.cutText() : colour);
+              yield palette.onNode();
+            }
           };
       text(cell.text(), bounds.center().x(), bounds.center().y(), Anchor.MIDDLE, size, ink);
     }
 
-    private int colour(Column column) {
-      return column.colour() < 0 ? palette.accent() : palette.node(column.colour());
+    private int colour(int index) {
+      return index < 0 ? palette.accent() : palette.node(index);
     }
 
     private void box(Box box, double radius, double thickness, int argb) {

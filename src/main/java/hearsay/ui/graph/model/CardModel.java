@@ -61,6 +61,7 @@ public record CardModel(
     boolean hasQuorums,
     @Nullable Operation armed,
     Tally lost,
+    TieMark tie,
     boolean isSelected,
     boolean isReadOnly,
     CardHighlight highlight) {
@@ -102,6 +103,7 @@ public record CardModel(
 
   private CardModel copy(CardLine newLine, Set<Concealed> concealed) {
     boolean hasConclusions = !concealed.contains(Concealed.CONCLUSIONS);
+    boolean hidesLine = !hasConclusions && !line.isEmpty() && line.equals(tie.correction());
     boolean hidesRecovery =
         hasConclusions
             ? lifecycle == NodeSnapshot.Lifecycle.CRASHED && concealed.contains(Concealed.FUTURE)
@@ -120,8 +122,8 @@ public record CardModel(
         role,
         shade,
         unconfirmed,
-        newLine.text(),
-        newLine.kind(),
+        hidesLine ? "" : newLine.text(),
+        hidesLine ? LineKind.EVENT : newLine.kind(),
         timeLeft,
         hidesRecovery ? "" : recoveryText,
         group,
@@ -131,6 +133,7 @@ public record CardModel(
         hasQuorums,
         armed,
         hasConclusions ? lost : Tally.ZERO,
+        hasConclusions ? tie : TieMark.NONE,
         isSelected,
         isReadOnly,
         highlight);
@@ -191,10 +194,11 @@ public record CardModel(
         : CART.get("lost", lost.increments());
   }
 
-  /// The badge text for a wrong value, lost updates or wrong items; empty if there are none.
+  /// The badge text for a wrong value, lost updates, a tie or wrong items; empty if there are none.
   public String harmText() {
     var cart = content.cart();
-    return Stream.of(content.correction(), lostText(), cart == null ? "" : cart.anomalies())
+    return Stream.of(
+            content.correction(), lostText(), tie.kept(), cart == null ? "" : cart.anomalies())
         .filter(text -> !text.isEmpty())
         .findFirst()
         .orElse("");
@@ -272,6 +276,7 @@ public record CardModel(
                 spokenSide.isEmpty() ? "" : TEXTS.get("spoken.side", spokenSide),
                 armedText(),
                 lostText(),
+                tie.kept(),
                 unconfirmedText(),
                 highlight.text(),
                 line)

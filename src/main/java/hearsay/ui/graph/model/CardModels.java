@@ -19,6 +19,7 @@ import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.text.SideNames;
 import hearsay.journal.verdict.Verdict;
+import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.model.narration.Badge;
 import java.math.BigInteger;
@@ -105,9 +106,11 @@ public final class CardModels {
     var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
     var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
     var hasRoles = uiState.marks().showsSpread() && GossipRole.areShown(snapshot);
+    var tie = VersionTie.of(snapshot);
     for (var node : apart) {
+      var tieMark = tie.map(it -> TieMark.of(it, node)).orElse(TieMark.NONE);
       var line = line(snapshot, node, uiState, rounds, clusterNanos);
-      line = withStateNote(line, node, replicas, uiState.marks());
+      line = withCorrection(withStateNote(line, node, replicas, uiState.marks()), tieMark);
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
@@ -140,6 +143,7 @@ public final class CardModels {
               !snapshot.consistency().isEventual(),
               uiState.armed(node.name()),
               Unconfirmed.confirmedLoss(snapshot, node),
+              tieMark,
               node.name().equals(uiState.selected()),
               uiState.isReadOnly(),
               highlights.of(node.name())));
@@ -188,6 +192,14 @@ public final class CardModels {
       }
     }
     return sides;
+  }
+
+  /// Only a current request or a refusal matters more than the value that a card should show.
+  private static CardLine withCorrection(CardLine line, TieMark tie) {
+    var isTaken = line.kind().isRequest() || line.kind() == CardModel.LineKind.REFUSAL;
+    return isTaken || tie.correction().isEmpty()
+        ? line
+        : new CardLine(tie.correction(), CardModel.LineKind.WARNING);
   }
 
   private static CardLine withStateNote(

@@ -117,6 +117,7 @@ public record CollapsedNodes(Set<String> members) {
         false,
         null,
         Tally.ZERO,
+        TieMark.NONE,
         isSelected,
         isReadOnly,
         CardHighlight.NONE);

@@ -14,6 +14,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
+import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.cart.CartWhy;
 import hearsay.ui.model.narration.claim.Claim;
@@ -21,6 +22,7 @@ import hearsay.ui.model.narration.claim.ExplainedClaim;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.Mentions;
 import hearsay.ui.model.narration.claim.QuorumSummary;
+import hearsay.ui.model.narration.counter.CounterClaim;
 import hearsay.ui.model.narration.custom.CustomWhy;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.operations.OperationClaim;
@@ -283,9 +285,13 @@ public record WhyText(List<String> lines, List<String> nodes) {
         && crashed.containsAll(lineages.lost().intersection(heardOf))) {
       return List.of(TEXTS.get("why.gone"));
     }
+    var merged =
+        VersionTie.of(snapshot)
+            .map(tie -> TEXTS.get("why.tied", new CounterClaim.Tied(tie).text()))
+            .orElseGet(() -> TEXTS.get("why.part0"));
     return heardOf.containsAll(lineages.lost()) || snapshot.environment().isLogged()
-        ? List.of(TEXTS.get("why.part0"))
-        : List.of(TEXTS.get("why.part0"), TEXTS.get("why.crash.perhaps"));
+        ? List.of(merged)
+        : List.of(merged, TEXTS.get("why.crash.perhaps"));
   }
 
   /// Explains why a node lost its state: the amnesia bug, or an undetected rollback of its log.

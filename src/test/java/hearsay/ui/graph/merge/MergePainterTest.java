@@ -4,13 +4,16 @@ import static hearsay.journal.merge.Merges.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.Story;
 import hearsay.journal.merge.MergeTable;
+import hearsay.journal.merge.MergeTable.Row;
 import hearsay.journal.merge.Merges;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,57 +26,61 @@ class MergePainterTest {
       Pattern.compile(
           "<text[^>]* x=\"([^\"]+)\" y=\"([^\"]+)\" font-size=\"([^\"]+)\"([^>]*)>([^<]*)<");
 
-  /// A table at the heal, and once its result has arrived.
-  private record Merge(MergeTable first, MergeTable last) {}
+  private static MergeTable merged(Story story) {
+    List.copyOf(story.snapshot().nodes().keySet()).forEach(node -> story.tell(node, "n1"));
+    return table(story.tell("n1", "n2")).orElseThrow();
+  }
 
-  private static List<Merge> merges() {
+  private static List<MergeTable> tables() {
     var counters =
         Stream.of(
                 Merges.healAll(Merges.diverged()),
                 Merges.fourSides(),
                 Merges.manyEntries(),
-                Merges.versioned())
-            .map(
-                story -> {
-                  var first = table(story).orElseThrow();
-                  var nodes = List.copyOf(story.snapshot().nodes().keySet());
-                  nodes.forEach(node -> story.tell(node, "n1"));
-                  return new Merge(first, table(story.tell("n1", "n2")).orElseThrow());
-                });
+                Merges.versioned(),
+                Merges.tied(Rule.VERSIONED, 1),
+                Merges.tied(Rule.VERSIONED, -1))
+            .map(MergePainterTest::merged);
     var carts =
         Stream.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET)
-            .map(Merges::cart)
-            .map(
-                it ->
-                    new Merge(
-                        table(it.journal()).orElseThrow(),
-                        table(it.play("n1>n2").journal()).orElseThrow()));
+            .map(rule -> table(Merges.cart(rule).play("n1>n2").journal()).orElseThrow());
     return Stream.concat(counters, carts).toList();
   }
 
   @ParameterizedTest
   @CsvSource({"1366, 520", "683, 520", "1366, 260", "960, 330", "540, 400", "420, 560"})
-  void everyTableKeepsItsHeightAndFitsAThirdOfTheStage(double width, double height) {
+  void everyTableFitsAThirdOfTheStage(double width, double height) {
     var area = new Box(0, 0, width, height);
-    for (var merge : merges()) {
-      var reserved = MergePainter.height(merge.first(), area, 16);
-      assertThat(reserved)
-          .as(merge.last().text())
-          .isPositive()
-          .isLessThanOrEqualTo(height / 3)
-          .isEqualTo(MergePainter.height(merge.last(), area, 16));
+    for (var table : tables()) {
+      var reserved = MergePainter.height(table, area, 16);
+      assertThat(reserved).as(table.text()).isPositive().isLessThanOrEqualTo(height / 3);
       var box = new Box(0, 0, width, reserved);
-      var texts = texts(merge.last(), box);
+      var texts = texts(table, box);
       assertThat(texts)
           .map(it -> it.group(5))
-          .contains(merge.last().result().value())
+          .containsAll(table.rows().stream().map(Row::value).filter(it -> !it.isEmpty()).toList())
           .noneMatch(it -> it.endsWith("…"));
       var bounds = texts.stream().map(MergePainterTest::bounds).toList();
       assertThat(bounds)
-          .as(merge.last().text())
+          .as(table.text())
           .allMatch(box::contains)
           .allMatch(one -> bounds.stream().filter(one::overlaps).count() == 1);
     }
+  }
+
+  @Test
+  void theMergedValueStandsBelowNoValueOfASide() {
+    var texts = texts(merged(Merges.healAll(Merges.diverged())), new Box(0, 0, 1366, 170));
+    var sum = texts.stream().filter(it -> it.group(5).equals("4")).findFirst().orElseThrow();
+    assertThat(texts).filteredOn(it -> bounds(it).right() > bounds(sum).x()).containsExactly(sum);
+  }
+
+  @Test
+  void aTieTakesAsMuchHeightAsThePnCounterBesideIt() {
+    var pn = merged(Merges.tied(Rule.PN, 1));
+    var tie = merged(Merges.tied(Rule.VERSIONED, 1));
+    assertThat(List.of(new Box(0, 0, 640, 470), new Box(0, 0, 683, 520), new Box(0, 0, 960, 780)))
+        .allMatch(half -> MergePainter.height(pn, half, 16) == MergePainter.height(tie, half, 16));
   }
 
   @Test
@@ -100,8 +107,8 @@ class MergePainterTest {
         List.of(
             new MergeTable.Cell(text, MergeTable.Fate.OPEN),
             new MergeTable.Cell(text, MergeTable.Fate.OPEN));
-    var row = new MergeTable.Row(text, 0, cells, "1");
-    var table = new MergeTable(List.of(), List.of(row, row), row, "", "");
+    var row = new Row(text, "", 0, cells, "1");
+    var table = new MergeTable("", List.of(), List.of(row, row), Optional.empty(), text, "");
     var box = new Box(0, 0, 420, MergePainter.height(table, new Box(0, 0, 420, 560), 16));
     assertThat(texts(table, box))
         .isNotEmpty()
@@ -118,7 +125,8 @@ class MergePainterTest {
   private static Box bounds(MatchResult text) {
     var size = Double.parseDouble(text.group(3));
     var width = TextWidth.of(text.group(5), size);
-    var x = Double.parseDouble(text.group(1)) - (text.group(4).contains("middle") ? width / 2 : 0);
+    var share = text.group(4).contains("middle") ? 0.5 : text.group(4).contains("\"end\"") ? 1 : 0;
+    var x = Double.parseDouble(text.group(1)) - width * share;
     return new Box(x, Double.parseDouble(text.group(2)) - 0.75 * size, width, size);
   }
 }

@@ -221,7 +221,7 @@ final class ClaimChecker {
 
   private void check(CounterClaim claim, Status status, ClusterSnapshot now) {
     switch (claim) {
-      case CounterClaim.Invitation _, CounterClaim.Setup _ ->
+      case CounterClaim.Invitation _, CounterClaim.Setup _, CounterClaim.Tied _ ->
           throw new AssertionError("a viewer of a correct PN-counter is not told this");
       case CounterClaim.Replicated() -> assertThat(updatedAt).isNegative();
       case Convergence it -> check(it.verdict(), now);

@@ -4,6 +4,8 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.Mentions;
@@ -24,6 +26,7 @@ public sealed interface CounterClaim extends Claim
         CounterClaim.UnconfirmedLost,
         CounterClaim.Merged,
         CounterClaim.Maxima,
+        CounterClaim.Tied,
         CounterClaim.Arrival {
   /// The headline before the first update.
   ///
@@ -63,6 +66,9 @@ public sealed interface CounterClaim extends Claim
   /// Entries that the merge after a healed partition has raised.
   record Maxima(List<MergeText.Maximum> terms) implements CounterClaim {}
 
+  /// Several nodes have written the highest version, so no state has won.
+  record Tied(VersionTie tie) implements CounterClaim {}
+
   /// What a delivery did to its receiver, which is still in the resulting state.
   record Arrival(FrameDelivered delivery, UpdateSummary wording) implements CounterClaim {}
 
@@ -82,6 +88,11 @@ public sealed interface CounterClaim extends Claim
           texts.get("status.unconfirmed", VerdictText.byNodeText(updates));
       case Merged(_, var wording) -> wording;
       case Maxima(var terms) -> texts.get("merge.rule", MergeText.listed(terms));
+      case Tied(var tie) ->
+          texts.get(
+              "merge.tied",
+              NodeNames.namesOrCount(tie.writers().keySet(), texts.get("merge.writers")),
+              tie.version().toString());
       case Arrival(_, var wording) -> wording.text();
     };
   }
@@ -94,6 +105,7 @@ public sealed interface CounterClaim extends Claim
       case Total total -> Mentions.listed(total.lost().keySet());
       case UnconfirmedLost(var updates) -> Mentions.listed(updates.keySet());
       case Maxima(var terms) -> MergeText.owners(terms);
+      case Tied(var tie) -> Mentions.named(tie.writers().keySet());
       case Arrival(_, var wording) -> wording.nodes();
       case Invitation _, Replicated _, Setup _, Merged _ -> List.of();
     };

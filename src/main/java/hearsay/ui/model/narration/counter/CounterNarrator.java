@@ -9,6 +9,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
+import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.DataNarrator;
@@ -87,9 +88,14 @@ public final class CounterNarrator implements DataNarrator {
         && now.running().stream().allMatch(node -> node.state().version().signum() == 0);
   }
 
-  /// The arithmetic of the merge after a healed partition, or else that of a recent delivery.
+  /// The arithmetic of the merge after a healed partition, or else that of a recent delivery. A tie
+  /// of versions comes first, because no delivery shows it.
   private Optional<Claim> merging() {
     var hasEntries = now.rule().type().hasHistory();
+    var tie = VersionTie.of(now).filter(_ -> situation.recent().nodeChange().isEmpty());
+    if (tie.isPresent()) {
+      return tie.map(CounterClaim.Tied::new);
+    }
     if (merged.isPresent() && situation.recent().nodeChange().isEmpty()) {
       return hasEntries
           ? Optional.of(MergeText.maxima(situation.recent().merges(), now))

@@ -16,6 +16,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
+import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.model.narration.claim.RuleValue;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import java.math.BigInteger;
@@ -72,7 +73,7 @@ public final class MergeText {
   }
 
   /// Returns the sum of the merged entries once the nodes agree after a healed partition. For a
-  /// versioned counter that has lost updates, names the version that won instead.
+  /// versioned counter that has lost updates, names the version that won instead, if one did.
   public static Optional<String> headline(ClusterSnapshot now) {
     var merge = now.partitionMerge();
     if (merge == null || now.groups().size() != 1 || !hasCorrectMerge(now) || !now.isAgreed()) {
@@ -83,7 +84,7 @@ public final class MergeText {
       case PnCounter counter ->
           merge.contributions().isEmpty() ? Optional.empty() : Optional.of(merged(counter, now));
       case VersionedCounter _ ->
-          Verdict.of(now) instanceof Verdict.AgreeButWrong
+          Verdict.of(now) instanceof Verdict.AgreeButWrong && VersionTie.of(now).isEmpty()
               ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
               : Optional.empty();
       case CartState _, CustomCounterState _ -> Optional.empty();

@@ -1,0 +1,42 @@
+package hearsay.ui.graph.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Story;
+import hearsay.ui.model.presentation.Concealed;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class TieMarkTest {
+  private static final Texts TEXTS = Texts.of(TieMark.class);
+
+  /// The cards of n1 and n2, which have both written version 1, and of n3.
+  private static List<CardModel> cards() {
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1).click("n2", 1);
+    var now = story.tell("n1", "n3").snapshot();
+    var ui = CardModels.UiState.none(false, false);
+    var cards = CardModels.of(now, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, 0);
+    return List.copyOf(new TreeMap<>(cards).values());
+  }
+
+  @Test
+  void bothWritersAreMarkedAndSayWhatTheValueShouldBe() {
+    var correction = Texts.of(TieMark.class, "rule").get("wrong.counter", 2);
+    assertThat(cards())
+        .map(CardModel::harmText)
+        .containsExactly(TEXTS.get("kept", "+1"), TEXTS.get("lost", "+1"), "");
+    assertThat(cards()).map(it -> it.line().equals(correction)).containsExactly(true, true, false);
+  }
+
+  @Test
+  void anOpenQuestionHidesTheMarks() {
+    assertThat(cards().subList(0, 2))
+        .map(card -> card.without(Set.of(Concealed.CONCLUSIONS)))
+        .allMatch(card -> card.harmText().isEmpty() && card.line().isEmpty())
+        .noneMatch(card -> card.lineKind() == CardModel.LineKind.WARNING);
+  }
+}
