@@ -76,7 +76,7 @@ record MergeLayout(MergeTable table) {
   /// The width of a side's name and nodes. The name of the result has the same room and, beside
   /// columns, also that of the sides' values.
   double labelWidth() {
-    var nodes = widest(table.sides().stream().map(Row::nodes), SMALL_FONT);
+    var nodes = widest(table.sides().stream().map(Row::nodes), SMALL_FONT) + PART_GAP;
     var result = widest(table.result().stream().map(Row::name), NAME_FONT);
     return PADDING + Math.max(nameWidth() + nodes, result - (hasColumns() ? valueWidth() : 0));
   }

@@ -103,7 +103,8 @@ public record CardModel(
 
   private CardModel copy(CardLine newLine, Set<Concealed> concealed) {
     boolean hasConclusions = !concealed.contains(Concealed.CONCLUSIONS);
-    boolean hidesLine = !hasConclusions && !line.isEmpty() && line.equals(tie.correction());
+    boolean showsTie = hasConclusions && !concealed.contains(Concealed.STATUS);
+    boolean hidesLine = !showsTie && !line.isEmpty() && line.equals(tie.correction());
     boolean hidesRecovery =
         hasConclusions
             ? lifecycle == NodeSnapshot.Lifecycle.CRASHED && concealed.contains(Concealed.FUTURE)
@@ -133,7 +134,7 @@ public record CardModel(
         hasQuorums,
         armed,
         hasConclusions ? lost : Tally.ZERO,
-        hasConclusions ? tie : TieMark.NONE,
+        showsTie ? tie : TieMark.NONE,
         isSelected,
         isReadOnly,
         highlight);

@@ -33,6 +33,11 @@ class TieMarkTest {
   }
 
   @Test
+  void aLessonThatHidesTheStatusHidesWhatTheValueShouldBe() {
+    assertThat(cards().getFirst().without(Set.of(Concealed.STATUS)).line()).isEmpty();
+  }
+
+  @Test
   void anOpenQuestionHidesTheMarks() {
     assertThat(cards().subList(0, 2))
         .map(card -> card.without(Set.of(Concealed.CONCLUSIONS)))

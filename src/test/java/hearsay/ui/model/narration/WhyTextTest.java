@@ -104,7 +104,7 @@ class WhyTextTest {
     var lacking = rule == Rule.PN ? 19 : 20;
     assertThat(why.lines())
         .filteredOn(
-            line -> !line.equals(LAB.text("why.stuck")) && !line.equals(LAB.text("why.part0")))
+            line -> !line.equals(LAB.text("why.stuck")) && !line.endsWith(LAB.text("why.tied", "")))
         .first()
         .isEqualTo(LAB.text("why.many", lacking, 20));
     assertThat(why.lines())
