@@ -40,6 +40,9 @@ record MergeLayout(MergeTable table) {
 
   private static final double MAX_NOTE = 19;
 
+  /// The share of their width to which even short parts shrink first.
+  private static final double PARTS_SHRINK = 0.7;
+
   boolean hasColumns() {
     return !table.columns().isEmpty();
   }
@@ -52,7 +55,7 @@ record MergeLayout(MergeTable table) {
 
   /// The width that the table needs.
   double minWidth() {
-    return width(Math.min(MAX_PARTS, partsWidth()), Math.min(MAX_NOTE, noteWidth()));
+    return width(Math.min(MAX_PARTS, PARTS_SHRINK * partsWidth()), Math.min(MAX_NOTE, noteWidth()));
   }
 
   /// The width that the table takes if there is room.

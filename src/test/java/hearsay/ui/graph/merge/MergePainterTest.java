@@ -8,6 +8,7 @@ import hearsay.journal.Story;
 import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.MergeTable.Row;
 import hearsay.journal.merge.Merges;
+import hearsay.run.PlayedStory;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.draw.TextWidth;
@@ -77,9 +78,10 @@ class MergePainterTest {
 
   @Test
   void aTieTakesAsMuchHeightAsThePnCounterBesideIt() {
-    var pn = merged(Merges.tied(Rule.PN, 1));
-    var tie = merged(Merges.tied(Rule.VERSIONED, 1));
-    assertThat(List.of(new Box(0, 0, 640, 470), new Box(0, 0, 683, 520), new Box(0, 0, 960, 780)))
+    var story = "nodes 5; manual off; split n1 n4 n5 | n2 n3; n5+1; n2+1; wait; heal all";
+    var pn = table(PlayedStory.of(Rule.PN, story)).orElseThrow();
+    var tie = table(PlayedStory.of(Rule.VERSIONED, story)).orElseThrow();
+    assertThat(List.of(new Box(0, 0, 590, 500), new Box(0, 0, 683, 520), new Box(0, 0, 960, 780)))
         .allMatch(half -> MergePainter.height(pn, half, 16) == MergePainter.height(tie, half, 16));
   }
 
