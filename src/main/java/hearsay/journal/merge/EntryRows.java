@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -112,21 +113,19 @@ final class EntryRows {
 
   MergeTable table() {
     var sides = IntStream.range(0, merge.sides().size()).mapToObj(this::side).toList();
-    var result = merge.result().map(this::result);
-    var note = result.isEmpty() ? TEXTS.get("pending") : "";
-    var text = SideRows.had(sides, Row::value) + " " + result.map(this::arithmetic).orElse(note);
+    var result = result(merge.result());
+    var text = SideRows.had(sides, Row::value) + " " + arithmetic(result);
     var headings = columns.stream().map(Counts::heading).toList();
-    return new MergeTable(TEXTS.get("caption"), headings, sides, result, note, text);
+    return new MergeTable(TEXTS.get("caption"), headings, sides, Optional.of(result), "", text);
   }
 
   private Row side(int index) {
     var side = merge.sides().get(index);
-    var hasResult = merge.result().isPresent();
     var cells = new ArrayList<Cell>();
     for (var column : columns) {
       var count = column.bySide().get(index);
       var fate = count.equals(column.maximum()) ? Fate.KEPT : Fate.DROPPED;
-      cells.add(new Cell(NumberText.of(count), hasResult && !column.isShared() ? fate : Fate.OPEN));
+      cells.add(new Cell(NumberText.of(count), column.isShared() ? Fate.OPEN : fate));
     }
     return SideRows.row(merge, side, cells, Description.value(side.state(), NumberText::of));
   }

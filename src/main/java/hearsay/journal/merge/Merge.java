@@ -38,7 +38,8 @@ record Merge(
     }
   }
 
-  /// Returns the merge of the first sides that have rejoined, unless rows would mislead about it.
+  /// Returns the merge of the first sides that have rejoined, once it has a result, unless rows
+  /// would mislead about it.
   static Optional<Merge> between(ClusterSnapshot before, ClusterSnapshot now) {
     var bug = now.environment().bug();
     long entries = now.nodes().values().stream().mapToLong(it -> it.state().history().size()).sum();
@@ -74,7 +75,9 @@ record Merge(
       held.stream().filter(state::lacks).forEach(received::add);
     }
     return Optional.of(new Merge(before, now, sides, states.stream().distinct().toList(), received))
-        .filter(Merge::isExplainedBySides);
+        .filter(
+            it ->
+                it.isExplainedBySides() && (it.isTie() || received.stream().anyMatch(it::hasAll)));
   }
 
   private static List<NodeSnapshot> members(Group side, ClusterSnapshot snapshot) {
@@ -134,9 +137,10 @@ record Merge(
     return sides.stream().allMatch(side -> side.state().lacks(state));
   }
 
-  /// Returns the merged state, once a node has reached it by receiving what it lacked.
-  Optional<ReplicaState> result() {
-    return received.stream().filter(this::hasAll).findFirst();
+  /// Returns the merged state, which a node has reached by receiving what it lacked. A tie has
+  /// none.
+  ReplicaState result() {
+    return received.stream().filter(this::hasAll).findFirst().orElseThrow();
   }
 
   /// Whether no node has anything left to learn. After a tie, their values may still differ.

@@ -118,6 +118,7 @@ public final class MergeHistory {
         Optional.of(heal)
             .filter(it -> !it.isUpdated() && it.crashed().isEmpty())
             .flatMap(it -> Merge.between(it.before(), now))
+            .filter(Merge::isComplete)
             .map(MergeTable::of)
             .or(() -> note(heal, sides, now).map(MergeTable::ofNote));
     return new Recovery(Optional.empty(), table);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// @param columns the headings of entries that add up to the value; empty for any other state,
 ///   whose cells are not aligned
 /// @param sides in the order in which their islands stood
-/// @param result empty until a node has merged the states of all sides
+/// @param result empty in a table without rows
 /// @param note one line beneath the rows, or empty
 /// @param text the same merge in words, for *Why?* and screen readers
 public record MergeTable(

@@ -21,25 +21,18 @@ record StateRows(Merge merge, Replicas replicas) {
   private static final int MAX_PRINTED_CHARACTERS = 60;
 
   MergeTable table() {
-    var result =
-        merge
-            .result()
-            .map(it -> Row.result(TEXTS.get("row.merged"), parts(it), SideRows.value(it)));
+    var merged = merge.result();
+    var result = Row.result(TEXTS.get("row.merged"), parts(merged), SideRows.value(merged));
     var sides = merge.sides().stream().map(side -> row(side, result)).toList();
-    var note = result.isEmpty() ? TEXTS.get("pending") : "";
-    var outcome = result.map(it -> TEXTS.get("merged", words(it))).orElse(note);
-    var text = SideRows.had(sides, StateRows::words) + " " + outcome;
-    return new MergeTable("", List.of(), sides, result, note, text);
+    var text = SideRows.had(sides, StateRows::words) + " " + TEXTS.get("merged", words(result));
+    return new MergeTable("", List.of(), sides, Optional.of(result), "", text);
   }
 
-  private Row row(Merge.Side side, Optional<Row> result) {
+  private Row row(Merge.Side side, Row result) {
     var cells = new ArrayList<Cell>();
     for (var part : parts(side.state())) {
-      var fate =
-          result
-              .filter(_ -> part.fate() != Fate.OPEN)
-              .map(it -> it.cells().contains(part) ? Fate.KEPT : Fate.DROPPED);
-      cells.add(new Cell(part.text(), fate.orElse(Fate.OPEN)));
+      var fate = result.cells().contains(part) ? Fate.KEPT : Fate.DROPPED;
+      cells.add(new Cell(part.text(), part.fate() == Fate.OPEN ? Fate.OPEN : fate));
     }
     return SideRows.row(merge, side, cells, SideRows.value(side.state()));
   }

@@ -30,7 +30,6 @@ final class VersionRows {
   private final Outcome outcome;
 
   private enum Outcome {
-    PENDING,
     WON,
     /// Several sides have the highest version, with one value.
     TIED,
@@ -45,7 +44,7 @@ final class VersionRows {
       var states = merge.leaders().stream().map(Merge.Side::state).distinct().count();
       outcome = states == 1 ? Outcome.TIED : Outcome.STUCK;
     } else {
-      outcome = merge.result().isPresent() ? Outcome.WON : Outcome.PENDING;
+      outcome = Outcome.WON;
     }
   }
 
@@ -53,7 +52,6 @@ final class VersionRows {
     var sides = merge.sides().stream().map(this::side).toList();
     var note =
         switch (outcome) {
-          case PENDING -> TEXTS.get("pending");
           case WON -> TEXTS.get("note.won");
           case TIED -> TEXTS.get("note.tied");
           case STUCK -> TEXTS.get("note.stuck");
@@ -61,7 +59,6 @@ final class VersionRows {
     var sentences = new ArrayList<>(List.of(SideRows.had(sides, VersionRows::words)));
     sentences.add(
         switch (outcome) {
-          case PENDING -> note;
           case WON -> TEXTS.get("won", words(side(merge.leaders().getFirst())));
           case TIED, STUCK -> note + ".";
         });
@@ -73,20 +70,20 @@ final class VersionRows {
       }
     }
     expected().ifPresent(value -> sentences.add(TEXTS.get("expected", value)));
-    return new MergeTable("", List.of(), sides, result(), note, String.join(" ", sentences));
+    return new MergeTable(
+        "", List.of(), sides, Optional.of(result()), note, String.join(" ", sentences));
   }
 
   /// The result omits its version, to which "should be 2" would seem to refer.
-  private Optional<Row> result() {
+  private Row result() {
     var state = merge.leaders().getFirst().state();
     var cells =
         expected().map(it -> new Cell(TEXTS.get("should", it), Fate.EXPECTED)).stream().toList();
     var value = SideRows.value(state);
     return switch (outcome) {
-      case PENDING -> Optional.empty();
-      case WON -> Optional.of(Row.result(TEXTS.get("row.version"), cells, value));
-      case TIED -> Optional.of(Row.result(TEXTS.get("row.merged"), cells, value));
-      case STUCK -> Optional.of(Row.result(TEXTS.get("row.stuck"), cells, ""));
+      case WON -> Row.result(TEXTS.get("row.version"), cells, value);
+      case TIED -> Row.result(TEXTS.get("row.merged"), cells, value);
+      case STUCK -> Row.result(TEXTS.get("row.stuck"), cells, "");
     };
   }
 
@@ -94,7 +91,7 @@ final class VersionRows {
     var cells = new ArrayList<>(List.of(version(side.state())));
     var own = side.updates().minus(shared());
     // In a tie, it is arbitrary whose updates count as lost.
-    var isReplaced = outcome != Outcome.PENDING && !merge.leaders().contains(side);
+    var isReplaced = !merge.leaders().contains(side);
     if (isReplaced) {
       cells.addAll(writers(own.intersection(lineages.lost()), Fate.LOST));
     } else {
@@ -107,7 +104,6 @@ final class VersionRows {
     var isHighest = !state.lacks(merge.leaders().getFirst().state());
     var fate =
         switch (outcome) {
-          case PENDING -> Fate.OPEN;
           case WON -> isHighest ? Fate.KEPT : Fate.DROPPED;
           case TIED, STUCK -> isHighest ? Fate.OPEN : Fate.DROPPED;
         };
@@ -142,7 +138,7 @@ final class VersionRows {
   /// Returns the sum of all updates except those that are still on other sides, unless the result
   /// is that sum or the sum is unknown.
   private Optional<String> expected() {
-    if (outcome == Outcome.PENDING || lineages.hasExternal() || lineages.untracked() > 0) {
+    if (lineages.hasExternal() || lineages.untracked() > 0) {
       return Optional.empty();
     }
     var outside =

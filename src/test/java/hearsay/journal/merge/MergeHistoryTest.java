@@ -5,7 +5,6 @@ import static hearsay.journal.merge.Merges.healAll;
 import static hearsay.journal.merge.Merges.isolated;
 import static hearsay.journal.merge.Merges.rows;
 import static hearsay.journal.merge.Merges.step;
-import static hearsay.journal.merge.Merges.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
@@ -57,6 +56,10 @@ class MergeHistoryTest {
 
   private static Recovery recovery(Journal journal) {
     return new MergeHistory(journal).at(journal.latest());
+  }
+
+  private static Optional<MergeTable> table(Story story) {
+    return recovery(story).table();
   }
 
   private static Recovery apart(ClusterSnapshot before) {

@@ -32,9 +32,7 @@ class MergeTableTest {
   @Test
   void theMaximumAppearsOnlyWhenANodeHasMerged() {
     var story = healAll(Merges.diverged());
-    assertThat(rows(story)).containsExactly("2 0 = 2", "1 2 = 3");
-    assertThat(table(story).orElseThrow().note()).isEqualTo(TEXTS.get("pending"));
-    assertThat(table(story).orElseThrow().text()).doesNotContain("max(", "4");
+    assertThat(table(story)).isEmpty();
     story.tell("n3", "n1");
     assertThat(rows(story)).containsExactly("[2] (0) = 2", "(1) [2] = 3", "[2] [2] = 4");
     assertThat(table(story).orElseThrow().text())
@@ -45,7 +43,7 @@ class MergeTableTest {
   void rowsHaveTheNamesAndIndexesOfTheSidesBeforeTheHeal() {
     var story = Merges.diverged();
     var before = story.snapshot();
-    var sides = table(healAll(story)).orElseThrow().sides();
+    var sides = table(Merges.merged(healAll(story))).orElseThrow().sides();
     assertThat(sides)
         .map(Row::name)
         .isEqualTo(before.groups().stream().map(it -> SideNames.title(before, it)).toList());
@@ -53,7 +51,7 @@ class MergeTableTest {
   }
 
   private static List<Row> sides(String story) {
-    return table(PlayedStory.of(story)).orElseThrow().sides();
+    return table(PlayedStory.of(story.replaceFirst(";", "; manual off;"))).orElseThrow().sides();
   }
 
   @Test
@@ -87,20 +85,22 @@ class MergeTableTest {
         .map(Row::label)
         .containsExactlyInAnyOrder("n1", "n2");
     var ofFive = Merges.heal(isolated(Rule.PN, 1, 1, 1, 1, 1), "n4", "n5");
-    assertThat(table(ofFive).orElseThrow().sides()).map(Row::label).containsExactly("n4", "n5");
+    assertThat(table(ofFive.tell("n4", "n5")).orElseThrow().sides())
+        .map(Row::label)
+        .containsExactly("n4", "n5");
   }
 
   @Test
   void aSideThatHadEverythingIsNoResultUntilTheOtherHasIt() {
     var story = healAll(Story.of(Rule.PN, "n1", "n2").cut("n1", "n2").click("n1", 1));
-    assertThat(table(story).orElseThrow().result()).isEmpty();
+    assertThat(table(story)).isEmpty();
     assertThat(rows(story.tell("n1", "n2"))).endsWith("[1] = 1");
   }
 
   @Test
   void theResultNeedsTheStatesOfAllSides() {
     var story = healAll(isolated(Rule.PN, 1, 2, 3)).tell("n1", "n2");
-    assertThat(table(story).orElseThrow().result()).isEmpty();
+    assertThat(table(story)).isEmpty();
     assertThat(rows(story.tell("n2", "n3"))).endsWith("[1] [2] [3] = 6");
   }
 
@@ -139,8 +139,6 @@ class MergeTableTest {
   @Test
   void theHighestVersionWinsAndTheOtherSidesUpdatesAreLost() {
     var story = Merges.versioned();
-    assertThat(rows(story))
-        .containsExactly("version 3 <n1 +3> = value 3", "version 1 <n2 +1> = value 1");
     assertThat(rows(story.tell("n1", "n2")))
         .containsExactly(
             "[version 3] <n1 +3> = value 3",
@@ -207,8 +205,9 @@ class MergeTableTest {
   }
 
   @Test
-  void aRuleFileWhoseNodesReachDifferentResultsHasNoTable() {
-    assertThat(table(custom(BigInteger::add).play("n1>n2 n2>n1").journal())).isEmpty();
+  void aRuleFileWhoseNodesReachDifferentResultsHasOnlyANote() {
+    assertThat(table(custom(BigInteger::add).play("n1>n2 n2>n1").journal()))
+        .contains(MergeTable.ofNote(TEXTS.get("note.different")));
   }
 
   private static CustomJournal custom(BinaryOperator<BigInteger> merge) {
@@ -222,23 +221,25 @@ class MergeTableTest {
     assertThat(table(healAll(Story.of(Rule.PN, "n1", "n2").cut("n1", "n2")))).isEmpty();
     var versioned = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).tell("n1", "n2");
     assertThat(table(healAll(versioned.cut("n1", "n2")))).isEmpty();
-    assertThat(table(healAll(isolated(Rule.PN, 1, 1, 1, 1, 1)))).isEmpty();
+    assertThat(table(Merges.merged(healAll(isolated(Rule.PN, 1, 1, 1, 1, 1))))).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"ADDITION", "SUMS", "CLOCK", "SILENCE"})
   void anInjectedBugInReplicationHasNoTable(InjectedBug bug) {
     var story = Story.mistaken(bug, "n1", "n2").cut("n1", "n2").click("n1", 1);
-    assertThat(table(healAll(story))).isEmpty();
+    assertThat(rows(healAll(story).tell("n1", "n2"))).isEmpty();
   }
 
   @Test
   void aSideNeedsOneNodeThatHasAllItsUpdates() {
-    assertThat(rows(healAll(Merges.diverged().click("n1", 1)))).startsWith("3 0 = 3");
-    assertThat(table(healAll(Merges.diverged().click("n1", 1).click("n2", 1)))).isEmpty();
+    assertThat(rows(Merges.merged(healAll(Merges.diverged().click("n1", 1)))))
+        .startsWith("[3] (0) = 3");
+    assertThat(table(Merges.merged(healAll(Merges.diverged().click("n1", 1).click("n2", 1)))))
+        .isEmpty();
     var versioned = Story.of(Rule.VERSIONED, "n1", "n2", "n3");
     versioned.partition(Set.of("n1", "n2"), Set.of("n3")).click("n1", 2).click("n2", 1);
-    assertThat(table(healAll(versioned))).isEmpty();
+    assertThat(table(Merges.merged(healAll(versioned)))).isEmpty();
   }
 
   @ParameterizedTest
@@ -246,7 +247,7 @@ class MergeTableTest {
   void anUpdateFromOutsideTheSidesRemovesTheTable(Rule rule) {
     var story = isolated(rule, 1, 2, 3).heal("n3", "n1");
     Merges.step(story, new Step.Heal(Set.of()), () -> {});
-    assertThat(table(Merges.heal(story, "n1", "n2"))).isPresent();
+    assertThat(table(Merges.heal(story, "n1", "n2").tell("n2", "n1"))).isPresent();
     assertThat(table(story.tell("n3", "n1"))).isEmpty();
   }
 }

@@ -101,8 +101,22 @@ public final class Merges {
     return table(story.spread(1));
   }
 
+  /// Returns the table as soon as one node has the result, which is before a picture shows it.
   public static Optional<MergeTable> table(Journal journal) {
-    return new MergeHistory(journal).at(journal.latest()).table();
+    var recovery = new MergeHistory(journal).at(journal.latest());
+    return recovery
+        .apart()
+        .flatMap(before -> Merge.between(before, journal.latest()))
+        .map(MergeTable::of)
+        .or(recovery::table);
+  }
+
+  /// Passes every state to n1, and from there to all nodes.
+  public static Story merged(Story story) {
+    var others = story.snapshot().nodes().keySet().stream().filter(it -> !it.equals("n1")).toList();
+    others.forEach(node -> story.tell(node, "n1"));
+    others.forEach(node -> story.tell("n1", node));
+    return story;
   }
 
   /// Returns rows such as `[2] (0) 1 = 3`: a kept, a dropped and an open cell, and the value.

@@ -28,8 +28,7 @@ class MergePainterTest {
           "<text[^>]* x=\"([^\"]+)\" y=\"([^\"]+)\" font-size=\"([^\"]+)\"([^>]*)>([^<]*)<");
 
   private static MergeTable merged(Story story) {
-    List.copyOf(story.snapshot().nodes().keySet()).forEach(node -> story.tell(node, "n1"));
-    return table(story.tell("n1", "n2")).orElseThrow();
+    return table(Merges.merged(story)).orElseThrow();
   }
 
   private static List<MergeTable> tables() {
@@ -87,7 +86,7 @@ class MergePainterTest {
 
   @Test
   void aTableThatWouldBeTooSmallToReadTakesNoRoomAndDrawsNothing() {
-    var table = table(Merges.fourSides()).orElseThrow();
+    var table = merged(Merges.fourSides());
     assertThat(MergePainter.height(table, new Box(0, 0, 1366, 120), 16)).isZero();
     assertThat(texts(table, new Box(0, 0, 1366, 0))).isEmpty();
   }
