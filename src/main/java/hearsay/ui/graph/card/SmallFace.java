@@ -11,6 +11,7 @@ import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
+import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -20,8 +21,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A compact card with name, version, value, buttons and entries. A crashed node shows a restart
-/// button.
+/// A compact card with name, version, value, buttons and entries. − and + flank the value as on a
+/// [FullFace], because cards can shrink between two clicks. A crashed node shows a restart button.
 final class SmallFace implements CardFace {
   private static final Texts TEXTS = Texts.of(SmallFace.class);
 
@@ -32,7 +33,6 @@ final class SmallFace implements CardFace {
   private static final double VERSION_CHARACTER_EM = 0.56;
 
   private final Label version = Styles.styled(new Label(), "version");
-  private final HBox buttons = Styles.styled(new HBox(), "buttons");
   private final NameChip name = new NameChip();
   private final Region down = Styles.styled(new Region(), "down-sign");
   private final Button restart = new Button("", down);
@@ -46,10 +46,7 @@ final class SmallFace implements CardFace {
     entries = new StateRow(node);
     value = new ValueLabel(node);
     plus = new OperationButton(operations, node, title, new Operation.Increment(1));
-    // The − follows the +: directly before the value, it would look like a minus sign.
     minus = new OperationButton(operations, node, title, new Operation.Decrement(1));
-    buttons.setAlignment(Pos.CENTER);
-    buttons.getChildren().addAll(plus, minus);
     value.setMinWidth(Region.USE_PREF_SIZE);
     value.setMaxWidth(Double.MAX_VALUE);
     value.setAlignment(Pos.CENTER);
@@ -63,7 +60,7 @@ final class SmallFace implements CardFace {
     Tooltips.install(restart, () -> TEXTS.get("menu.restart", title));
     var header =
         Styles.styled(
-            new HBox(name, value, buttons, restart, new CardMenuButton(node, title)), "header");
+            new HBox(name, minus, value, plus, restart, new CardMenuButton(node, title)), "header");
     header.setAlignment(Pos.CENTER);
     var foot = new HBox(version, entries);
     foot.setAlignment(Pos.CENTER_LEFT);
@@ -91,10 +88,11 @@ final class SmallFace implements CardFace {
         em);
     Visibility.set(entries, model.content().state().isPresent());
     value.show(model.value());
-    Visibility.set(
-        buttons, model.lifecycle() != Lifecycle.TRACED && !model.isExternal() && !model.isDown());
+    for (var button : List.of(minus, plus)) {
+      Visibility.set(button, model.lifecycle() == Lifecycle.RUNNING);
+      button.setDisable(model.isReadOnly());
+    }
     Visibility.set(restart, model.isDown());
     restart.setDisable(model.isReadOnly() || !model.isStateKnown());
-    buttons.setDisable(model.isReadOnly());
   }
 }
