@@ -16,6 +16,11 @@ public enum DeliveryOrder {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  /// Whether a node compares vectors, and buffers an operation that arrives too early.
+  public boolean hasBuffer() {
+    return this != ARRIVAL;
+  }
+
   /// Returns the operation-based counter that delivers in this order.
   public Rule rule() {
     return Rule.OPERATIONS.stream()

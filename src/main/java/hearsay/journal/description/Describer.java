@@ -6,7 +6,6 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.DeliveryBuffer;
-import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
@@ -35,16 +34,22 @@ record Describer(Replicas replicas, boolean isAligned) {
   private static final int MAX_OPERATIONS = 20;
 
   List<Row> node(NodeSnapshot node) {
-    var rows = new ArrayList<>(state(node.state()));
-    discarded(node).ifPresent(rows::add);
-    replicas
+    return replicas
         .broadcasts()
-        .ifPresent(
-            all -> {
-              var buffer = all.buffer(node);
-              rows.addAll(node.isRunning() ? buffer(buffer) : List.of(delivered(buffer.vector())));
-              rows.add(Row.text(node.isRunning() ? bufferNote(node, all) : ""));
-            });
+        .map(all -> delivery(node, all))
+        .orElseGet(
+            () -> Stream.concat(state(node.state()).stream(), discarded(node).stream()).toList());
+  }
+
+  /// Returns what decides when a node delivers an operation, which is nothing in arrival order.
+  private List<Row> delivery(NodeSnapshot node, Broadcasts all) {
+    if (!all.order().hasBuffer()) {
+      return List.of();
+    }
+    var buffer = all.buffer(node);
+    var rows =
+        new ArrayList<>(node.isRunning() ? buffer(buffer) : List.of(delivered(buffer.vector())));
+    rows.add(Row.text(node.isRunning() ? bufferNote(node, all) : ""));
     return rows;
   }
 
@@ -157,11 +162,11 @@ record Describer(Replicas replicas, boolean isAligned) {
     return rows;
   }
 
-  /// Says what the oldest buffered operation needs, or else why the buffer shows nothing.
+  /// Says what the oldest buffered operation needs, or else that the buffer is empty.
   private String bufferNote(NodeSnapshot node, Broadcasts all) {
     var buffered = all.buffer(node).buffered();
     if (buffered.isEmpty()) {
-      return ROWS.get(all.order() == DeliveryOrder.ARRIVAL ? "buffer.none" : "buffer.empty");
+      return ROWS.get("buffer.empty");
     }
     var awaited = all.awaited(node, buffered.getFirst());
     return awaited.isEmpty() ? "" : ROWS.get("buffer.until", label(awaited.getFirst()).name());

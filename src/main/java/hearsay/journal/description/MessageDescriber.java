@@ -37,19 +37,22 @@ record MessageDescriber(Replicas replicas) {
         isValueEnough ? List.of() : new Describer(replicas, false).state(state));
   }
 
-  /// Only a resend names its operations, because a broadcast has its operation's name.
+  /// Only a resend names its operations, because a broadcast has its operation's name. The vector
+  /// is empty if no receiver reads it.
   private List<Row> operations(Message message) {
     if (replicas.broadcasts().isEmpty()) {
       return List.of();
     }
+    var hasVectors = replicas.broadcasts().orElseThrow().order().hasBuffer();
     return new Describer(replicas, false)
         .operations(
             message.operations(),
             label -> {
               var row = label.row(Kind.OPERATION);
+              var cells = hasVectors ? row.cells() : List.of(Cell.of("", label.colour()));
               return message instanceof Message.Resend
                   ? row.with(List.of(Cell.of(row.content(), Cell.NEUTRAL)))
-                  : new Row(row.kind(), row.label(), label.amount(), row.cells());
+                  : new Row(row.kind(), row.label(), label.amount(), cells);
             });
   }
 

@@ -5,7 +5,6 @@ import static hearsay.engine.crdt.Item.MILK;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.DataType;
-import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.description.Description;
@@ -72,7 +71,7 @@ public final class Legend extends Pane {
     if (cluster.trackedRequests() == null) {
       symbols.remove(Symbol.REPLY);
     }
-    if (cluster.broadcasts().filter(it -> it.order() != DeliveryOrder.ARRIVAL).isEmpty()) {
+    if (cluster.broadcasts().filter(it -> it.order().hasBuffer()).isEmpty()) {
       symbols.remove(Symbol.BUFFERED);
     }
     if (!cluster.rule().hasAntiEntropy()) {
@@ -125,7 +124,7 @@ public final class Legend extends Pane {
     var type = isSetupHidden || cluster.isTraced() ? null : cluster.rule().type();
     var hasBadges = !isSetupHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
     var sample = Description.sample(cluster);
-    var hasOperations = type != null && sample.has(Kind.DELIVERED);
+    var hasOperations = type != null && !cluster.rule().sendsStates();
     setItems(
         Stream.of(Symbol.values())
             .filter(symbol -> symbol == Symbol.DISCOVERY ? hasServer : seen.contains(symbol))
@@ -133,7 +132,9 @@ public final class Legend extends Pane {
                 symbol ->
                     Stream.concat(
                         Stream.ofNullable(
-                            hasOperations ? operationItem(symbol) : item(symbol, type, hasBadges)),
+                            hasOperations
+                                ? operationItem(symbol, sample)
+                                : item(symbol, type, hasBadges)),
                         symbol == Symbol.VERSION && type != null
                             ? rowItems(sample)
                             : Stream.empty()))
@@ -187,9 +188,10 @@ public final class Legend extends Pane {
     };
   }
 
-  private static @Nullable Item operationItem(Symbol symbol) {
+  private static @Nullable Item operationItem(Symbol symbol, Description sample) {
     return switch (symbol) {
-      case VERSION -> new Item("delivered", "count", "(1, 0, 0)");
+      case VERSION ->
+          sample.has(Kind.DELIVERED) ? new Item("delivered", "count", "(1, 0, 0)") : null;
       case MESSAGE -> new Item("operation", "entry", "+1");
       case BEHIND, BUFFERED, CUT, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE, DISCOVERY ->
           item(symbol, DataType.PN, true);

@@ -99,7 +99,8 @@ function drawCard(node, state) {
   if (content.slots) drawCart(node.entries, state, node.box, em, isFull);
   else {
     // The value stands beside a short name, and under a long one.
-    const rows = content.rows.length ? (isFull ? 0.38 : 0.48) * height : 0,
+    const hasRows = cellsOf(state.row).length || rowsOf(state.row, 'PRINTED').length;
+    const rows = hasRows ? (isFull ? 0.38 : 0.48) * height : 0,
       floor = height - pad - rows;
     const after = 2 * pad + chip,
       before = width - pad - (isFull ? Math.min(2.4, textEms(state.version)) * em : 0);

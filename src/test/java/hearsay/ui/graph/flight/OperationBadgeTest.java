@@ -30,6 +30,14 @@ class OperationBadgeTest {
   }
 
   @Test
+  void broadcastInArrivalOrderShowsNoVector() throws Exception {
+    var now = Stories.record(Rule.OPERATIONS_ARRIVAL, "nodes 2; n1+4>m1").journal().latest();
+    var sent = now.broadcasts().orElseThrow().delivered(now.node("n1").orElseThrow()).getFirst();
+
+    assertThat(lines(new Message.Broadcast(sent), now)).containsExactly("+4");
+  }
+
+  @Test
   void resendNamesItsFirstOperationsAndCountsTheRest() {
     assertThat(lines(new Message.Resend(operations)))
         .containsExactly(
@@ -45,9 +53,11 @@ class OperationBadgeTest {
   }
 
   private static List<String> lines(Message message) {
-    return MessageContent.of(message, Replicas.of(snapshot), Replicas.MAX_ROW_ENTRIES)
-        .cells()
-        .stream()
+    return lines(message, snapshot);
+  }
+
+  private static List<String> lines(Message message, ClusterSnapshot now) {
+    return MessageContent.of(message, Replicas.of(now), Replicas.MAX_ROW_ENTRIES).cells().stream()
         .map(cell -> (cell.figure() + " " + cell.label()).strip())
         .toList();
   }

@@ -26,8 +26,8 @@ class BehindTest {
     "PN, nodes 3; n1+1>m1 m1>n3 n1+1 n2+1, 2, n1 n2",
     "VERSIONED, nodes 3; n1+1 n1-1, 2, ''",
     "OR_SET, nodes 3; n1+milk n1>m1 m1>n3 n2+eggs, 1, n2",
-    "OPERATIONS_CAUSAL, n1+7>m1 m1>n2 n2-1>m2 m2>n3, 2, n1 n2",
-    "OPERATIONS_ARRIVAL, nodes 3; n1+1>m1 m1>n2 m1>n2, 1, n1"
+    "OPERATIONS_CAUSAL, n1+7>m1 m1>n2 n2-1>m2 m2>n3, 2, ''",
+    "OPERATIONS_ARRIVAL, nodes 3; n1+1>m1 m1>n2 m1>n2, 1, ''"
   })
   void countsMissingUpdatesAndMarksTheirEntries(Rule rule, String story, int count, String entries)
       throws Exception {

@@ -323,6 +323,20 @@ class OperationStatusTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aBroadcastNamesItsVectorOnlyIfTheOrderReadsIt(DeliveryOrder order) throws Exception {
+    try (var cluster = start(order, 3)) {
+      cluster.operate("n1", 1).join();
+      awaitConverged(cluster, 1);
+
+      assertThat(lines(cluster.journal()))
+          .filteredOn(OperationClaim.Broadcast.class::isInstance)
+          .isNotEmpty()
+          .allMatch(it -> it.text().contains("(1, 0, 0)") == (order != ARRIVAL));
+    }
+  }
+
   private static void moveAMessage(Cluster cluster, Random random) {
     var now = cluster.journal().latest();
     var waiting = now.waiting().stream().filter(now::canArrive).toList();

@@ -16,6 +16,8 @@ import java.util.Optional;
 public sealed interface OperationClaim extends Claim {
 
   /// An operation, with the labels that the cards give its author, its message and its vector.
+  ///
+  /// @param vector empty if no receiver reads it
   record Named(StampedOperation operation, String author, Optional<String> name, String vector) {
     /// Such as "m2", or "n2's -1" if its message has no name.
     String brief() {
@@ -101,7 +103,7 @@ public sealed interface OperationClaim extends Claim {
     return switch (this) {
       case Order(var order) -> say(key("order.", order));
       case Broadcast(var it, var to, var behind) -> {
-        var amount = NodeNames.signed(it.operation().tally()) + " " + it.vector();
+        var amount = (NodeNames.signed(it.operation().tally()) + " " + it.vector()).strip();
         var author = it.operation().author().name();
         var sent =
             to.isEmpty()

@@ -157,7 +157,7 @@ public record OperationFacts(Broadcasts broadcasts) {
         operation,
         Replicas.of(now()).label(operation.author()),
         broadcasts.name(operation),
-        broadcasts.text(operation.vector()));
+        broadcasts.order().hasBuffer() ? broadcasts.text(operation.vector()) : "");
   }
 
   private static Optional<StampedOperation> first(List<StampedOperation> operations) {
