@@ -63,11 +63,13 @@ public record Description(String value, List<Row> rows) {
     OPERATION
   }
 
-  /// A reason to emphasise a cell on a card.
+  /// A reason to emphasise a cell on a card, or to let it recede.
   public enum Mark {
     CHANGED,
     /// The entry lacks updates that are available.
     MISSING,
+    /// The entry is empty on every node.
+    UNUSED,
     UNCONFIRMED,
     POINTED_AT
   }
@@ -196,7 +198,8 @@ public record Description(String value, List<Row> rows) {
   }
 
   /// Describes a node's state and buffer, with notes on what it has discarded or is waiting for.
-  /// Entries have the same columns on every node, and are left out in a large cluster.
+  /// Entries have the same columns on every node, and are left out in a large cluster. A node that
+  /// broadcasts operations merges no entries, and so shows none.
   public static Description of(NodeSnapshot node, Replicas replicas) {
     return new Description(
         value(node, NodeNames::number), new Describer(replicas, true).node(node));

@@ -38,17 +38,22 @@ public final class Replicas {
   /// The index of each replica among the incarnations of its node; absent if there is only one.
   private final Map<ActorId, Integer> incarnations;
 
+  /// The replicas that have made an update.
+  private final Set<ActorId> updated;
+
   private final List<ActorId> columns;
   private final EntryStyle style;
   private final ClusterSnapshot snapshot;
 
   private Replicas(
       Map<ActorId, Integer> incarnations,
+      Set<ActorId> updated,
       Set<ActorId> shown,
       EntryStyle style,
       ClusterSnapshot snapshot) {
     this.snapshot = snapshot;
     this.incarnations = incarnations;
+    this.updated = updated;
     this.style = style;
     columns = style == EntryStyle.ROW ? shown.stream().sorted(order()).toList() : List.of();
   }
@@ -58,7 +63,7 @@ public final class Replicas {
     if (nodes.size() > MAX_BAR_NODES
         || snapshot.isTraced()
         || nodes.stream().anyMatch(it -> PnOperations.of(it.state()).size() > MAX_BAR_ENTRIES)) {
-      return new Replicas(Map.of(), Set.of(), EntryStyle.DOT, snapshot);
+      return new Replicas(Map.of(), Set.of(), Set.of(), EntryStyle.DOT, snapshot);
     }
     var updated = new HashSet<>(snapshot.operations().acknowledged().keySet());
     var current = new HashSet<ActorId>();
@@ -76,6 +81,7 @@ public final class Replicas {
     var shown = all.size() <= MAX_ROW_ENTRIES ? all : updated;
     return new Replicas(
         incarnations(snapshot, all, current),
+        updated,
         shown,
         shown.size() <= MAX_ROW_ENTRIES ? EntryStyle.ROW : EntryStyle.BAR,
         snapshot);
@@ -140,6 +146,11 @@ public final class Replicas {
           case 2 -> "″";
           default -> "′" + index;
         };
+  }
+
+  /// Whether nothing has happened to an entry: it has no update anywhere, and no restart made it.
+  public boolean isUnused(ActorId actor) {
+    return !updated.contains(actor) && !incarnations.containsKey(actor);
   }
 
   /// Whether rows show a later incarnation of the node, such as n2′, that has made no update yet.

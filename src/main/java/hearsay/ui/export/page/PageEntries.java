@@ -13,6 +13,8 @@ import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.StateExcerpt;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -116,6 +118,15 @@ final class PageEntries {
     };
   }
 
+  /// Returns the CSS class of a cell's most important mark, or an empty string.
+  private static String mark(Cell cell) {
+    return Stream.of(Mark.UNCONFIRMED, Mark.MISSING, Mark.UNUSED)
+        .filter(cell::is)
+        .map(mark -> mark.name().toLowerCase(Locale.ROOT))
+        .findFirst()
+        .orElse("");
+  }
+
   void writeTo(ObjectNode scene) {
     var cellList = scene.putArray("cells");
     for (var cell : cells.values()) {
@@ -125,9 +136,7 @@ final class PageEntries {
           .put("figure", cell.figure())
           .put("colour", colour(cell.colour()))
           .put("weight", cell.updates())
-          .put(
-              "mark",
-              cell.is(Mark.UNCONFIRMED) ? "unconfirmed" : cell.is(Mark.MISSING) ? "missing" : "");
+          .put("mark", mark(cell));
     }
     scene.putArray("contents").addAll(contents.values());
   }

@@ -49,6 +49,7 @@ final class StateCell extends Region {
     colour(entry, missing == null ? cell.colour() : Replicas.colour(missing.name()));
     Styles.toggle(entry, "zero", cell.isEmpty() && missing == null);
     Styles.toggle(entry, "missing", missing != null);
+    Styles.toggle(entry, "unused", cell.is(Mark.UNUSED));
   }
 
   /// @param textScale the factor by which the texts shrink; 0 hides them

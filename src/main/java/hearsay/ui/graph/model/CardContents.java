@@ -85,6 +85,14 @@ public final class CardContents {
         buffered.map(all -> all.buffer(node).buffered().size()).orElse(0));
   }
 
+  /// Whether the cards show a version. Operations have none, unless a lesson hides the rule. Gossip
+  /// in rounds shows it only if it decides a merge, because a rumour is either known or not.
+  boolean hasVersions() {
+    var rule = snapshot.rule();
+    var isIdle = snapshot.rounds().isOn() && rule.type().hasHistory();
+    return marks.isStateHidden() || (rule.sendsStates() && !isIdle);
+  }
+
   /// Returns "lacks 2 updates", or an empty string unless the node is behind. A disc has no number.
   public String behindText(NodeSnapshot node) {
     var lag = marks.lag().onSideOf(node.name());
@@ -134,6 +142,9 @@ public final class CardContents {
       }
       if (marks.pointedAt().contains(replica.name())) {
         its.add(Mark.POINTED_AT);
+      }
+      if (its.isEmpty() && cell.isEmpty() && replicas.isUnused(replica)) {
+        its.add(Mark.UNUSED);
       }
       cells.add(its.isEmpty() ? cell : cell.with(its));
     }

@@ -147,9 +147,9 @@ function drawPrinted(parent, { label: letter, cells }, { x, y, width, height }, 
 // A version vector has a cell for each replica, with its name and number on one line.
 function drawVector(parent, cells, { x, y, width, height }, em) {
   const step = width / cells.length;
-  cells.forEach(({ label, figure, colour, weight }, place) => {
+  cells.forEach(({ label, figure, colour, weight, mark }, place) => {
     const group = svg('g', parent, {
-      class: weight ? 'entry' : 'entry empty',
+      class: `entry ${weight ? '' : 'empty'} ${mark}`,
       style: `--origin: var(--${colour})`,
     });
     svg('rect', group, { x: x + place * step + 1, y, width: step - 2, height, rx: 4 });

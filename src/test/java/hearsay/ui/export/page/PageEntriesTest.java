@@ -25,7 +25,7 @@ class PageEntriesTest {
   void thePageOpensAtTheRequestedEventAndDrawsTheMerge(@TempDir Path directory) throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "Chromium is not installed");
-    var story = Story.of(Rule.PN, "n1", "n2").click("n2", 2).click("n1", 3).click("n1", -1);
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n2", 2).click("n1", 3).click("n1", -1);
     var message = story.send("n1", "n2");
     var sent = new PointInTime(PointInTime.Unit.EVENTS, story.entries().size());
     var session = new Session(story.deliver(message).spread(1_000), List.of(), Map.of(), 0);
@@ -40,12 +40,13 @@ class PageEntriesTest {
 
     try (var page = new Phone(browser.get(), directory, file.toUri())) {
       page.awaits("document.title", "merge");
-      assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 0 n2 2");
+      assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 0 n2 2 n3 0");
+      assertThat(page.says(TEXTS.formatted(RECEIVER, ".unused"))).isEqualTo("n3 0");
       assertThat(page.says(TEXTS.formatted("flying", ".entry"))).isEqualTo("n1 3−1");
 
       page.says("jump(scene.end)");
       assertThat(page.says("byId('caption').textContent")).contains("max(0, 3) = 3");
-      assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 3−1 n2 2");
+      assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 3−1 n2 2 n3 0");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".changed"))).isEqualTo("n1 3−1");
     }
   }
