@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
 /// @param value the number, or the items of a cart
-/// @param version for example "v5"; empty for a cart or operations, or if the state is unknown
+/// @param version for example "v5"; empty if it plays no part, or if the state is unknown
 /// @param isStateKnown false for a node of a trace, and for an external one that has sent no state
 /// @param port the TCP port on which the node listens; 0 if it is down or external
 /// @param slices the updates that this node has and another running node lacks

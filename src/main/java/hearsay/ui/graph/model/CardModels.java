@@ -100,8 +100,6 @@ public final class CardModels {
           CollapsedNodes.NAME,
           collapsed.model(uiState.selected().equals(CollapsedNodes.NAME), uiState.isReadOnly()));
     }
-    // Operations have their vector instead, unless a lesson hides it.
-    var hasVersions = isHidden || snapshot.rule().sendsStates();
     var replicas = Replicas.of(snapshot);
     var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
     var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
@@ -121,7 +119,7 @@ public final class CardModels {
               title(snapshot, node.name()),
               titles,
               Description.value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
-              isStateKnown && hasVersions && snapshot.rule().type().isCounter()
+              isStateKnown && contents.hasVersions() && snapshot.rule().type().isCounter()
                   ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
                   : "",
               isStateKnown,

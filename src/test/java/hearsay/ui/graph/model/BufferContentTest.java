@@ -40,11 +40,26 @@ class BufferContentTest {
         .doesNotContain("m1");
   }
 
+  @Test
+  void fifoOrderShowsOnlyItsVectorAndItsBuffer() throws Exception {
+    assertThat(n3(play(Rule.OPERATIONS_FIFO, TWO_AUTHORS)).content().sentences())
+        .containsExactly(ROWS.get("delivered") + " D=(0, 1, 0)", ROWS.get("buffer.empty"));
+  }
+
+  @Test
+  void arrivalOrderShowsOnlyTheValueOnAPlainCard() throws Exception {
+    var journal = play(Rule.OPERATIONS_ARRIVAL, TWO_AUTHORS);
+
+    assertThat(n3(journal).value()).isEqualTo("−1");
+    assertThat(n3(journal).content().rows()).isEmpty();
+    assertThat(CardForm.of(journal.latest())).isEqualTo(CardForm.COUNTER);
+  }
+
   @ParameterizedTest
-  @CsvSource({"OPERATIONS_FIFO, buffer.empty", "OPERATIONS_ARRIVAL, buffer.none"})
-  void weakerOrdersCountTheOperationInTheVector(Rule rule, String note) throws Exception {
-    assertThat(n3(play(rule, TWO_AUTHORS)).content().sentences())
-        .endsWith(ROWS.get("delivered") + " D=(0, 1, 0)", ROWS.get(note));
+  @CsvSource({"PN, ''", "VERSIONED, v1"})
+  void gossipInRoundsShowsAVersionOnlyIfItDecidesTheMerge(Rule rule, String version)
+      throws Exception {
+    assertThat(n3(play(rule, "nodes 3; gossip push; n3+1")).version()).isEqualTo(version);
   }
 
   @Test
