@@ -277,6 +277,11 @@ public final class Cluster implements Engine {
   }
 
   @Override
+  public boolean hasTcpServers() {
+    return settings.host().hasSockets();
+  }
+
+  @Override
   public Cluster asCluster() {
     return this;
   }

@@ -40,6 +40,11 @@ public interface Engine extends AutoCloseable {
     return asCluster()::startAnother;
   }
 
+  /// Whether each node is known to be a TCP server. A third-party engine may use any transport.
+  default boolean hasTcpServers() {
+    return false;
+  }
+
   Journal journal();
 
   /// Returns the cluster time, which is used for journal timestamps.

@@ -13,6 +13,11 @@ import java.util.random.RandomGenerator;
 /// The host whose nodes use real TCP. Thread-safe.
 public record SystemHost(Scheduler scheduler) implements Host {
   @Override
+  public boolean hasSockets() {
+    return true;
+  }
+
+  @Override
   public RandomGenerator newRandom() {
     return new SecureRandom();
   }

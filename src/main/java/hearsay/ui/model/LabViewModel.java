@@ -755,7 +755,8 @@ public final class LabViewModel implements AutoCloseable {
             .lesson()
             .filter(_ -> updater != null)
             .flatMap(lesson -> lesson.harmIn(showing.snapshot()))
-            .map(lessons::text));
+            .map(lessons::text),
+        shownCluster().filter(Engine::hasTcpServers).isPresent());
   }
 
   private void hideSolution() {

@@ -9,12 +9,19 @@ import java.util.Set;
 /// @param isFree whether the user may update the cluster and no lesson or story says what to do
 /// @param concealed what would give away an answer
 /// @param harm the headline for a harm that the lesson names and that has occurred
-public record Audience(boolean isFree, Set<Concealed> concealed, Optional<String> harm) {
+/// @param hasTcpServers whether the cluster that the window runs has a TCP server for each node
+public record Audience(
+    boolean isFree, Set<Concealed> concealed, Optional<String> harm, boolean hasTcpServers) {
   /// Someone who looks at history or at an export, outside a lesson.
   public static final Audience VIEWER = new Audience(false, Set.of(), Optional.empty());
 
   public Audience {
     concealed = Set.copyOf(concealed);
+  }
+
+  /// An audience that has no TCP servers before it.
+  public Audience(boolean isFree, Set<Concealed> concealed, Optional<String> harm) {
+    this(isFree, concealed, harm, false);
   }
 
   /// Whether a lesson question is open.
