@@ -223,7 +223,8 @@ final class ClaimChecker {
     switch (claim) {
       case CounterClaim.Invitation _, CounterClaim.Setup _, CounterClaim.Tied _ ->
           throw new AssertionError("a viewer of a correct PN-counter is not told this");
-      case CounterClaim.Replicated() -> assertThat(updatedAt).isNegative();
+      case CounterClaim.Replicated _, CounterClaim.TcpServers _ ->
+          assertThat(updatedAt).isNegative();
       case Convergence it -> check(it.verdict(), now);
       case CounterClaim.Explained(var it) -> check(it.verdict(), now);
       case CounterClaim.Total(var increments, var decrements, var lost, _) -> {

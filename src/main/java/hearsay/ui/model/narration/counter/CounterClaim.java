@@ -20,6 +20,7 @@ public sealed interface CounterClaim extends Claim
     permits Convergence,
         CounterClaim.Invitation,
         CounterClaim.Replicated,
+        CounterClaim.TcpServers,
         CounterClaim.Setup,
         CounterClaim.Explained,
         CounterClaim.Total,
@@ -39,6 +40,9 @@ public sealed interface CounterClaim extends Claim
   }
 
   record Replicated() implements CounterClaim {}
+
+  /// Like [Replicated], and all `count` nodes are listening on their TCP ports.
+  record TcpServers(int count) implements CounterClaim {}
 
   /// The cluster has an injected bug or, if `bug` is none, uses the versioned counter.
   record Setup(InjectedBug bug) implements CounterClaim {}
@@ -79,6 +83,7 @@ public sealed interface CounterClaim extends Claim
       case Convergence convergence -> convergence.wording().text();
       case Invitation(var isCrowded) -> texts.get(isCrowded ? "invite.crowd" : "invite");
       case Replicated() -> texts.get("status.replicated");
+      case TcpServers(var count) -> texts.get("status.servers", count);
       case Setup(var bug) ->
           bug == InjectedBug.NONE ? texts.get("rule.versioned") : VerdictText.bugLabel(bug);
       case Explained(var convergence) -> convergence.wording().detail();
@@ -107,7 +112,7 @@ public sealed interface CounterClaim extends Claim
       case Maxima(var terms) -> MergeText.owners(terms);
       case Tied(var tie) -> Mentions.named(tie.writers().keySet());
       case Arrival(_, var wording) -> wording.nodes();
-      case Invitation _, Replicated _, Setup _, Merged _ -> List.of();
+      case Invitation _, Replicated _, TcpServers _, Setup _, Merged _ -> List.of();
     };
   }
 }

@@ -71,7 +71,7 @@ public final class CounterNarrator implements DataNarrator {
       case NODE_CHANGE ->
           situation.restart().map(it -> new ClusterClaim.Restarted(it.node(), restartText(it)));
       case RECONNECTED -> Optional.of(new ClusterClaim.Reconnected());
-      case INTRODUCTION -> Claim.when(bug().isEmpty(), new CounterClaim.Replicated());
+      case INTRODUCTION -> Claim.when(bug().isEmpty(), introduction());
       case DETAILS -> Optional.of(new CounterClaim.Explained(convergence));
       case SETUP ->
           now.rule().type().hasHistory()
@@ -81,6 +81,16 @@ public final class CounterNarrator implements DataNarrator {
       case LOSS -> Claim.when(!convergence.total().lost().isEmpty(), convergence.total());
       default -> Optional.empty();
     };
+  }
+
+  /// Explains the ports on the cards while the user is invited to begin.
+  private Claim introduction() {
+    var audience = situation.audience();
+    int count = now.nodes().size();
+    var areServers = audience.isFree() && audience.hasTcpServers() && now.running().size() == count;
+    return areServers && count > 1
+        ? new CounterClaim.TcpServers(count)
+        : new CounterClaim.Replicated();
   }
 
   private boolean isUntouched() {
