@@ -27,6 +27,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +38,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 
 /// Draws the card of n1 with the real style sheets.
 @ExtendWith(ApplicationExtension.class)
+@SuppressWarnings("NullAway.Init")
 @Tag("long")
 class CardFacesTest {
   private static final double EM = 16;
@@ -47,8 +49,12 @@ class CardFacesTest {
           CardMetrics.dense(EM),
           CardMetrics.small(EM));
 
-  private final LabViewModel lab =
-      onFx(() -> new LabViewModel(ClusterSettings.of(1), LabSettings.DEFAULT));
+  private LabViewModel lab;
+
+  @BeforeEach
+  void open() {
+    lab = onFx(() -> new LabViewModel(ClusterSettings.of(1), LabSettings.DEFAULT));
+  }
 
   @AfterEach
   void close() {
