@@ -40,6 +40,11 @@ public final class MemoryHost implements Host {
   }
 
   @Override
+  public boolean hasSockets() {
+    return false;
+  }
+
+  @Override
   public RandomGenerator newRandom() {
     return random.split();
   }

@@ -14,9 +14,7 @@ public interface Host {
   Scheduler scheduler();
 
   /// Whether [#listen] opens a TCP socket of the operating system.
-  default boolean hasSockets() {
-    return false;
-  }
+  boolean hasSockets();
 
   /// Returns a generator of replica IDs, which must differ even between runs with the same seed.
   RandomGenerator newRandom();
