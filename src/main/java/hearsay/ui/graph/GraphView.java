@@ -201,9 +201,9 @@ public final class GraphView extends Region {
     return links.frame();
   }
 
-  /// Whether the cards are moving, or will move in a moment unless the user aims at one.
+  /// Whether the cards are moving, or will move in a moment if the user does nothing.
   public boolean areCardsMoving() {
-    return places.areMoving() || (recovery.isLingering() && !pointer.isAiming());
+    return places.areMoving() || (recovery.isLingering() && !pointer.isClickingOnCard());
   }
 
   /// Sets the items of the background's context menu. They are requested each time it opens.

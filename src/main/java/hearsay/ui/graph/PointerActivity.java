@@ -76,7 +76,12 @@ final class PointerActivity {
   /// a link, where a heal leaves it.
   boolean isAiming() {
     long restNanos = nanos.getAsLong() - movedNanos;
-    return isOnCard ? isClicking || restNanos < HOVER_NANOS : isClicking && restNanos < REST_NANOS;
+    return isClickingOnCard()
+        || (isOnCard ? restNanos < HOVER_NANOS : isClicking && restNanos < REST_NANOS);
+  }
+
+  boolean isClickingOnCard() {
+    return isClicking && isOnCard;
   }
 
   /// Clicking begins with a press, and ends when the pointer leaves, rests on the background, or

@@ -87,6 +87,27 @@ class IslandsOnScreenTest {
     assertThat(places()).isEqualTo(usual);
   }
 
+  @Test
+  void theIslandsStayUntilTheSidesAgreeAndWhileTheUserClicksOnACard() {
+    lab.run(() -> lab.viewModel().links().isolate("n2"));
+    lab.until(() -> !graph().sides().islands().isEmpty());
+    lab.click("#plus-n1");
+    lab.until(() -> lab.values().equals(List.of(1L, 0L, 1L, 1L, 1L)));
+    var apart = places();
+
+    lab.run(() -> lab.viewModel().links().healAll());
+    lab.until(() -> lab.now().isAgreed() && graph().sides().cuts() == 0);
+
+    // The pointer is still on the button that it has clicked.
+    assertThat(sides().islands())
+        .map(it -> it.heading().former())
+        .containsExactlyInAnyOrder("", "0");
+    assertThat(places()).isEqualTo(apart);
+    assertThat(lab.isShown("#merge")).isFalse();
+    lab.robot().moveTo("#words");
+    lab.until(() -> lab.isShown("#merge") && graph().sides().islands().isEmpty());
+  }
+
   /// The cards come to rest between the clicks, while the pointer stays where it is.
   private void click(Link link, int times) {
     var place = lab.onFx(() -> graph().links().line(link).orElseThrow().route().at(0.37));
