@@ -128,26 +128,30 @@ public final class Partitions {
     return nodes.size() < 2 || new Sides(inner, isOpen).isOneSide(nodes);
   }
 
-  /// Like [#makeSide(Set,Map)], but a split lists the sides that already stand apart before the new
-  /// one, so that they keep their letters.
+  /// Like [#makeSide(Set,Map)], but a split lists the sides as they stand, and the new one after
+  /// the side that it leaves, so that they keep their places and letters.
   public static Step makeSide(Set<String> side, ClusterSnapshot now) {
     var faults = new HashMap<Link, LinkFaults>();
     now.links().forEach((link, state) -> faults.put(link, state.faults()));
     var step = makeSide(side, faults);
     var sides = new ArrayList<Set<String>>();
-    for (var group : now.groups()) {
-      var rest = new HashSet<>(group.members());
-      rest.removeAll(side);
+    for (var seat : now.seats()) {
+      var rest = new HashSet<>(seat.nodes());
       sides.add(rest);
+      if (rest.removeAll(side) && !sides.contains(side)) {
+        sides.add(side);
+      }
     }
     sides.removeIf(Set::isEmpty);
-    sides.add(side);
     var cutsNoMore =
         now.links().values().stream()
             .filter(state -> !state.faults().isSevered())
             .map(LinkSnapshot::link)
             .noneMatch(crossing(sides).and(crossing(List.of(side)).negate()));
-    return step instanceof Step.Split && sides.size() > 2 && cutsNoMore
+    return step instanceof Step.Split
+            && now.groups().size() > 1
+            && sides.contains(side)
+            && cutsNoMore
         ? new Step.Split(sides)
         : step;
   }

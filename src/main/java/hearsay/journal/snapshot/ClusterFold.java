@@ -16,7 +16,6 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
 import hearsay.journal.event.Requests;
-import hearsay.journal.event.Step;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -161,9 +160,8 @@ final class ClusterFold {
           gossip = gossip == null ? new GossipFold(GossipRounds.NONE) : gossip;
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
       case JournalEvent.DeliveryChanged event -> deliveryChanged(event.isManual());
-      case JournalEvent.Stepped(Step.Split split, _) ->
-          reachability = reachability.withSplit(split.groups());
-      case JournalEvent.Stepped _, JournalEvent.Moved _, JournalEvent.EventNamed _ -> {}
+      case JournalEvent.Stepped event -> reachability = reachability.after(event.step());
+      case JournalEvent.Moved _, JournalEvent.EventNamed _ -> {}
       case JournalEvent.SidesNamed event -> environment.sidesNamed(event, nodes.nodes().keySet());
       case JournalEvent.DiscoveryStarted event -> environment.discoveryStarted(event);
       case JournalEvent.DiscoveryStopped _ -> environment.discoveryStopped();

@@ -334,10 +334,9 @@ public record ClusterSnapshot(
     return reachability.groups();
   }
 
-  /// Returns the indices of the [#groups] in the order in which a `split` listed them, from that
-  /// step until every link is open again. It is empty at any other time.
-  public List<Integer> sideOrder() {
-    return reachability.sideOrder();
+  /// Returns how the [#groups] stand in a picture, from left to right.
+  public List<Seat> seats() {
+    return reachability.seats();
   }
 
   public Knowledge knowledge() {

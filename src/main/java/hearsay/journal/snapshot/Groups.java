@@ -1,71 +1,121 @@
 package hearsay.journal.snapshot;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
-/// The current partition sides, labelled with letters that stay stable as the partition changes.
+/// The current partition sides, with letters and an order that stay as the partition changes.
+///
+/// Links change one journal entry at a time. A node that joins, for example, first connects all
+/// sides, and then its links are cut. So sides that join are remembered, and get their seats back
+/// if they part in the same way.
 ///
 /// @param list the partition sides, ordered by index
 /// @param indexOf the index of each running node's partition side
-/// @param placeOf the position of each node's group in the latest `split`; empty if there has been
-///   none since all links were open
-record Groups(PVector<Group> list, Map<String, Integer> indexOf, Map<String, Integer> placeOf) {
-  static final Groups NONE = new Groups(TreePVector.empty(), Map.of(), Map.of());
+/// @param former the seatings from before sides joined, the latest first
+/// @param stood the seating at the end of the latest step, or none if there was no partition
+record Groups(
+    PVector<Group> list,
+    Map<String, Integer> indexOf,
+    Seating seating,
+    List<Seating> former,
+    Seating stood) {
+  static final Groups NONE = from(Seating.NONE, List.of());
 
   private static final int MAX_INDEX = 100_000;
 
-  /// Restores groups from a recording, and throws [IllegalArgumentException] for an invalid index.
-  /// A recording does not store the places, so all nodes share one and the letters give the order.
-  static Groups of(PVector<Group> list) {
+  /// Sides that joined more joins ago than this are seated as new ones when they part.
+  private static final int MAX_FORMER = 8;
+
+  /// Returns a start for [#next] in which no side has a letter yet.
+  private static Groups from(Seating seating, List<Seating> former) {
+    return new Groups(TreePVector.empty(), Map.of(), seating, former, Seating.NONE);
+  }
+
+  /// Restores groups from a recording, and throws [IllegalArgumentException] for an invalid group.
+  /// A recording does not store the seats, so the letters give the order.
+  static Groups of(PVector<Group> list, UsualPlaces usual) {
     var indexes = new HashMap<String, Integer>();
+    var seats = new ArrayList<Seat>();
     for (var group : list) {
-      if (group.index() < 0 || group.index() > MAX_INDEX) {
+      int least = seats.isEmpty() ? 0 : seats.getLast().index() + 1;
+      if (group.index() < least || group.index() > MAX_INDEX || group.members().isEmpty()) {
         throw new IllegalArgumentException("invalid group index: " + group.index());
       }
       group.members().forEach(member -> indexes.put(member, group.index()));
+      seats.add(new Seat(group.index(), group.members(), true, ""));
     }
-    var nodes = list.size() > 1 ? List.copyOf(indexes.keySet()) : List.<String>of();
-    return new Groups(list, Map.copyOf(indexes), ofSplit(List.of(), nodes).placeOf);
+    var seating = new Seating(usual.facing(seats));
+    return new Groups(list, Map.copyOf(indexes), seating, List.of(), Seating.NONE).afterStep();
   }
 
-  /// Returns the start for [#next] after a `split`, in which no side keeps its earlier letter.
-  /// Those of the `nodes` that it does not list come last.
-  static Groups ofSplit(List<Set<String>> split, List<String> nodes) {
-    var places = new HashMap<String, Integer>();
-    for (int i = 0; i < split.size(); i++) {
-      for (var node : split.get(i)) {
-        places.put(node, i);
+  /// Returns the start for [#next] once every link is open, in which the cluster is side A.
+  ///
+  /// @param remembers whether the sides get their seats back if they part in the same way
+  Groups afterHeal(boolean remembers) {
+    return from(Seating.NONE, remembers ? former : List.of());
+  }
+
+  Groups afterStep() {
+    var now = list.size() > 1 ? new Seating(seats()).among(indexOf.keySet()) : Seating.NONE;
+    return now.equals(stood) ? this : new Groups(list, indexOf, seating, former, now);
+  }
+
+  /// Returns the start for [#next] after the cuts of a `split`, whose groups hold every node.
+  ///
+  /// The sides get the order and the letters of the groups. But sides that stood before keep
+  /// theirs, unless the split lists every side and in another order.
+  Groups afterSplit(List<Set<String>> split, UsualPlaces usual) {
+    var listed = position(split);
+    var sorted = seating.seats().stream().sorted(Comparator.comparingInt(listed)).toList();
+    var before =
+        sorted.stream().filter(this::isShown).map(position(stood.nodes())::applyAsInt).toList();
+    if (!stood.seats().isEmpty()) {
+      if (before.equals(before.stream().sorted().toList())) {
+        var order = new Seating(sorted);
+        return order.equals(seating) ? this : new Groups(list, indexOf, order, List.of(), stood);
+      }
+      if (seats().stream().mapToInt(listed).distinct().count() < list.size()) {
+        return this;
       }
     }
-    nodes.forEach(node -> places.putIfAbsent(node, split.size()));
-    return new Groups(TreePVector.empty(), Map.of(), Map.copyOf(places));
+    return from(Seating.inOrder(split, usual), List.of());
   }
 
-  /// Returns the sides' indices in the order of the latest `split`, or none without one. The
-  /// fragments of one of its groups stand together.
-  List<Integer> order() {
-    return placeOf.isEmpty()
-        ? List.of()
-        : list.stream()
-            .sorted(Comparator.comparingInt(it -> place(it.members()).orElse(Integer.MAX_VALUE)))
-            .map(Group::index)
-            .toList();
+  /// Finds the first of some sets that holds a node of a seat; a running one, if there is any.
+  private ToIntFunction<Seat> position(List<Set<String>> sets) {
+    var positions = Seating.positions(sets);
+    return seat -> {
+      var isShown = isShown(seat);
+      return seat.nodes().stream()
+          .filter(node -> !isShown || indexOf.containsKey(node))
+          .mapToInt(node -> positions.getOrDefault(node, sets.size()))
+          .min()
+          .orElseThrow();
+    };
   }
 
-  private OptionalInt place(Set<String> members) {
-    return members.stream().filter(placeOf::containsKey).mapToInt(placeOf::get).min();
+  /// Forgets the nodes that have left the cluster.
+  Groups among(Set<String> names) {
+    var earlier = former.stream().map(it -> it.among(names)).toList();
+    return new Groups(list, indexOf, seating.among(names), earlier, stood);
+  }
+
+  /// Returns the seats of the sides in `list`, from left to right.
+  List<Seat> seats() {
+    return seating.seats().stream().filter(this::isShown).toList();
+  }
+
+  private boolean isShown(Seat seat) {
+    return seat.nodes().stream().anyMatch(indexOf::containsKey);
   }
 
   boolean areTogether(String one, String other) {
@@ -73,110 +123,65 @@ record Groups(PVector<Group> list, Map<String, Integer> indexOf, Map<String, Int
     return index != null && index.equals(indexOf.get(other));
   }
 
-  /// Labels the new partition sides with letters. An unchanged side keeps its letter. If a side has
-  /// split, its largest fragment keeps the letter. The remaining sides, in order of decreasing
-  /// size, get the letter of their place in the latest `split`, or else an unused one.
-  Groups next(List<Reachability.Component> components) {
-    var letters = letters(components);
-    var indexes = new HashMap<String, Integer>();
-    for (int i = 0; i < components.size(); i++) {
-      for (var member : components.get(i).members()) {
-        indexes.put(member, letters[i]);
+  /// Letters and seats the new partition sides.
+  Groups next(List<Reachability.Component> components, UsualPlaces usual) {
+    var sides = components.stream().map(Reachability.Component::members).toList();
+    var next = seating.next(sides, indexOf, usual);
+    var earlier = former;
+    if (Seating.isAnySpread(list.stream().map(Group::members).toList(), sides)) {
+      earlier = former.stream().dropWhile(it -> Seating.isAnySpread(it.nodes(), sides)).toList();
+      var restored = earlier.isEmpty() ? next : earlier.getFirst().next(sides, indexOf, usual);
+      if (list.size() == 1 || keepsSides(restored)) {
+        next = restored;
+      } else {
+        earlier = List.of();
       }
+    } else if (Seating.isAnySpread(sides, seating.nodes())) {
+      earlier = Stream.concat(Stream.of(seating), former.stream()).limit(MAX_FORMER).toList();
     }
-    var groups = new ArrayList<Group>();
-    var sources = reachableFrom(components, letters, indexes);
-    for (int i = 0; i < components.size(); i++) {
-      groups.add(
-          new Group(
-              letters[i], components.get(i).members(), sources.getOrDefault(letters[i], Set.of())));
-    }
-    groups.sort(Comparator.comparingInt(Group::index));
+    var indexes = new HashMap<String, Integer>();
+    next.seats().forEach(seat -> seat.nodes().forEach(node -> indexes.put(node, seat.index())));
+    indexes.keySet().retainAll(Seating.positions(sides).keySet());
+    var groups = groups(components, indexes);
     // Views compare the list by identity to skip redrawing.
-    return groups.equals(list)
-        ? this
-        : new Groups(TreePVector.from(groups), Map.copyOf(indexes), placeOf);
+    var same = groups.equals(list) ? list : TreePVector.from(groups);
+    return new Groups(same, Map.copyOf(indexes), next, earlier, stood);
   }
 
-  private static Map<Integer, Set<Integer>> reachableFrom(
-      List<Reachability.Component> components, int[] letters, Map<String, Integer> indexes) {
+  /// Whether each side passes its letter to one of its fragments, and these stay in order.
+  private boolean keepsSides(Seating next) {
+    return next.seats().stream()
+        .filter(
+            seat ->
+                seat.nodes().stream().anyMatch(it -> indexOf.getOrDefault(it, -1) == seat.index()))
+        .map(Seat::index)
+        .toList()
+        .equals(seats().stream().map(Seat::index).toList());
+  }
+
+  private static List<Group> groups(
+      List<Reachability.Component> components, Map<String, Integer> indexes) {
+    ToIntFunction<Reachability.Component> index =
+        component -> indexes.getOrDefault(component.members().iterator().next(), 0);
     var sources = new HashMap<Integer, Set<Integer>>();
-    for (int i = 0; i < components.size(); i++) {
-      var component = components.get(i);
+    for (var component : components) {
       if (component.reached().size() > component.members().size()) {
+        int own = index.applyAsInt(component);
         for (var name : component.reached()) {
           var other = indexes.get(name);
-          if (other != null && other != letters[i]) {
-            sources.computeIfAbsent(other, index -> new HashSet<>()).add(letters[i]);
+          if (other != null && other != own) {
+            sources.computeIfAbsent(other, _ -> new HashSet<>()).add(own);
           }
         }
       }
     }
-    return sources;
-  }
-
-  private record Claim(int component, int letter, boolean isWhole, int shared, int size) {}
-
-  private static final Comparator<Claim> STRONGEST_FIRST =
-      Comparator.comparing((Claim claim) -> !claim.isWhole())
-          .thenComparing(Comparator.comparingInt(Claim::shared).reversed())
-          .thenComparing(Comparator.comparingInt(Claim::size).reversed())
-          .thenComparingInt(Claim::component);
-
-  private int[] letters(List<Reachability.Component> components) {
-    var letters = new int[components.size()];
-    Arrays.fill(letters, -1);
-    var taken = new BitSet();
-    var claims = claims(components);
-    claims.sort(STRONGEST_FIRST);
-    for (var claim : claims) {
-      if (letters[claim.component()] < 0 && !taken.get(claim.letter())) {
-        letters[claim.component()] = claim.letter();
-        taken.set(claim.letter());
-      }
-    }
-    // Each of several places keeps its letter free, even while all its nodes are down.
-    int reserved =
-        placeOf.values().stream().filter(it -> it > 0).mapToInt(it -> it + 1).max().orElse(0);
-    for (int component : largestFirst(components).filter(it -> letters[it] < 0).toList()) {
-      var place = place(components.get(component).members());
-      letters[component] =
-          place.isPresent() && !taken.get(place.getAsInt())
-              ? place.getAsInt()
-              : taken.nextClearBit(reserved);
-      taken.set(letters[component]);
-    }
-    return letters;
-  }
-
-  private ArrayList<Claim> claims(List<Reachability.Component> components) {
-    var claims = new ArrayList<Claim>();
-    var sizes = new HashMap<Integer, Integer>();
-    list.forEach(group -> sizes.put(group.index(), group.members().size()));
-    for (int i = 0; i < components.size(); i++) {
-      var members = components.get(i).members();
-      var shares = new HashMap<Integer, Integer>();
-      for (var member : members) {
-        var letter = indexOf.get(member);
-        if (letter != null) {
-          shares.merge(letter, 1, Integer::sum);
-        }
-      }
-      for (var share : shares.entrySet()) {
-        boolean isWhole =
-            share.getValue() == members.size()
-                && sizes.getOrDefault(share.getKey(), 0) == members.size();
-        claims.add(new Claim(i, share.getKey(), isWhole, share.getValue(), members.size()));
-      }
-    }
-    return claims;
-  }
-
-  private static Stream<Integer> largestFirst(List<Reachability.Component> components) {
-    return IntStream.range(0, components.size())
-        .boxed()
-        .sorted(
-            Comparator.comparingInt((Integer i) -> -components.get(i).members().size())
-                .thenComparingInt(i -> i));
+    return components.stream()
+        .sorted(Comparator.comparingInt(index))
+        .map(
+            it -> {
+              int own = index.applyAsInt(it);
+              return new Group(own, it.members(), sources.getOrDefault(own, Set.of()));
+            })
+        .toList();
   }
 }

@@ -2,16 +2,19 @@ package hearsay.journal.snapshot;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.pcollections.PVector;
 
 /// The graph of open links between running nodes, and its strongly connected components. Instances
@@ -88,7 +91,14 @@ public final class Reachability {
         node -> newRunning.set(newIndexes.getOrDefault(node.name(), 0), node.isRunning()));
     var rebuilt =
         new Reachability(
-            newNames, newIndexes, newLinked, newOut, newIn, newRunning, List.of(), groups);
+            newNames,
+            newIndexes,
+            newLinked,
+            newOut,
+            newIn,
+            newRunning,
+            List.of(),
+            groups.among(newIndexes.keySet()));
     return rebuilt.grouped(rebuilt.reaches());
   }
 
@@ -122,25 +132,43 @@ public final class Reachability {
             running,
             reaches,
             groups);
-    if (isPassable && Arrays.equals(linked, changed.out)) {
-      return changed.relabelled(Groups.NONE);
-    }
     boolean isInside = groups.areTogether(link.from(), link.to());
-    return isPassable && isInside ? changed : changed.regrouped();
+    var next = isPassable && isInside ? changed : changed.regrouped();
+    if (isPassable && next.groups().size() < 2 && Arrays.equals(linked, changed.out)) {
+      // If this link alone has joined the sides, cutting it again restores them.
+      return next.with(next.groups.afterHeal(groups().size() > 1)).grouped(next.reaches);
+    }
+    return next;
   }
 
-  /// Gives the sides the letters and the order of the groups of a `split`.
-  Reachability withSplit(List<Set<String>> split) {
-    return relabelled(Groups.ofSplit(split, names));
+  /// Notes that a step has ended. A `split` may give the sides new letters and a new order.
+  @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
+  Reachability after(Step step) {
+    var next = step instanceof Step.Split split ? withSplit(split.groups()) : this;
+    var settled = next.groups.afterStep();
+    return settled == next.groups ? next : next.with(settled);
   }
 
-  private Reachability relabelled(Groups start) {
-    return new Reachability(names, indexes, linked, out, in, running, reaches, start)
-        .grouped(reaches());
+  private Reachability withSplit(List<Set<String>> split) {
+    var rest = new HashSet<>(names);
+    split.forEach(rest::removeAll);
+    var all = Stream.concat(split.stream(), Stream.of(rest)).toList();
+    return with(groups.afterSplit(all, usualPlaces()).among(indexes.keySet())).grouped(reaches);
   }
 
-  List<Integer> sideOrder() {
-    return groups.order();
+  private Reachability with(Groups other) {
+    return new Reachability(names, indexes, linked, out, in, running, reaches, other);
+  }
+
+  /// The nodes stand in a circle, except in a line or a grid, whose first node is at an end.
+  private UsualPlaces usualPlaces() {
+    var isAtAnEnd =
+        linked.length > 0 && linked[0].cardinality() <= 2 && !linked[0].get(linked.length - 1);
+    return new UsualPlaces(indexes, !isAtAnEnd);
+  }
+
+  List<Seat> seats() {
+    return groups.seats();
   }
 
   PVector<Group> groups() {
@@ -181,7 +209,8 @@ public final class Reachability {
         now.stream()
             .map(reach -> new Component(named(reach.members()), named(reach.reached())))
             .toList();
-    return new Reachability(names, indexes, linked, out, in, running, now, groups.next(components));
+    return new Reachability(
+        names, indexes, linked, out, in, running, now, groups.next(components, usualPlaces()));
   }
 
   /// Finds the strongly connected components. Nodes without links are ignored, so that a joining or
@@ -275,7 +304,6 @@ public final class Reachability {
       String running,
       PVector<Group> groups) {
     /// Rebuilds the graph, and throws [IllegalArgumentException] if the data is inconsistent.
-    @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
     public Reachability restored() {
       var indexes = new HashMap<String, Integer>();
       nodes.forEach(name -> indexes.put(name, indexes.size()));
@@ -293,12 +321,8 @@ public final class Reachability {
       var known =
           new Reachability(
               nodes, indexes, bits(linked), out, in, bits(running, count), List.of(), Groups.NONE);
-      var reaches = known.reaches();
-      var restored =
-          new Reachability(
-              nodes, indexes, known.linked, out, in, known.running, reaches, Groups.of(groups));
-      var grouped = restored.grouped(reaches);
-      if (grouped.groups != restored.groups) {
+      var restored = known.with(Groups.of(groups, known.usualPlaces())).grouped(known.reaches());
+      if (!restored.groups().equals(groups)) {
         throw new IllegalArgumentException("the groups do not match the links");
       }
       return restored;

@@ -36,7 +36,8 @@ record NodePlacement(Set<Link> links) {
     return match(preferredPositions(names), slots);
   }
 
-  private List<Point> preferredPositions(List<String> names) {
+  /// Returns a point for each name, whatever the size of the stage.
+  List<Point> preferredPositions(List<String> names) {
     if (links.isEmpty()) {
       // A fixed area, because the sunflower's order depends on its shape: resizing the window would
       // shuffle the nodes.

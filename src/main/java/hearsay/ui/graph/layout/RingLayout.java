@@ -43,6 +43,8 @@ final class RingLayout {
   /// The candidate rings by card count. They span −1 to 1, so they serve every area and card size.
   private static final Map<Integer, List<List<Point>>> UNIT_RINGS = new ConcurrentHashMap<>();
 
+  private static final Map<Integer, List<List<Point>>> UNIT_ARCS = new ConcurrentHashMap<>();
+
   private RingLayout() {}
 
   /// @param cell the size of a card including its gap
@@ -68,6 +70,26 @@ final class RingLayout {
       rings.add(normalized(equalSteps(full, count, cell.grown(LONG_AMONG_MANY / 2))));
     }
     return best(rings, full, cell);
+  }
+
+  /// Lays out three or more cards on half a ring, clockwise from the bottom right to the top right.
+  static List<Point> arc(int count, double width, double height, Box cell) {
+    var center = new Point(width / 2, height / 2);
+    var radiusX = Math.max(0, (width - cell.width()) / 2);
+    var radiusY = Math.max(0, (height - cell.height()) / 2);
+    var arcs = UNIT_ARCS.computeIfAbsent(count, RingLayout::unitArcs);
+    return best(arcs, new Ellipse(center, radiusX, radiusY), cell);
+  }
+
+  private static List<List<Point>> unitArcs(int count) {
+    var whole = 2 * (count - 1);
+    var arcs = new ArrayList<List<Point>>();
+    for (var across : EXPONENTS) {
+      for (var down : EXPONENTS) {
+        arcs.add(normalized(superellipse(whole, count - 1, across, down / 2).subList(0, count)));
+      }
+    }
+    return List.copyOf(arcs);
   }
 
   private static List<List<Point>> unitRings(int count) {

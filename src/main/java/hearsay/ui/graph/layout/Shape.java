@@ -33,8 +33,8 @@ interface Shape {
             .map(
                 at ->
                     new Point(
-                        cell.width() / 2 + at.x() * (width - cell.width()),
-                        cell.height() / 2 + at.y() * (height - cell.height())))
+                        width / 2 + (at.x() - 0.5) * Math.max(0, width - cell.width()),
+                        height / 2 + (at.y() - 0.5) * Math.max(0, height - cell.height())))
             .toList();
   }
 
@@ -49,6 +49,18 @@ interface Shape {
   private static double fraction(double value, DoubleSummaryStatistics range) {
     var length = range.getMax() - range.getMin();
     return length < 1 ? 0.5 : (value - range.getMin()) / length;
+  }
+
+  /// Returns this shape turned clockwise by quarter turns. The cards stay upright.
+  default Shape turned(int quarters) {
+    if (quarters % 4 == 0) {
+      return this;
+    }
+    var rest = turned(quarters - 1);
+    return (count, width, height, cell) ->
+        rest.centers(count, height, width, new Box(0, 0, cell.height(), cell.width())).stream()
+            .map(at -> new Point(width - at.y(), at.x()))
+            .toList();
   }
 
   /// Returns this shape with its places handed out so that cards coming from `points` keep their

@@ -28,10 +28,13 @@ public final class LayoutChanges {
   /// Whether the snapshots differ in a way that no journal entry records directly. This covers
   /// links to external nodes, partition sides and their titles, the room for gossip calls, and
   /// delay labels, which depend on the clock rate.
+  @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
   public static boolean differImplicitly(ClusterSnapshot one, ClusterSnapshot other) {
     return one.links().size() != other.links().size()
         || !one.groups().equals(other.groups())
-        || (other.groups().size() > 1 && !one.sideOrder().equals(other.sideOrder()))
+        || (other.groups().size() > 1
+            && one.reachability() != other.reachability()
+            && !one.seats().equals(other.seats()))
         || !one.rounds().mode().equals(other.rounds().mode())
         || !one.consistency().equals(other.consistency())
         || (one.trackedRequests() == null) != (other.trackedRequests() == null)

@@ -87,6 +87,14 @@ class ArrangementTest {
   }
 
   @Test
+  void aStarStaysAStarWhenItsHubCrashes() {
+    var before = Splits.plan(GraphWorld.of(Topology.STAR, 5).snapshot(), STAGE);
+
+    assertThat(Splits.plan(GraphWorld.of(Topology.STAR, 5).crash("n1").snapshot(), STAGE))
+        .isEqualTo(before);
+  }
+
+  @Test
   void fiveSidesStayWhereTheyAre() {
     assertThat(Splits.plan(Splits.world("abcde").snapshot(), STAGE))
         .isEqualTo(Splits.plan(GraphWorld.mesh(5).snapshot(), STAGE));
