@@ -126,12 +126,13 @@ record Groups(
   /// Letters and seats the new partition sides.
   Groups next(List<Reachability.Component> components, UsualPlaces usual) {
     var sides = components.stream().map(Reachability.Component::members).toList();
+    var running = Seating.positions(sides).keySet();
     var next = seating.next(sides, indexOf, usual);
     var earlier = former;
     if (Seating.isAnySpread(list.stream().map(Group::members).toList(), sides)) {
       earlier = former.stream().dropWhile(it -> Seating.isAnySpread(it.nodes(), sides)).toList();
       var restored = earlier.isEmpty() ? next : earlier.getFirst().next(sides, indexOf, usual);
-      if (list.size() == 1 || keepsSides(restored)) {
+      if (list.size() == 1 || keepsSides(restored.among(running))) {
         next = restored;
       } else {
         earlier = List.of();
@@ -141,7 +142,7 @@ record Groups(
     }
     var indexes = new HashMap<String, Integer>();
     next.seats().forEach(seat -> seat.nodes().forEach(node -> indexes.put(node, seat.index())));
-    indexes.keySet().retainAll(Seating.positions(sides).keySet());
+    indexes.keySet().retainAll(running);
     var groups = groups(components, indexes);
     // Views compare the list by identity to skip redrawing.
     var same = groups.equals(list) ? list : TreePVector.from(groups);
