@@ -58,7 +58,13 @@ interface Shape {
     }
     var rest = turned(quarters - 1);
     return (count, width, height, cell) ->
-        rest.centers(count, height, width, new Box(0, 0, cell.height(), cell.width())).stream()
+        rest
+            .centers(
+                count,
+                /* width= */ height,
+                /* height= */ width,
+                new Box(0, 0, cell.height(), cell.width()))
+            .stream()
             .map(at -> new Point(width - at.y(), at.x()))
             .toList();
   }
