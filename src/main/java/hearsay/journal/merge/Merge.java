@@ -6,6 +6,7 @@ import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.Seat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,11 +47,12 @@ record Merge(
     if (now.rule().isOperationBased() || bug.affectsReplication() || entries > MAX_ENTRIES) {
       return Optional.empty();
     }
+    var order = before.seats().stream().map(Seat::index).toList();
     for (var joined : now.groups()) {
       var groups =
           before.groups().stream()
               .filter(it -> joined.members().containsAll(it.members()))
-              .sorted(Comparator.comparingInt(it -> before.sideOrder().indexOf(it.index())))
+              .sorted(Comparator.comparingInt(it -> order.indexOf(it.index())))
               .toList();
       if (groups.size() > 1) {
         return groups.size() > MAX_SIDES ? Optional.empty() : of(groups, before, now);
