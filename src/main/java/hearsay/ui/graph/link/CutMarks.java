@@ -2,6 +2,7 @@ package hearsay.ui.graph.link;
 
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -20,11 +21,8 @@ final class CutMarks {
 
   private static final double MIN_DIAMETER = 28;
 
-  /// The sizes that are tried, as multiples of that diameter. A mark is enlarged where it covers
-  /// nothing and takes at most `MAX_SHARE` of its link.
+  /// The larger sizes that a mark takes where it has room, as multiples of that diameter.
   private static final List<Double> ENLARGEMENTS = List.of(1.9, 1.6, 1.3);
-
-  private static final double MAX_SHARE = 0.45;
 
   /// The diameter of a mark as a fraction of a disc's, and the least that shows a cross, in pixels.
   private static final double DISC_FRACTION = 0.5;
@@ -37,10 +35,18 @@ final class CutMarks {
   /// The cost of being covered entirely, where lying on another link costs 1.
   private static final double COVERED = 100;
 
-  /// The cost at which another link touches the rim of a mark.
-  private static final double FREE = 0.5;
+  /// The cost at which another link about touches the rim of an enlarged mark.
+  private static final double FREE = 0.3;
 
-  private record Place(Box mark, double cost) {}
+  private record Place(Box mark, double cost) {
+    /// Whether the mark covers nothing, and its link shows on both sides.
+    boolean isRoomy(Route link, List<Box> labels) {
+      var at = mark.center();
+      return cost < FREE
+          && mark.overlapArea(labels) == 0
+          && Math.min(at.distance(link.start()), at.distance(link.end())) >= mark.width();
+    }
+  }
 
   private CutMarks() {}
 
@@ -61,10 +67,9 @@ final class CutMarks {
         var others = isThinned ? List.<LinkLine>of() : lines;
         var mark =
             ENLARGEMENTS.stream()
-                .map(factor -> factor * size)
-                .filter(large -> large <= MAX_SHARE * cut.route().length() && !isThinned)
-                .map(large -> place(cut, large, taken, labels, others))
-                .filter(place -> place.cost() < FREE && place.mark().overlapArea(labels) == 0)
+                .filter(_ -> !isThinned)
+                .map(factor -> place(cut, factor * size, taken, labels, others))
+                .filter(place -> place.isRoomy(cut.route(), labels))
                 .findFirst()
                 .orElseGet(() -> place(cut, size, taken, labels, others))
                 .mark();
@@ -92,7 +97,9 @@ final class CutMarks {
       var cost = (COVERED * mark.overlapArea(taken) + mark.overlapArea(labels)) / (size * size);
       for (var other : lines) {
         if (cost < least && !other.pair().equals(cut.pair())) {
-          cost += Math.max(0, 1 - other.route().distance(at) / size);
+          cost +=
+              Math.max(
+                  0, 1 - other.route().distance(at) / Math.min(size, (size + MIN_DIAMETER) / 2));
         }
       }
       if (cost < least) {

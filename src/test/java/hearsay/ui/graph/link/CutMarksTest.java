@@ -65,6 +65,20 @@ class CutMarksTest {
   }
 
   @Test
+  void anEnlargedMarkLeavesItsLinkVisibleOnBothSides() {
+    var world = GraphWorld.mesh(5).severBoth("n1", "n2");
+    var plan =
+        ClusterLayout.plan(
+            1000, 400, world.snapshot(), Map.of(), TextSize.of(DetailLevel.LECTURE, false, 1));
+
+    var frame = frame(world, plan);
+
+    var mark = frame.marks().get(new Link("n1", "n2"));
+    assertThat(mark.width()).isGreaterThan(40);
+    assertThat(plan.boxes().values()).noneMatch(mark.grown(mark.width() / 3)::overlaps);
+  }
+
+  @Test
   void aSingleCutHasALargeMarkInAGapThatTakesTheClick() {
     var world = GraphWorld.mesh(3).severBoth("n1", "n2");
     var frame = frame(world, plan(world, 1366));
