@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
@@ -69,9 +70,13 @@ class LinkClicksOnScreenTest {
       }
       time.resume();
       lab.until(() -> isStopped ? clock.isStopped() : clock.nowNanos() >= moment);
+      // A click on a paused message would inspect it, so the message crawls on instead.
+      time.setHopNanos(Pace.MAX_HOP_NANOS);
+      time.resume();
+      lab.untilSnapshot(now -> !now.isPaused());
 
       lab.click(point);
-      time.resume();
+      time.setHopNanos(HOP_NANOS);
 
       var directions = Set.of(link, link.reversed());
       if (!cut.removeAll(directions)) {

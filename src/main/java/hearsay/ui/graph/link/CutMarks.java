@@ -35,8 +35,8 @@ final class CutMarks {
   /// The cost of being covered entirely, where lying on another link costs 1.
   private static final double COVERED = 100;
 
-  /// The cost at which another link about touches the rim of an enlarged mark.
-  private static final double FREE = 0.3;
+  /// The cost below which other links pass an enlarged mark at a visible distance.
+  private static final double FREE = 0.12;
 
   private record Place(Box mark, double cost) {
     /// Whether the mark covers nothing, and its link shows on both sides.
@@ -68,10 +68,10 @@ final class CutMarks {
         var mark =
             ENLARGEMENTS.stream()
                 .filter(_ -> !isThinned)
-                .map(factor -> place(cut, factor * size, taken, labels, others))
+                .map(factor -> place(cut, size, factor, taken, labels, others))
                 .filter(place -> place.isRoomy(cut.route(), labels))
                 .findFirst()
-                .orElseGet(() -> place(cut, size, taken, labels, others))
+                .orElseGet(() -> place(cut, size, 1, taken, labels, others))
                 .mark();
         marks.put(cut.pair(), mark);
         taken.add(mark);
@@ -87,7 +87,13 @@ final class CutMarks {
   }
 
   private static Place place(
-      LinkLine cut, double size, List<Box> taken, List<Box> labels, List<LinkLine> lines) {
+      LinkLine cut,
+      double usual,
+      double factor,
+      List<Box> taken,
+      List<Box> labels,
+      List<LinkLine> lines) {
+    var size = factor * usual;
     var best = Box.around(cut.route().at(0.5), size, size);
     var least = Double.MAX_VALUE;
     for (var step = 1; step < STEPS && least > 0; step++) {
@@ -97,9 +103,7 @@ final class CutMarks {
       var cost = (COVERED * mark.overlapArea(taken) + mark.overlapArea(labels)) / (size * size);
       for (var other : lines) {
         if (cost < least && !other.pair().equals(cut.pair())) {
-          cost +=
-              Math.max(
-                  0, 1 - other.route().distance(at) / Math.min(size, (size + MIN_DIAMETER) / 2));
+          cost += Math.max(0, 1 - other.route().distance(at) / ((size + usual) / 2));
         }
       }
       if (cost < least) {
