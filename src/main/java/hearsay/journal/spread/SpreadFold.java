@@ -17,10 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /// An accumulator that computes the [Spread] of one operation. Not thread-safe.
 final class SpreadFold {
-  /// The longest cluster time between receiving the operation and sending it on that still counts
-  /// as forwarding. Nodes may delay forwarding in order to batch updates.
-  private static final long FORWARDING_NANOS = 25_000_000L;
-
   /// Whether the origin node has crashed, or has adopted a state that lacks the operation.
   private boolean isDropped;
 
@@ -152,7 +148,7 @@ final class SpreadFold {
   private boolean isForwarded(long atNanos, JournalEvent.FrameSent sent) {
     var sender = rumour.receipts().get(sent.link().from());
     return !hasReceived(sent.link().to())
-        || (sender != null && atNanos - sender.atNanos() <= FORWARDING_NANOS);
+        || (sender != null && atNanos - sender.atNanos() <= Spread.FORWARDING_NANOS);
   }
 
   /// Returns how far the operation has propagated. `next` holds the upcoming journal entries, which
@@ -172,6 +168,8 @@ final class SpreadFold {
         rumour.receipts(),
         all,
         repaired,
+        inFlight,
+        repairsInFlight,
         new Spread.Cost(frames, bytes, inFlight.size(), lost, redundant));
   }
 }

@@ -30,6 +30,7 @@ import hearsay.ui.model.narration.manual.ManualNarrator;
 import hearsay.ui.model.narration.operations.OperationFacts;
 import hearsay.ui.model.narration.operations.OperationNarrator;
 import hearsay.ui.model.narration.rounds.RoundNarrator;
+import hearsay.ui.model.narration.spread.SpreadNarrator;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /// The pure function from a [StatusInput] to its [Status]. It says when the claim of each [Topic]
 /// holds.
 final class StatusRules {
+  private final StatusInput situation;
   private final ClusterSnapshot now;
   private final RecentEvents recent;
   private final Audience audience;
@@ -58,6 +60,7 @@ final class StatusRules {
   private final boolean hasArrival;
 
   private StatusRules(StatusInput situation, Map<String, Badge> badges) {
+    this.situation = situation;
     this.badges = badges;
     now = situation.now();
     recent = situation.recent();
@@ -232,7 +235,7 @@ final class StatusRules {
     var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
     return switch (topic) {
       case LESSON_HARM -> audience.harm().map(ClusterClaim.LessonHarm::new);
-      case ORDERING, HEALED, UNCONFIRMED_LOSS, MERGE, DETAILS -> data.claim(topic);
+      case ORDERING, HEALED, UNCONFIRMED_LOSS, DETAILS -> data.claim(topic);
       case STEP_ANOMALY -> manual.filter(_ -> !kind.isWrong()).flatMap(ManualNarrator::anomaly);
       case NO_QUORUM -> isSound || isPartitioned ? noQuorum() : Optional.empty();
       case UNSOUND_DATA -> when(!isSound, headline);
@@ -268,6 +271,7 @@ final class StatusRules {
       case TOPOLOGY_LIMIT -> headline instanceof NoQuorum it ? topologyLimit(it) : Optional.empty();
 
       case LINK_CHANGE -> linkChange(headline);
+      case MERGE -> data.claim(topic).filter(_ -> !isWaitExplained());
       case SPREAD -> now.isManual() ? Optional.empty() : data.claim(topic);
       case NODE_CHANGE -> data.claim(topic).or(this::crash);
       case RECONNECTED ->
@@ -278,6 +282,11 @@ final class StatusRules {
       case INTRODUCTION -> data.claim(topic).filter(_ -> isUntouched() && kind == Kind.CONVERGED);
       case SETUP, DELIVERY, IGNORED_UPDATE, LOSS -> Optional.empty();
     };
+  }
+
+  /// Why a node is still behind matters more than what a message did at another node.
+  private boolean isWaitExplained() {
+    return SpreadNarrator.dependsOnAntiEntropy(situation) && data.claim(Topic.SPREAD).isPresent();
   }
 
   /// A change of links takes the line unless something more important needs explaining. It then

@@ -56,7 +56,7 @@ class ExternalBridgeTest {
     var news = LatestUpdates.before(journal, journal.end()).spreads();
 
     assertThat(SpreadNarrator.of(news, story.snapshot()).text())
-        .isEqualTo(LAB.text("story.tells.one", "n1", "guest"));
+        .isEqualTo(LAB.text("story.tells", "n1", "guest", 0));
   }
 
   private void join(String external, String local) {

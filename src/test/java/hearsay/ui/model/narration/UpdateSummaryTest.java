@@ -118,17 +118,18 @@ public class UpdateSummaryTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
-  void whyOneDotIsEnoughIsExplained(Rule rule) {
+  void forwardingIsToldOnceItsMessageIsInFlight(Rule rule) {
     var story = five(rule).click("n2", 1);
     var only = story.send("n2", "n1");
 
-    assertThat(told(story)).isEqualTo(LAB.text("story.tells.one", "n2", "n1"));
+    assertThat(told(story)).isEqualTo(LAB.text("story.tells", "n2", "n1", 0));
 
     story.deliver(only);
-    assertThat(told(story)).isEqualTo(LAB.text("story.waiting", "n2", "n1"));
+    assertThat(told(story)).isEqualTo(LAB.text("story.told", "n2", "n1", 0));
 
     var next = story.send("n1", "n3");
-    assertThat(told(story)).isEqualTo(LAB.text("story.passing", "n2", "n1", 1));
+    assertThat(told(story))
+        .isEqualTo(LAB.text("story.told", "n2", "n1", 0) + LAB.text("story.passing.all", 1));
 
     story.deliver(next);
     story.tell("n1", "n4").tell("n1", "n5").tell("n4", "n3");
@@ -174,7 +175,8 @@ public class UpdateSummaryTest {
   void whoHasJustStartedIsNotCutOff(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).start("n3").tell("n1", "n2");
 
-    assertThat(told(story)).isEqualTo(LAB.text("story.waiting", "n1", "n2"));
+    assertThat(told(story))
+        .isEqualTo(LAB.text("story.told", "n1", "n2", 0) + LAB.text("story.waiting", "n3", 1));
   }
 
   @Test

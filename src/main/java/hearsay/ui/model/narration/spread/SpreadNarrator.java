@@ -38,6 +38,15 @@ public final class SpreadNarrator {
     return Claim.when(!text.text().isEmpty(), new ClusterClaim.Narrated(situation.updates(), text));
   }
 
+  /// Whether the broadcast of the latest update has missed a node, which anti-entropy will repair.
+  public static boolean dependsOnAntiEntropy(StatusInput situation) {
+    return situation.isSpreadCurrent()
+        && situation.now().runsAntiEntropy()
+        && !situation.now().rule().isOperationBased()
+        && situation.updates().size() == 1
+        && new SpreadText(situation.updates().getFirst(), situation.now()).dependsOnAntiEntropy();
+  }
+
   /// Narrates the latest update, which must be the last element of `updates`. Any earlier elements
   /// are updates concurrent with it.
   public static UpdateSummary of(List<Spread> updates, ClusterSnapshot now) {

@@ -39,6 +39,13 @@ final class SpreadText {
   /// Nodes that have not received the update and cannot be reached.
   private final Set<String> unreachable;
 
+  private final Forwarding forwarding;
+
+  /// Nodes that depend on anti-entropy, to which no message is bringing the update yet.
+  private final Set<String> waiting;
+
+  private final Set<String> beingRepaired;
+
   SpreadText(Spread spread, ClusterSnapshot now) {
     this.spread = spread;
     this.now = now;
@@ -57,6 +64,22 @@ final class SpreadText {
     // Nodes that are still joining will receive the update.
     unreachable.retainAll(
         groups.stream().flatMap(group -> group.members().stream()).collect(Collectors.toSet()));
+    var lacking = missing();
+    lacking.removeIf(node -> hasRefused(node) || masksUpdate(node));
+    forwarding = new Forwarding(spread, now, lacking);
+    waiting = forwarding.waiting();
+    beingRepaired = forwarding.beingRepaired();
+  }
+
+  /// Returns the nodes that have not received the update, although they can be reached.
+  private Set<String> missing() {
+    var nodes = new HashSet<>(others);
+    nodes.removeIf(node -> received.contains(node) || unreachable.contains(node));
+    return nodes;
+  }
+
+  boolean dependsOnAntiEntropy() {
+    return !waiting.isEmpty() || !beingRepaired.isEmpty();
   }
 
   private Set<String> reachable() {
@@ -111,13 +134,17 @@ final class SpreadText {
       if (isLost(spread, now)) {
         return lostAlone(spread, now);
       }
-      var waiting = new HashSet<>(others);
-      waiting.removeIf(node -> received.contains(node) || unreachable.contains(node));
-      if (waiting.stream().allMatch(this::hasRefused)) {
-        return sentence("story.refused", updateName(spread, now), names(waiting), waiting.size());
+      var missing = missing();
+      if (missing.stream().allMatch(this::hasRefused)) {
+        return sentence("story.refused", updateName(spread, now), names(missing), missing.size());
       }
     }
-    return isDone ? done() : isOnlyFromOrigin() ? beginning() : inProgress();
+    return isDone
+        ? done()
+        : (isOnlyFromOrigin() ? beginning() : inProgress())
+            .followedBy(about("story.repairing", beingRepaired))
+            .followedBy(about("story.waiting", waiting))
+            .followedBy(cutOff());
   }
 
   /// Whether a versioned counter has overwritten the update on some nodes but not yet on all.
@@ -136,14 +163,14 @@ final class SpreadText {
 
   /// Whether the originating node has sent the update directly to every node that still lacks it.
   private boolean isOnlyFromOrigin() {
-    return others.stream()
-        .filter(node -> !received.contains(node) && !unreachable.contains(node))
-        .allMatch(spread.directTargets()::contains);
+    return spread.directTargets().containsAll(missing());
   }
 
   private UpdateSummary beginning() {
     var recipients = new HashSet<>(spread.directTargets());
     recipients.retainAll(others);
+    recipients.removeAll(waiting);
+    recipients.removeAll(beingRepaired);
     if (recipients.isEmpty()) {
       return switch (now.rule().type()) {
         case PN, VERSIONED, CUSTOM_COUNTER -> sentence("story.counted", originName);
@@ -158,20 +185,12 @@ final class SpreadText {
         && recipients.stream().allMatch(this::masksUpdate)) {
       return sentence("story.mistaken", originName, names(recipients), recipients.size());
     }
-    if (recipients.size() + unreachable.size() >= others.size()) {
-      return sentence(
-              recipients.stream().allMatch(this::hasUpdate) ? "story.told" : "story.tells",
-              originName,
-              namesUnlessAll(recipients),
-              all(recipients))
-          .followedBy(cutOff());
-    }
-    if (isSilent()) {
-      return sentence("story.tells", originName, names(recipients), 0);
-    }
-    return recipients.size() == 1
-        ? sentence("story.tells.one", originName, names(recipients))
-        : sentence("story.tells.some", originName, names(recipients)).followedBy(cutOff());
+    return sentence(
+            recipients.stream().allMatch(this::hasUpdate) ? "story.told" : "story.tells",
+            originName,
+            namesUnlessAll(recipients),
+            all(recipients))
+        .followedBy(which("story.will_pass", forwarding.willForward(), recipients));
   }
 
   private UpdateSummary done() {
@@ -226,25 +245,28 @@ final class SpreadText {
 
   private UpdateSummary inProgress() {
     if (isIndirect() && !isSilent()) {
-      return sentence("story.reaching", originName, received.size(), others.size())
-          .followedBy(cutOff());
+      return sentence("story.reaching", originName, received.size(), others.size());
     }
     var direct = receivedFrom(origin);
-    return direct.isEmpty()
-        ? beginning()
-        : sentence(
-                isSilent() ? "story.keeping" : isStalled() ? "story.waiting" : "story.passing",
-                originName,
-                names(direct),
-                direct.size())
-            .followedBy(cutOff());
+    if (direct.isEmpty()) {
+      return beginning();
+    }
+    if (isSilent()) {
+      return sentence("story.keeping", originName, names(direct), direct.size());
+    }
+    var forwarders = forwarding.forwarding();
+    forwarders.remove(origin);
+    return sentence("story.told", originName, names(direct), 0)
+        .followedBy(which("story.passing", forwarders, direct));
   }
 
-  /// Whether it is certain that no message is carrying the update. The result is false if the
-  /// cluster has external nodes, because traffic between them cannot be observed.
-  private boolean isStalled() {
-    return spread.cost().inFlight() == 0
-        && now.nodes().values().stream().noneMatch(NodeSnapshot::isExternal);
+  /// Goes on about some nodes. It does not name them again if they are the nodes just `named`.
+  private UpdateSummary which(String key, Set<String> nodes, Set<String> named) {
+    return nodes.equals(named) ? sentence(key + ".all", nodes.size()) : about(key, nodes);
+  }
+
+  private UpdateSummary about(String key, Set<String> nodes) {
+    return nodes.isEmpty() ? UpdateSummary.NONE : sentence(key, names(nodes), nodes.size());
   }
 
   /// Whether a node has the update. An external node's anti-entropy digests are also checked.
@@ -310,6 +332,6 @@ final class SpreadText {
   }
 
   private UpdateSummary cutOff() {
-    return unreachable.isEmpty() ? UpdateSummary.NONE : sentence("story.deaf", names(unreachable));
+    return about("story.deaf", unreachable);
   }
 }
