@@ -100,9 +100,7 @@ class GossipOnScreenTest {
   void searchFindsThePanel() {
     for (var word : List.of("push", "pull", "rumour", "rumor", "gossip settings")) {
       var found = lab.onFx(() -> new ActionSearch(lab.window().actions()).find(word));
-      // Only the race has these words in its own name.
-      int place = List.of("push", "pull").contains(word) ? 1 : 0;
-      assertThat(found.get(place).action().id()).as(word).isEqualTo("network.gossip");
+      assertThat(found.getFirst().action().id()).as(word).isEqualTo("network.gossip");
     }
   }
 

@@ -30,7 +30,12 @@ public record Caption(Object content, Action action) {
   public record Copy(String text) implements Action {}
 
   /// The action that restores the automatic layout of the nodes.
-  public record Arrange() implements Action {}
+  public record Arrange() implements Action {
+    /// The name of both the button and the menu item.
+    public static String label() {
+      return TEXTS.get("arrange");
+    }
+  }
 
   public record ShowFile(Path file) implements Action {}
 
@@ -73,7 +78,7 @@ public record Caption(Object content, Action action) {
       case Restart(var node) -> TEXTS.get("restart", node);
       case StartDiscovery _ -> TEXTS.get("start");
       case Copy _ -> TEXTS.get("copy");
-      case Arrange _ -> TEXTS.get("arrange");
+      case Arrange _ -> Arrange.label();
       case ShowFile _ -> TEXTS.get("show");
       case Run(var label, _) -> label.toString();
     };

@@ -81,9 +81,10 @@ public final class CommandPalette extends StackPane {
           results -> {
             search.addAll(results);
             var selected = palette.commandResults.getSelectionModel().getSelectedItem();
-            var items = palette.commandResults.getItems();
-            items.setAll(search.find(palette.commandQuery.getText()));
-            palette.select(Math.max(0, items.indexOf(selected)));
+            palette.list(search);
+            if (selected != null) {
+              palette.select(palette.commandResults.getItems().indexOf(selected));
+            }
           });
     }
   }
@@ -109,22 +110,30 @@ public final class CommandPalette extends StackPane {
     commandResults.setPlaceholder(new Label(TEXTS.get("palette.none")));
     commandResults.setCellFactory(list -> new ResultCell());
     commandQuery.setOnAction(event -> run(commandResults.getSelectionModel().getSelectedItem()));
-    commandQuery
-        .textProperty()
-        .subscribe(
-            query -> {
-              commandResults.getItems().setAll(search.find(query));
-              select(0);
-            });
+    commandQuery.textProperty().subscribe(_ -> list(search));
+  }
+
+  /// Lists what the query finds. Enter runs a weak match only after the user has selected it.
+  private void list(ActionSearch search) {
+    var query = commandQuery.getText();
+    var found = search.find(query);
+    commandResults.getItems().setAll(found);
+    commandResults.getSelectionModel().clearSelection();
+    commandResults.scrollTo(0);
+    commandQuery.setAccessibleHelp(null);
+    if (!found.isEmpty() && ActionSearch.isGoodMatch(found.getFirst(), query)) {
+      select(0);
+    }
   }
 
   private void onKey(KeyEvent key) {
     var selected = commandResults.getSelectionModel().getSelectedIndex();
+    var previous = Math.max(0, selected) - 1;
     switch (key.getCode()) {
       case ESCAPE -> close();
-      case UP -> select(selected - 1);
+      case UP -> select(previous);
       case DOWN -> select(selected + 1);
-      case TAB -> select(selected + (key.isShiftDown() ? -1 : 1));
+      case TAB -> select(key.isShiftDown() ? previous : selected + 1);
       default -> {
         return;
       }

@@ -53,6 +53,7 @@ final class LessonSearch {
         Action.named(title, () -> lessons.startBuiltIn(id)).enabledIf(lessons::areOffered),
         TEXTS.get("menu.course"),
         Course.number(id).orElseThrow() + " " + Direction.isolated(title),
+        TEXTS.get("menu.lessons"),
         Course.summary(id));
   }
 }

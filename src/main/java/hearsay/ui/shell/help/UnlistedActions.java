@@ -61,6 +61,7 @@ public record UnlistedActions(LabViewModel lab) {
             .enabledIf(lab.lessons()::areOffered),
         TEXTS.get("menu.course"),
         SEARCH.get("scene", scene.concept(), scene.title()),
+        scene.title(),
         "");
   }
 

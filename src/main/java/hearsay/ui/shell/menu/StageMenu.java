@@ -3,6 +3,7 @@ package hearsay.ui.shell.menu;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.settings.StageView;
@@ -24,7 +25,9 @@ record StageMenu(LabViewModel lab) {
         Action.toggle("view.all_messages", lab.appearance().allMessagesProperty()),
         architecture,
         Action.toggle("view.tree", lab.selection().treeShownProperty()),
-        Action.of("view.arrange", positions::clear).enabledIf(() -> !positions.isEmpty()));
+        Action.of("view.arrange", positions::clear)
+            .withText(Caption.Arrange::label)
+            .enabledIf(() -> !positions.isEmpty()));
   }
 
   private Action choice(StageView view) {
