@@ -6,6 +6,7 @@ import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardTitles;
+import hearsay.ui.graph.model.Shade;
 import hearsay.ui.graph.model.Slice;
 import hearsay.ui.graph.style.Styles;
 import java.util.List;
@@ -74,7 +75,7 @@ final class DiscFace implements CardFace {
     var valueSize = valueSize(model, metrics);
     var letter = model.content().letter();
     name.setText((model.shortTitle(NAME_CHARACTERS) + " " + letter).strip());
-    value.setText(model.shortValue());
+    value.setText(Shade.discText(model));
     Visibility.set(name, metrics.fit() == CardFit.ROOMY);
     value.setStyle(valueSize > 0 && valueSize != metrics.em() ? Styles.fontSize(valueSize) : "");
     Styles.toggle(disc, "without-value", valueSize == 0 && !model.isDown() && !model.isGone());
@@ -120,8 +121,9 @@ final class DiscFace implements CardFace {
 
   /// Returns the font size at which the value fits on the disc, or 0 if it would be illegible.
   static double valueSize(CardModel model, CardMetrics metrics) {
-    var size = metrics.em() * Math.min(1, (double) MOST_DIGITS / model.shortValue().length());
-    var hasRoom = metrics.fit() != CardFit.ROOMY && model.shortValue().length() < MOST_DIGITS;
+    int length = Shade.discText(model).length();
+    var size = metrics.em() * Math.min(1, (double) MOST_DIGITS / length);
+    var hasRoom = metrics.fit() != CardFit.ROOMY && length < MOST_DIGITS;
     return size < CardMetrics.SMALLEST_VALUE ? 0 : hasRoom ? SHORT_VALUE * metrics.width() : size;
   }
 

@@ -68,7 +68,7 @@ record PaintedDisc(
     return new PaintedDisc(
         card.name(),
         box,
-        card.shortValue(),
+        Shade.discText(card),
         DiscFace.valueSize(card, metrics),
         card.discSlices(),
         card.isBehind(),

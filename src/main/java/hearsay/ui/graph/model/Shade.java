@@ -11,20 +11,21 @@ import hearsay.ui.model.gossip.ShownCurve;
 ///
 /// @param round counted from the update, so it is 0 for the node that made it
 /// @param style the gossip of that round
-/// @param strength 1 for round 0, and close to 0 for the last round in which a node heard
+/// @param strength 1 for round 0, and closer to 0 with each round
 public record Shade(int round, GossipStyle style, double strength) {
   private static final Texts ROUNDS = Texts.of(Shade.class, "rounds");
-  private static final double WEAKEST = 0.1;
 
   /// Above this strength, text is more legible in the colour of a card than in ink.
   private static final double STRONG = 0.66;
 
-  /// Returns the shade of a round on a curve that has a [SpreadCurve#lastUsefulRound].
+  /// Returns the shade of a round on a curve that has a [SpreadCurve#lastUsefulRound]. Its strength
+  /// depends only on the round and the size of the cluster, so that runs can be compared. It is one
+  /// half after log₂ n rounds, which an update takes if it doubles its reach in each.
   public static Shade of(int round, SpreadCurve curve) {
-    double lateness = Math.min(1, (double) round / curve.lastUsefulRound());
+    int nodes = Math.max(2, curve.points().getFirst().running());
+    double lateness = round * Math.log(2) / Math.log(nodes);
     var style = curve.points().get(Math.clamp(round, 1, curve.rounds())).mode().style();
-    // Most nodes hear in the second half of the rounds, so that half gets most of the range.
-    return new Shade(round, style, 1 - (1 - WEAKEST) * Math.pow(lateness, 1.6));
+    return new Shade(round, style, 1 / (1 + lateness * lateness));
   }
 
   public int fill(Palette palette) {
@@ -55,6 +56,15 @@ public record Shade(int round, GossipStyle style, double strength) {
   /// Names the round, as in "heard in round 3".
   public String text() {
     return ROUNDS.get("heard", round);
+  }
+
+  /// Returns what a node's disc shows. After a single +1, every node with a shade has the value 1,
+  /// so the disc names the round instead, as in "r3".
+  public static String discText(CardModel card) {
+    var shade = card.shade();
+    return shade != null && card.shortValue().equals("1") && card.harmText().isEmpty()
+        ? ROUNDS.get("heard.disc", shade.round)
+        : card.shortValue();
   }
 
   /// Names the round on the edge of a card, as in "round 3".

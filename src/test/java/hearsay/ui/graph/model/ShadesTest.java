@@ -49,6 +49,18 @@ class ShadesTest {
   }
 
   @Test
+  void bothHalvesOfARaceShareOneScale() throws Exception {
+    var slow = PlayedStory.of(SETUP + "push; n1+1").latest().rounds().curve().orElseThrow();
+    var fast = PlayedStory.of(SETUP + "push-pull; n1+1").latest().rounds().curve().orElseThrow();
+    int end = fast.lastUsefulRound();
+
+    assertThat(IntStream.rangeClosed(0, end))
+        .allMatch(round -> Shade.of(round, fast).strength() == Shade.of(round, slow).strength());
+    assertThat(Shade.of(end, fast).strength())
+        .isGreaterThan(Shade.of(slow.lastUsefulRound(), slow).strength());
+  }
+
+  @Test
   void noShadeShowsBeforeTheEndOrDuringAQuestion() throws Exception {
     var running = PlayedStory.of("nodes 12; gossip push; n1+1; round");
     var ended = PlayedStory.of(SETUP + "push; n1+1");

@@ -2,7 +2,9 @@ package hearsay.ui.graph.style;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Palette;
+import hearsay.ui.graph.model.Shade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +65,19 @@ class ColorAccessibilityTest {
     for (var i = 0; i < Palette.NODE_COLORS; i++) {
       assertThat(sheet)
           .containsSubsequence(declaration(i, false), ".root.dark {", declaration(i, true));
+    }
+  }
+
+  @Test
+  void boldTextIsLegibleOnEveryShade() {
+    for (var palette : List.of(Palette.of(false), Palette.of(true))) {
+      for (var style : GossipStyle.values()) {
+        for (int percent = 0; percent <= 100; percent++) {
+          var shade = new Shade(0, style, percent / 100.0);
+          var ink = shade.isStrong() ? palette.onNode() : palette.ink();
+          assertThat(contrast(ink, shade.fill(palette))).as("%s", shade).isGreaterThanOrEqualTo(3);
+        }
+      }
     }
   }
 
