@@ -12,6 +12,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.graph.model.Shade;
 import hearsay.ui.graph.model.Shades;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.presentation.Concealed;
@@ -125,6 +126,7 @@ final class PageStates {
     }
     if (shade != null) {
       json.put("strength", Math.round(100 * shade.strength())).put("heard", shade.shortText());
+      json.put("disc", Shade.discText(card));
     }
     return json;
   }

@@ -52,7 +52,7 @@ function drawDisc({ card, box: { width } }, state) {
     );
   writeWithin(
     card,
-    [state.value],
+    [state.disc ?? state.value],
     'value',
     [width / 2, (isNamed ? 0.68 : 0.5) * width + 0.35 * size],
     size,
