@@ -190,7 +190,8 @@ final class SpreadText {
             originName,
             namesUnlessAll(recipients),
             all(recipients))
-        .followedBy(which("story.will_pass", forwarding.willForward(), recipients));
+        .followedBy(
+            which("story.will_pass", "story.will_pass.all", forwarding.willForward(), recipients));
   }
 
   private UpdateSummary done() {
@@ -257,12 +258,12 @@ final class SpreadText {
     var forwarders = forwarding.forwarding();
     forwarders.remove(origin);
     return sentence("story.told", originName, names(direct), 0)
-        .followedBy(which("story.passing", forwarders, direct));
+        .followedBy(which("story.passing", "story.passing.all", forwarders, direct));
   }
 
   /// Goes on about some nodes. It does not name them again if they are the nodes just `named`.
-  private UpdateSummary which(String key, Set<String> nodes, Set<String> named) {
-    return nodes.equals(named) ? sentence(key + ".all", nodes.size()) : about(key, nodes);
+  private UpdateSummary which(String key, String allKey, Set<String> nodes, Set<String> named) {
+    return nodes.equals(named) ? sentence(allKey, nodes.size()) : about(key, nodes);
   }
 
   private UpdateSummary about(String key, Set<String> nodes) {
