@@ -93,7 +93,8 @@ public final class ActionSearch {
         .sorted(
             Comparator.comparing(Ranked::match)
                 .thenComparing(Ranked::isDisabled)
-                .thenComparingInt(Ranked::pathLength))
+                .thenComparingInt(Ranked::pathLength)
+                .thenComparing(it -> !query.hasOrderOf(it.result())))
         .map(Ranked::result)
         .toList();
   }

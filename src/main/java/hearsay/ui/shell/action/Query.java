@@ -2,6 +2,7 @@ package hearsay.ui.shell.action;
 
 import hearsay.ui.shell.action.ActionSearch.Result;
 import java.text.Normalizer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -86,6 +87,11 @@ final class Query {
       return Match.TITLE;
     }
     return isAllIn(words(title)) ? Match.SHORTENED_TITLE : Match.WORDS;
+  }
+
+  /// Whether the result's name has its words in the typed order, which tells n3 → n1 from n1 → n3.
+  boolean hasOrderOf(Result result) {
+    return Collections.indexOfSubList(typed, words(result.name())) >= 0;
   }
 
   /// Whether every typed word is in the text, even as part of a word.
