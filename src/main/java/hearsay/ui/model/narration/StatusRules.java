@@ -286,7 +286,8 @@ final class StatusRules {
 
   /// Why a node is still behind matters more than what a message did at another node.
   private boolean isWaitExplained() {
-    return SpreadNarrator.dependsOnAntiEntropy(situation) && data.claim(Topic.SPREAD).isPresent();
+    return SpreadNarrator.dependsOnAntiEntropy(situation)
+        && data.claim(Topic.SPREAD).filter(ClusterClaim.Narrated.class::isInstance).isPresent();
   }
 
   /// A change of links takes the line unless something more important needs explaining. It then

@@ -42,7 +42,6 @@ public final class SpreadNarrator {
   public static boolean dependsOnAntiEntropy(StatusInput situation) {
     return situation.isSpreadCurrent()
         && situation.now().runsAntiEntropy()
-        && !situation.now().rule().isOperationBased()
         && situation.updates().size() == 1
         && new SpreadText(situation.updates().getFirst(), situation.now()).dependsOnAntiEntropy();
   }
