@@ -23,6 +23,9 @@ public final class LinkRoom {
 
   private static final double STEP = 4;
 
+  /// The distance from which two links can be told apart, in pixels.
+  private static final double APART = 3;
+
   private LinkRoom() {}
 
   /// The links that cross a third card although there is room to avoid it.
@@ -38,6 +41,18 @@ public final class LinkRoom {
         .filter(line -> crosses(line.route(), line.pair(), cards, 0) && hasRoom(line.pair(), cards))
         .map(LinkLine::pair)
         .toList();
+  }
+
+  /// Whether no other link or its mark lies on a point of a line.
+  public static boolean isAlone(Point at, LinkLine line, LinkFrame frame) {
+    return frame.lines().stream()
+        .filter(other -> !other.equals(line))
+        .allMatch(
+            other -> {
+              var mark = frame.marks().get(other.pair());
+              return other.route().distance(at) > APART
+                  && (mark == null || !mark.grown(APART).contains(at));
+            });
   }
 
   private static Route straight(Link pair, Map<String, Box> cards) {

@@ -19,6 +19,8 @@ import hearsay.ui.OnFx;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.group.SidesPicture;
+import hearsay.ui.graph.link.LinkFrame;
+import hearsay.ui.graph.link.LinkHits;
 import hearsay.ui.graph.model.Island;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.pulse.ShownMoment;
@@ -48,6 +50,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 ///
 /// An island *stays* if the next picture has an island with its index, which gives the letter and
 /// the tint, and with one of its running nodes. From one picture to the next:
+/// - No link crosses a card that it has room to avoid, and a click on a link finds that link.
 /// - A running node changes its letter only if its island divides or joins another.
 /// - The islands that stay keep their sequence.
 /// - The cards that stay on such an island keep their clockwise order.
@@ -160,6 +163,7 @@ class SteadyIslandsTest {
           .map(after.cards()::get)
           .allMatch(island.frame()::contains);
     }
+    checkLinks(onFx(graph::links), after, story);
     if (before.islands().isEmpty() || after.islands().isEmpty()) {
       return;
     }
@@ -180,6 +184,18 @@ class SteadyIslandsTest {
       for (var now : after.islands()) {
         if (!Collections.disjoint(before.running(old), after.running(now))) {
           assertThat(staying).as(story).containsAnyOf(old.side(), now.side());
+        }
+      }
+    }
+  }
+
+  private static void checkLinks(LinkFrame links, Picture picture, String story) {
+    assertThat(LinkRoom.needlessCrossings(links, picture.cards())).as(story).isEmpty();
+    for (var line : links.lines()) {
+      for (var along = 0.1; along < 1; along += 0.2) {
+        var at = line.route().at(along);
+        if (LinkRoom.isAlone(at, line, links)) {
+          assertThat(LinkHits.at(links, at)).as(story).contains(line);
         }
       }
     }
@@ -282,6 +298,9 @@ class SteadyIslandsTest {
         () -> {
           graph.resize(stage.width(), stage.height());
           graph.show(moment);
+          if (graph.areCardsMoving()) { // healed sides linger, and no time passes here
+            graph.show(jump(moment.snapshot()));
+          }
           graph.applyCss();
           graph.layout();
           var cards = new HashMap<String, Box>();

@@ -7,7 +7,6 @@ import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.LinkRoom;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkLine;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -79,19 +78,8 @@ final class LinkChecks {
         .mapToObj(step -> line.route().at(0.5 + (step % 2 == 0 ? step : -step) / 200.0))
         .filter(at -> cards.stream().noneMatch(card -> card.grown(4 * MARGIN).contains(at)))
         .filter(at -> healMark.stream().noneMatch(mark -> mark.grown(MARGIN).contains(at)))
-        .filter(at -> isAlone(at, line, frame))
+        .filter(at -> LinkRoom.isAlone(at, line, frame))
         .findFirst();
-  }
-
-  private static boolean isAlone(Point at, LinkLine line, LinkFrame frame) {
-    return frame.lines().stream()
-        .filter(other -> !other.equals(line))
-        .allMatch(
-            other -> {
-              var mark = frame.marks().get(other.pair());
-              return other.route().distance(at) > MARGIN
-                  && (mark == null || !mark.grown(MARGIN).contains(at));
-            });
   }
 
   private Map<String, Box> cards() {

@@ -42,10 +42,14 @@ public record Island(int side, Set<String> cards, Box frame, double em, int note
     return new Island(side, cards, other, em, notes, otherOpacity);
   }
 
-  /// The space between this island and the next, which is to its right or below it.
+  /// The space between this island and the next, which is to its right or below it. It is empty
+  /// while they slide over each other.
   public Box gapTo(Island next) {
-    return next.frame.x() > frame.x()
-        ? new Box(frame.right(), frame.y(), next.frame.x() - frame.right(), frame.height())
-        : new Box(frame.x(), frame.bottom(), frame.width(), next.frame.y() - frame.bottom());
+    var other = next.frame;
+    return Math.abs(other.center().x() - frame.center().x())
+            >= Math.abs(other.center().y() - frame.center().y())
+        ? new Box(frame.right(), frame.y(), Math.max(0, other.x() - frame.right()), frame.height())
+        : new Box(
+            frame.x(), frame.bottom(), frame.width(), Math.max(0, other.y() - frame.bottom()));
   }
 }

@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.journal.merge.ShownSides;
+import hearsay.journal.verdict.Lag;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.GraphWorld;
+import hearsay.ui.graph.Splits;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.group.SidesPainter;
+import hearsay.ui.graph.group.SidesPicture;
+import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -88,6 +97,27 @@ class CardPositionsTest {
     assertThat(opening).map(it -> it.islands().getFirst().opacity()).containsExactly(0.0, 0.5, 1.0);
     assertThat(closing).map(it -> Math.round(2 * gap(it) / gap)).containsExactly(2L, 1L);
     assertThat(shown(whole, false, 3 * duration).islands()).isEmpty();
+  }
+
+  @Test
+  void everyFrameBetweenTwoPartitionsCanBeDrawn() {
+    var splits =
+        Stream.concat(Stream.of("aaaaaa"), Splits.random(6, 9)).map(Splits::world).toList();
+    long nanos = 0;
+    var opacities = new HashSet<Double>();
+    for (var world : Stream.concat(splits.stream(), splits.reversed().stream()).toList()) {
+      // The next partition comes before the cards have arrived.
+      for (var frame = 0; frame < 4; frame++) {
+        nanos += CardAnimation.DURATION_NANOS / 4;
+        var plan = shown(world, false, nanos);
+        var now = world.snapshot();
+        var picture = SidesPicture.of(ShownSides.of(now), plan, LinkFrame.EMPTY, Lag.NONE);
+        var painter = new SidesPainter(Palette.of(false), picture);
+        assertThat(String.join("", SvgSurface.elements(painter::paint))).doesNotContain("NaN");
+        plan.islands().forEach(island -> opacities.add(island.opacity()));
+      }
+    }
+    assertThat(opacities).hasSizeGreaterThan(4).allMatch(it -> it >= 0 && it <= 1);
   }
 
   private static double gap(CardPlan plan) {
