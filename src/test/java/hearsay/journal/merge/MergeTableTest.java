@@ -16,6 +16,7 @@ import hearsay.journal.merge.MergeTable.Cell;
 import hearsay.journal.merge.MergeTable.Column;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
+import hearsay.journal.snapshot.Seat;
 import hearsay.journal.text.SideNames;
 import hearsay.run.PlayedStory;
 import java.math.BigInteger;
@@ -34,9 +35,9 @@ class MergeTableTest {
     var story = healAll(Merges.diverged());
     assertThat(table(story)).isEmpty();
     story.tell("n3", "n1");
-    assertThat(rows(story)).containsExactly("[2] (0) = 2", "(1) [2] = 3", "[2] [2] = 4");
+    assertThat(rows(story)).containsExactly("(1) [2] = 3", "[2] (0) = 2", "[2] [2] = 4");
     assertThat(table(story).orElseThrow().text())
-        .contains("max(2, 1) = 2", "max(0, 2) = 2", "2 + 2 = 4");
+        .contains("max(1, 2) = 2", "max(2, 0) = 2", "2 + 2 = 4");
   }
 
   @Test
@@ -46,8 +47,9 @@ class MergeTableTest {
     var sides = table(Merges.merged(healAll(story))).orElseThrow().sides();
     assertThat(sides)
         .map(Row::name)
-        .isEqualTo(before.groups().stream().map(it -> SideNames.title(before, it)).toList());
-    assertThat(sides).map(Row::side).containsExactly(0, 1);
+        .isEqualTo(
+            before.groups().reversed().stream().map(it -> SideNames.title(before, it)).toList());
+    assertThat(sides).map(Row::side).isEqualTo(before.seats().stream().map(Seat::index).toList());
   }
 
   private static List<Row> sides(String story) {
@@ -87,7 +89,7 @@ class MergeTableTest {
     var ofFive = Merges.heal(isolated(Rule.PN, 1, 1, 1, 1, 1), "n4", "n5");
     assertThat(table(ofFive.tell("n4", "n5")).orElseThrow().sides())
         .map(Row::label)
-        .containsExactly("n4", "n5");
+        .containsExactly("n5", "n4");
   }
 
   @Test
@@ -234,7 +236,7 @@ class MergeTableTest {
   @Test
   void aSideNeedsOneNodeThatHasAllItsUpdates() {
     assertThat(rows(Merges.merged(healAll(Merges.diverged().click("n1", 1)))))
-        .startsWith("[3] (0) = 3");
+        .contains("[3] (0) = 3");
     assertThat(table(Merges.merged(healAll(Merges.diverged().click("n1", 1).click("n2", 1)))))
         .isEmpty();
     var versioned = Story.of(Rule.VERSIONED, "n1", "n2", "n3");

@@ -5,13 +5,10 @@ import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Positions message badges so that they do not cover each other. Badges that meet move aside, and
 /// a message that still has no room is drawn as a dot. The result depends only on the cluster time,
@@ -29,6 +26,7 @@ final class BadgeLayout {
     private final int dot;
     private final Box preferred;
     private Box box;
+    private boolean hasMoved;
 
     Badge(int dot, Box preferred) {
       this.dot = dot;
@@ -51,6 +49,7 @@ final class BadgeLayout {
     }
 
     void move(double dx, double dy) {
+      hasMoved |= dx != 0 || dy != 0;
       box = new Box(box.x() + dx, box.y() + dy, box.width(), box.height());
     }
   }
@@ -64,7 +63,8 @@ final class BadgeLayout {
       Collection<Box> cards,
       long clusterNanos) {
     var badges = new ArrayList<Badge>();
-    var dots = byPriority(flights, clusterNanos);
+    var dots = new ArrayList<>(flights.badgeOrder());
+    dots.removeIf(dot -> flights.isGone(dot, flights.fraction(dot, clusterNanos)));
     var busy = dots.stream().map(flights::link).collect(Collectors.toSet());
     for (int dot : dots) {
       var link = flights.route(dot);
@@ -84,15 +84,15 @@ final class BadgeLayout {
       }
     }
     for (var pass = 0; pass < SEPARATION_PASSES; pass++) {
-      var before = boxes(badges);
+      badges.forEach(badge -> badge.hasMoved = false);
       badges.forEach(badge -> cards.forEach(badge::leave));
       for (var i = 1; i < badges.size(); i++) {
         for (var earlier : badges.subList(0, i)) {
-          var isPeer = rank(flights, earlier.dot) == rank(flights, badges.get(i).dot);
+          var isPeer = flights.rank(earlier.dot) == flights.rank(badges.get(i).dot);
           separate(earlier, badges.get(i), isPeer ? 0.5 : 0);
         }
       }
-      if (boxes(badges).equals(before)) {
+      if (badges.stream().noneMatch(badge -> badge.hasMoved)) {
         break;
       }
     }
@@ -105,29 +105,6 @@ final class BadgeLayout {
       }
     }
     return placed;
-  }
-
-  private static List<Box> boxes(List<Badge> badges) {
-    return badges.stream().map(badge -> badge.box).toList();
-  }
-
-  /// A badge gives way to those of a lower rank.
-  private static int rank(FlightTable flights, int dot) {
-    return flights.isLeader(dot) ? 0 : flights.hasNewState(dot) ? 1 : 2;
-  }
-
-  /// Lists the messages that have content: by rank, quorum messages before gossip, and then the
-  /// oldest first.
-  private static List<Integer> byPriority(FlightTable flights, long clusterNanos) {
-    return IntStream.range(0, flights.size())
-        .filter(dot -> !flights.content(dot).cells().isEmpty() && flights.route(dot).length() > 1)
-        .filter(dot -> !flights.isGone(dot, flights.fraction(dot, clusterNanos)))
-        .boxed()
-        .sorted(
-            Comparator.<Integer>comparingInt(dot -> rank(flights, dot))
-                .thenComparing(dot -> !flights.kind(dot).isQuorum())
-                .thenComparingLong(flights::position))
-        .toList();
   }
 
   /// Shifts a badge just far enough that badges in opposite directions pass each other.

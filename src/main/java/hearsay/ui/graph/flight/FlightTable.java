@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /// An immutable, indexed list of the message dots to draw. The table is rebuilt only when the
 /// messages in flight or the card positions change.
@@ -91,6 +92,7 @@ public final class FlightTable {
   /// The list begins with the leaders of these, and their followers come next.
   private final Crossings crossings;
 
+  private final List<Integer> badgeOrder;
   private final boolean isBeforeFirstUpdate;
   private final int omitted;
   private final ShownMessages shown;
@@ -110,6 +112,15 @@ public final class FlightTable {
     this.omitted = omitted;
     this.isBeforeFirstUpdate = isBeforeFirstUpdate;
     this.dots = List.copyOf(dots);
+    badgeOrder =
+        IntStream.range(0, size())
+            .filter(dot -> !content(dot).cells().isEmpty() && route(dot).length() > 1)
+            .boxed()
+            .sorted(
+                Comparator.comparingInt(this::rank)
+                    .thenComparing(dot -> !kind(dot).isQuorum())
+                    .thenComparingLong(this::position))
+            .toList();
   }
 
   public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown) {
@@ -309,6 +320,17 @@ public final class FlightTable {
 
   public int size() {
     return dots.size();
+  }
+
+  /// Lists the dots that have content: by rank, quorum messages before gossip, and then the oldest
+  /// first.
+  List<Integer> badgeOrder() {
+    return badgeOrder;
+  }
+
+  /// A badge gives way to those of a lower rank.
+  int rank(int dot) {
+    return isLeader(dot) ? 0 : hasNewState(dot) ? 1 : 2;
   }
 
   /// Whether a dot leads the messages from one island to another, and is drawn large.

@@ -38,6 +38,12 @@ public record SideHeading(String name, String former, String value, List<Note> n
   /// @param brief the text where there is little room
   public record Note(String text, String brief, boolean isWarning) {}
 
+  /// The keys of a note about some updates, without and with their number.
+  private record Wording(String uncounted, String counted) {
+    static final Wording LACKS = new Wording("side.lacks", "side.lacks.count");
+    static final Wording GOT = new Wording("side.got", "side.got.count");
+  }
+
   /// Describes each side, by its index.
   ///
   /// @param lag [Lag#NONE] to hide what the sides lack, and which have a quorum
@@ -64,7 +70,7 @@ public record SideHeading(String name, String former, String value, List<Note> n
             .flatMap(
                 it ->
                     lag.heldIfBehind(it)
-                        .map(held -> updates("side.lacks", now, held, lag.available()))
+                        .map(held -> updates(Wording.LACKS, now, held, lag.available()))
                         .or(() -> received(sides, side)));
     return new SideHeading(
         SideNames.title(sides.origin(), side),
@@ -80,7 +86,7 @@ public record SideHeading(String name, String former, String value, List<Note> n
     var has = sides.now().knowledge().applied(nodes(sides.now(), sides.running(side)).toList());
     return had.containsAll(has)
         ? Optional.empty()
-        : Optional.of(updates("side.got", sides.now(), had, has));
+        : Optional.of(updates(Wording.GOT, sides.now(), had, has));
   }
 
   private static SideHeading of(
@@ -92,7 +98,7 @@ public record SideHeading(String name, String former, String value, List<Note> n
       notes.add(new Note(texts.getFirst(), texts.getLast(), quorum != SideQuorum.ALL));
     }
     lag.heldIfBehind(side)
-        .map(held -> updates("side.lacks", now, held, lag.available()))
+        .map(held -> updates(Wording.LACKS, now, held, lag.available()))
         .ifPresent(notes::add);
     oneWay(now, side).ifPresent(text -> notes.add(new Note(text, text, false)));
     return new SideHeading(
@@ -113,9 +119,13 @@ public record SideHeading(String name, String former, String value, List<Note> n
   }
 
   /// Counts the updates in `more` that are not in `held`, and names their authors.
-  private static Note updates(String key, ClusterSnapshot now, UpdateSet held, UpdateSet more) {
+  private static Note updates(
+      Wording wording, ClusterSnapshot now, UpdateSet held, UpdateSet more) {
     var count = now.knowledge().countMissing(held, more);
-    var brief = count.isEmpty() ? TEXTS.get(key) : TEXTS.get(key + ".count", count.getAsInt());
+    var brief =
+        count.isEmpty()
+            ? TEXTS.get(wording.uncounted())
+            : TEXTS.get(wording.counted(), count.getAsInt());
     var authors = NodeNames.sorted(now.knowledge().missing(held, more).keySet());
     var text =
         authors.isEmpty() || authors.size() > MAX_NAMED
