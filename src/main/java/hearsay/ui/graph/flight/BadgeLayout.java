@@ -6,6 +6,7 @@ import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -72,14 +73,15 @@ final class BadgeLayout {
       var size = painter.bounds(flights.content(dot), flights.hasNewState(dot), link.start());
       var at = along(link, size, painter.arrowLength(), flights.fraction(dot, clusterNanos));
       var centered = Box.around(link.at(at), size.width(), size.height());
-      var box =
+      Box box =
           busy.contains(flights.link(dot).reversed())
               ? inRightLane(centered, link.heading(at))
               : centered;
+      if (flights.isLeader(dot)) {
+        box = besideIfLonger(box, link, cards);
+      }
       // Separating a burst on one link would push its messages out of order.
-      if (badges.stream()
-          .noneMatch(
-              it -> it.box.overlaps(box) && flights.link(it.dot).equals(flights.link(dot)))) {
+      if (!coversOneOnItsLink(new Badge(dot, box), badges, flights)) {
         badges.add(new Badge(dot, box));
       }
     }
@@ -105,6 +107,27 @@ final class BadgeLayout {
       }
     }
     return placed;
+  }
+
+  private static boolean coversOneOnItsLink(Badge badge, List<Badge> others, FlightTable flights) {
+    var link = flights.link(badge.dot);
+    return others.stream()
+        .anyMatch(it -> it.box.overlaps(badge.box) && flights.link(it.dot).equals(link));
+  }
+
+  /// Moves a badge that is wider than its level link to the right of the link, past the cards.
+  private static Box besideIfLonger(Box badge, Route link, Collection<Box> cards) {
+    var run = link.end().x() - link.start().x();
+    if (badge.width() + 2 * GAP <= link.length() || Math.abs(run) < 0.7 * link.length()) {
+      return badge;
+    }
+    var reach = Box.around(link.at(0.5), link.length() + badge.width(), badge.height());
+    var ends = cards.stream().filter(reach::overlaps).toList();
+    var y =
+        run > 0
+            ? ends.stream().mapToDouble(Box::bottom).max().orElse(badge.y()) + GAP
+            : ends.stream().mapToDouble(Box::y).min().orElse(badge.bottom()) - GAP - badge.height();
+    return badge.moved(0, y - badge.y());
   }
 
   /// Shifts a badge just far enough that badges in opposite directions pass each other.

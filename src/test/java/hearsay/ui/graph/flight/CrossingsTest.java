@@ -12,6 +12,7 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,22 @@ class CrossingsTest {
         .map(dot -> flights.link(dot).to())
         .doesNotHaveDuplicates()
         .hasSize(nodes);
+  }
+
+  @Test
+  void aBadgeThatIsWiderThanItsLinkPassesBesideTheCards() {
+    split(2);
+    var left = new Box(100, 200, 300, 150);
+    var cards = Map.of("n1", left, "n2", left.moved(330, 0));
+    plan = new CardPlan(plan.metrics(), cards, plan.collapsed(), plan.metrics(), plan.islands());
+    Merges.healAll(story);
+    exchange("n1", "n2");
+
+    var badges = new GraphPainter(Palette.of(false), plan, false).badges(flights(), 0);
+
+    assertThat(badges.values())
+        .hasSize(2)
+        .noneMatch(badge -> cards.values().stream().anyMatch(badge::overlaps));
   }
 
   @Test
