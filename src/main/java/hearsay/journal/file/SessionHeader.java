@@ -55,10 +55,13 @@ record SessionHeader(
   /// The first version with named sides of a partition.
   static final int SIDES_VERSION = 14;
 
+  /// The first version whose base snapshot has the seats of the sides.
+  static final int SEATS_VERSION = 15;
+
   /// The newest format version. Whatever older releases cannot read gets the next number, either
   /// above or in the entry of a [Rule].
   static final int VERSION =
-      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(SIDES_VERSION, Math::max);
+      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(SEATS_VERSION, Math::max);
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);

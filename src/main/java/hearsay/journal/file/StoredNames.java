@@ -55,6 +55,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PartitionMerge;
 import hearsay.journal.snapshot.Reachability;
 import hearsay.journal.snapshot.RuleFaults;
+import hearsay.journal.snapshot.Seat;
 import hearsay.journal.snapshot.SocketSnapshot;
 import hearsay.journal.snapshot.SpreadCurve;
 import java.util.HashMap;
@@ -345,7 +346,9 @@ public final class StoredNames {
     members(Environment.Departed.class, "address name position");
     members(PartitionMerge.class, "sides brings");
     members(Group.class, "index members hears");
-    members(Reachability.Saved.class, "nodes linked open running groups");
+    members(Reachability.Saved.class, "nodes linked open running groups seats");
+    members(Reachability.SavedSeats.class, "now former stood");
+    members(Seat.class, "index nodes opensRight first");
   }
 
   // Enums

@@ -42,6 +42,9 @@ final class StoredRules {
     if (journal.base().environment().sideNames() != null) {
       version = Math.max(version, SessionHeader.SIDES_VERSION);
     }
+    if (journal.base().reachability().saved().seats() != null) {
+      version = Math.max(version, SessionHeader.SEATS_VERSION);
+    }
     if (journal.base().trackedRounds() != null) {
       version = Math.max(version, SessionHeader.ROUNDS_VERSION);
     }

@@ -13,6 +13,8 @@
 ///   `["version.old","3","4"]`. Arguments may be nested, and an unknown key is an error.
 /// - A `Split` has `names` only if a side has one, which needs version 14. The list has an empty
 ///   string for each other side, as `sideNames` in the base snapshot has for their nodes.
+/// - The base snapshot has `seats` only if its nodes are not simply one side, which needs version
+///   15.
 /// - The base snapshot lists a link's losses as `[detail, count]` pairs. Versions 1 to 4 used an
 ///   object.
 package hearsay.journal.file;

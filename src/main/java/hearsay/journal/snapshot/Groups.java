@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
@@ -41,8 +42,9 @@ record Groups(
   }
 
   /// Restores groups from a recording, and throws [IllegalArgumentException] for an invalid group.
-  /// A recording does not store the seats, so the letters give the order.
-  static Groups of(PVector<Group> list, UsualPlaces usual) {
+  /// If it has no `saved` seats, the letters give the order.
+  static Groups of(
+      PVector<Group> list, Reachability.@Nullable SavedSeats saved, UsualPlaces usual) {
     var indexes = new HashMap<String, Integer>();
     var seats = new ArrayList<Seat>();
     for (var group : list) {
@@ -53,8 +55,43 @@ record Groups(
       group.members().forEach(member -> indexes.put(member, group.index()));
       seats.add(new Seat(group.index(), group.members(), true, ""));
     }
-    var seating = new Seating(usual.facing(seats));
-    return new Groups(list, Map.copyOf(indexes), seating, List.of(), Seating.NONE).afterStep();
+    if (saved == null) {
+      var seating = new Seating(usual.facing(seats));
+      return new Groups(list, Map.copyOf(indexes), seating, List.of(), Seating.NONE).afterStep();
+    } else if (saved.former().size() > MAX_FORMER) {
+      throw new IllegalArgumentException("too many former seatings");
+    }
+    var former = saved.former().stream().map(Groups::checked).toList();
+    return new Groups(
+        list, Map.copyOf(indexes), checked(saved.seats()), former, checked(saved.stood()));
+  }
+
+  private static Seating checked(List<Seat> seats) {
+    var indexes = new HashSet<Integer>();
+    var nodes = new HashSet<String>();
+    for (var seat : seats) {
+      if (seat.index() < 0
+          || seat.index() > MAX_INDEX
+          || !indexes.add(seat.index())
+          || seat.nodes().isEmpty()
+          || !seat.nodes().stream().allMatch(nodes::add)) {
+        throw new IllegalArgumentException("invalid seat: " + seat.index());
+      }
+    }
+    return new Seating(seats);
+  }
+
+  /// Returns what a recording needs beside the groups; null if all nodes have always been one side.
+  Reachability.@Nullable SavedSeats saved() {
+    var isPlain =
+        former.isEmpty()
+            && stood.seats().isEmpty()
+            && list.size() < 2
+            && seating.nodes().equals(list.stream().map(Group::members).toList());
+    return isPlain
+        ? null
+        : new Reachability.SavedSeats(
+            seating.seats(), former.stream().map(Seating::seats).toList(), stood.seats());
   }
 
   /// Returns the start for [#next] once every link is open, in which the cluster is side A.

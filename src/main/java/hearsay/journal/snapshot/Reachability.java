@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
 
 /// The graph of open links between running nodes, and its strongly connected components. Instances
@@ -292,6 +293,9 @@ public final class Reachability {
 
   record Component(Set<String> members, Set<String> reached) {}
 
+  /// The serialized form of the seats, on which the letters of later sides depend; see [Groups].
+  public record SavedSeats(List<Seat> seats, List<List<Seat>> former, List<Seat> stood) {}
+
   /// The serialized form of the graph. Bit sets are little-endian hexadecimal strings.
   ///
   /// @param nodes the local nodes in [NodeNames#ORDER]
@@ -302,7 +306,8 @@ public final class Reachability {
       List<String> linked,
       List<String> open,
       String running,
-      PVector<Group> groups) {
+      PVector<Group> groups,
+      @Nullable SavedSeats seats) {
     /// Rebuilds the graph, and throws [IllegalArgumentException] if the data is inconsistent.
     public Reachability restored() {
       var indexes = new HashMap<String, Integer>();
@@ -321,7 +326,8 @@ public final class Reachability {
       var known =
           new Reachability(
               nodes, indexes, bits(linked), out, in, bits(running, count), List.of(), Groups.NONE);
-      var restored = known.with(Groups.of(groups, known.usualPlaces())).grouped(known.reaches());
+      var seated = Groups.of(groups, seats, known.usualPlaces()).among(indexes.keySet());
+      var restored = known.with(seated).grouped(known.reaches());
       if (!restored.groups().equals(groups)) {
         throw new IllegalArgumentException("the groups do not match the links");
       }
@@ -342,7 +348,7 @@ public final class Reachability {
   }
 
   public Saved saved() {
-    return new Saved(names, hex(linked), hex(out), hex(running), groups.list());
+    return new Saved(names, hex(linked), hex(out), hex(running), groups.list(), groups.saved());
   }
 
   private static List<String> hex(BitSet[] rows) {

@@ -117,9 +117,13 @@ class RoundTripTest {
   @Tag("long")
   void aFileOfTheFirstVersionIsReadThoughItHadRoomForTheVerdict() throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(Rule.PN, 7, 4_500).entries(), 1_000);
-    var lines =
+    var unseated =
         SessionFixtures.lines(SessionFixtures.of(journal)).stream()
-            .map(line -> line.replace("\"version\":6", "\"version\":1"))
+            .map(line -> line.replaceFirst(",\"seats\":\\{.*?\"stood\":\\[]}", ""))
+            .toList();
+    var lines =
+        unseated.stream()
+            .map(line -> line.replace("\"version\":15", "\"version\":1"))
             .map(line -> line.replaceFirst(",\"originMillis\":\\d+", ""))
             .map(
                 line ->
@@ -131,7 +135,7 @@ class RoundTripTest {
 
     var read = SessionFixtures.read(lines);
 
-    SessionFixtures.assertSame(read.journal(), journal, 211);
+    SessionFixtures.assertSame(read.journal(), SessionFixtures.read(unseated).journal(), 211);
   }
 
   @ParameterizedTest

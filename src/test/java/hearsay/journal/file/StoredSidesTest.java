@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
+import hearsay.journal.snapshot.Seat;
 import hearsay.journal.text.SideNames;
 import hearsay.story.Stories;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class StoredSidesTest {
 
     var lines = SessionFixtures.lines(SessionFixtures.of(journal));
 
-    assertThat(lines.getFirst()).contains("\"version\":14");
+    assertThat(lines.getFirst()).contains("\"version\":" + (isCompacted ? 15 : 14));
     assertThat(names(SessionFixtures.read(lines).journal())).containsExactly("West", "B");
   }
 
@@ -50,6 +51,45 @@ class StoredSidesTest {
             .toList();
 
     assertThatThrownBy(() -> SessionFixtures.read(lines)).hasMessageContaining("a side has a name");
+  }
+
+  /// A recording that has lost its first events, in which the sides stand as C, A and B.
+  private static Journal compacted() throws Exception {
+    var whole = Stories.record(Rule.PN, "nodes 5; split n1 n4 n5 | n2 n3; isolate n5").journal();
+    return Journal.recorded(whole.latest(), List.of());
+  }
+
+  @Test
+  void theBaseKeepsTheOrderOfTheSides() throws Exception {
+    var journal = compacted();
+    var sample = Path.of("src/test/resources/hearsay/released/format-15/seats.hearsay");
+
+    var read = SessionFixtures.read(SessionFixtures.lines(SessionFixtures.of(journal))).journal();
+
+    assertThat(read.base().seats()).isEqualTo(journal.base().seats());
+    assertThat(read.base().seats()).map(Seat::index).containsExactly(2, 0, 1);
+    assertThat(SessionFile.read(sample, _ -> {}).journal().base().seats())
+        .isEqualTo(journal.base().seats());
+  }
+
+  @Test
+  void aBaseWithoutAPartitionHasNoSeats() throws Exception {
+    var whole = Stories.record(Rule.PN, "nodes 3; n1+1").journal();
+    var journal = Journal.recorded(whole.latest(), List.of());
+
+    assertThat(SessionFixtures.lines(SessionFixtures.of(journal)))
+        .noneMatch(line -> line.contains("seats") || line.contains("\"version\":15"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-1", "1", "7"})
+  void aSeatWithAWrongLetterIsRefused(String index) throws Exception {
+    var lines =
+        SessionFixtures.lines(SessionFixtures.of(compacted())).stream()
+            .map(line -> line.replace("\"now\":[{\"index\":2", "\"now\":[{\"index\":" + index))
+            .toList();
+
+    assertThatThrownBy(() -> SessionFixtures.read(lines)).isInstanceOf(SessionException.class);
   }
 
   @Test
