@@ -239,11 +239,12 @@ final class PageData {
     }
   }
 
-  /// After their exchange, the sides of a heal stay apart for a moment, as in the window.
+  /// After their exchange, the sides of a heal stay apart for a moment, as in the window. A
+  /// recording keeps its own time.
   private void sample(boolean isAtRest) {
     var recovery = merges.at(shown);
     var before = sides;
-    if (recovery.apart().isEmpty() && !before.joinedIn().isEmpty()) {
+    if (isStory && recovery.apart().isEmpty() && !before.joinedIn().isEmpty()) {
       ShownSides.joined(before.origin(), shown)
           .ifPresent(
               agreed -> {

@@ -17,6 +17,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
 import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.vote.Phone;
 import hearsay.ui.model.narration.StatusFollower;
@@ -83,9 +84,10 @@ class PageExportTest {
         assertThat(reader.says("byId('legend').textContent.includes(say.half)"))
             .as("links that are cut one way at bookmark %d", i)
             .isEqualTo("" + (cutOneWay(then) > 0));
+        var sides = new MergeHistory(journal).at(then).apart().orElse(then).groups();
         assertThat(reader.says("lines.querySelectorAll('rect[fill-opacity]').length"))
             .as("sides at bookmark %d", i)
-            .isEqualTo("" + (then.groups().size() > 1 ? then.groups().size() : 0));
+            .isEqualTo("" + (sides.size() > 1 ? sides.size() : 0));
         for (var node : then.nodes().values()) {
           var value =
               "nodes.find(node => node.name === '%s').card.querySelector('.value').textContent";
