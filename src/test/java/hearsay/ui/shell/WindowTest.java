@@ -151,7 +151,7 @@ class WindowTest {
     var status = lab.viewModel().verdict().verdictProperty();
     lab.until(() -> !status.get().detail().matches(LAB.pattern("merge.overwrite", ANY, ANY, ANY)));
     assertThat(lab.onFx(() -> status.get().detail()))
-        .matches(LAB.pattern("story.lost", ANY, ANY, 1));
+        .matches(LAB.pattern("merge.tied", "n2 and n4", 1));
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE));
     lab.run(() -> lab.stage().setWidth(LabSettings.MIN_WIDTH));
     lab.until(() -> lab.isInside("#pill") && lab.areApart("#pill", "#rightPane"));
