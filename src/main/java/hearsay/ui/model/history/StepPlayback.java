@@ -2,6 +2,7 @@ package hearsay.ui.model.history;
 
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Settling;
 import java.util.List;
 
@@ -38,10 +39,16 @@ final class StepPlayback {
     isSettled =
         isSettled
             || now.position() >= Math.min(target, journal.end())
-            || (now.position() >= effectsEnd && !fresh.isEmpty() && Settling.isSettled(now));
+            || (now.position() >= effectsEnd && !fresh.isEmpty() && isAtRest(now, journal));
     if (isSettled) {
       tailNanos += elapsedNanos;
     }
     return fresh;
+  }
+
+  /// Heartbeats go on during a pause, so the playback would never reach the end of the journal.
+  private static boolean isAtRest(ClusterSnapshot now, Journal journal) {
+    return (now.isPaused() && now.atNanos() == journal.latest().atNanos())
+        || Settling.isSettled(now);
   }
 }
