@@ -124,7 +124,20 @@ record Seating(List<Seat> seats) {
       }
       next.addAll(wasWhole && row.size() > 1 ? usual.facing(row) : row);
     }
-    return new Seating(next);
+    return new Seating(withJoinedTurned(next, shown, usual));
+  }
+
+  /// Sides that have joined stand as a new side would, because one part's place suits no other.
+  private static List<Seat> withJoinedTurned(
+      List<Seat> seats, Map<String, Integer> shown, UsualPlaces usual) {
+    var turned = usual.facing(seats);
+    return IntStream.range(0, seats.size())
+        .mapToObj(
+            i -> {
+              var parts = seats.get(i).nodes().stream().map(shown::get).filter(Objects::nonNull);
+              return parts.distinct().count() > 1 ? turned.get(i) : seats.get(i);
+            })
+        .toList();
   }
 
   private List<Claim> claims(List<Set<String>> sides, Map<String, Integer> shown) {

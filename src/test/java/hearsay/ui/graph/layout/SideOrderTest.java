@@ -89,6 +89,16 @@ class SideOrderTest {
   }
 
   @Test
+  void theCardsOfTwoSidesThatJoinKeepTheirCorners() throws Exception {
+    var now = play("split n1 n4 n5 | n2 n3; isolate n5; heal n1-n2").journal().latest();
+
+    var plan = Splits.plan(now, WIDE);
+
+    assertThat(plan.box("n1").x()).isEqualTo(plan.box("n4").x()).isLessThan(plan.box("n2").x());
+    assertThat(plan.box("n1").y()).isEqualTo(plan.box("n2").y()).isLessThan(plan.box("n4").y());
+  }
+
+  @Test
   void firstSideIsAtTheTopOfATallStage() throws Exception {
     assertThat(islands(play("split n3 n4 | n1 n2 n5").journal().latest(), TALL))
         .isEqualTo("A n3 n4 | B n1 n2 n5");
