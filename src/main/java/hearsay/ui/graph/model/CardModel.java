@@ -199,7 +199,7 @@ public record CardModel(
   public String harmText() {
     var cart = content.cart();
     return Stream.of(
-            content.correction(), lostText(), tie.kept(), cart == null ? "" : cart.anomalies())
+            content.correction(), tie.badge(), lostText(), cart == null ? "" : cart.anomalies())
         .filter(text -> !text.isEmpty())
         .findFirst()
         .orElse("");
@@ -276,8 +276,7 @@ public record CardModel(
                 accessibleState(),
                 spokenSide.isEmpty() ? "" : TEXTS.get("spoken.side", spokenSide),
                 armedText(),
-                lostText(),
-                tie.kept(),
+                tie.badge().isEmpty() ? lostText() : tie.badge(),
                 unconfirmedText(),
                 highlight.text(),
                 line)

@@ -9,12 +9,12 @@ import hearsay.journal.verdict.VersionTie;
 
 /// What the card of each writer of a [VersionTie] says.
 ///
-/// @param kept for example "+1 kept"; the badge of a writer that has lost nothing
+/// @param badge for example "+1 → v1", which names no winner; empty if the writer has lost other
+///   updates
 /// @param correction for example "should be 2"; empty if the value is right by chance
-public record TieMark(String kept, String correction) {
+public record TieMark(String badge, String correction) {
   static final TieMark NONE = new TieMark("", "");
 
-  private static final Texts TEXTS = Texts.of(TieMark.class);
   private static final Texts RULE = Texts.of(TieMark.class, "rule");
 
   static TieMark of(VersionTie tie, NodeSnapshot node) {
@@ -22,9 +22,10 @@ public record TieMark(String kept, String correction) {
     if (written == null || !node.isRunning()) {
       return NONE;
     }
+    var hasLostNoOthers = node.lost().equals(Tally.ZERO) || node.lost().equals(written);
     var isRight = node.shownValue().equals(tie.expected());
     return new TieMark(
-        node.lost().equals(Tally.ZERO) ? TEXTS.get("kept", NodeNames.signed(written)) : "",
+        hasLostNoOthers ? NodeNames.signed(written) + " → v" + NumberText.of(tie.version()) : "",
         isRight ? "" : RULE.get("wrong.counter", NumberText.of(tie.expected())));
   }
 }

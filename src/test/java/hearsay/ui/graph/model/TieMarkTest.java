@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class TieMarkTest {
-  private static final Texts TEXTS = Texts.of(TieMark.class);
 
   /// The cards of n1 and n2, which have both written version 1, and of n3.
   private static List<CardModel> cards() {
@@ -26,9 +25,7 @@ class TieMarkTest {
   @Test
   void bothWritersAreMarkedAndSayWhatTheValueShouldBe() {
     var correction = Texts.of(TieMark.class, "rule").get("wrong.counter", 2);
-    assertThat(cards())
-        .map(CardModel::harmText)
-        .containsExactly(TEXTS.get("kept", "+1"), TEXTS.get("lost", "+1"), "");
+    assertThat(cards()).map(CardModel::harmText).containsExactly("+1 → v1", "+1 → v1", "");
     assertThat(cards()).map(it -> it.line().equals(correction)).containsExactly(true, true, false);
   }
 
