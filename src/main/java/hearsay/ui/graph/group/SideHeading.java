@@ -12,6 +12,7 @@ import hearsay.journal.snapshot.UpdateSet;
 import hearsay.journal.text.SideNames;
 import hearsay.journal.verdict.Lag;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,9 @@ public record SideHeading(String name, String former, String value, List<Note> n
     var before = sides.origin();
     var had = before.knowledge().applied(nodes(before, side).toList());
     var has = sides.now().knowledge().applied(nodes(sides.now(), sides.running(side)).toList());
-    return had.containsAll(has)
+    var authors = sides.now().knowledge().missing(had, has).keySet();
+    // After an update on the side itself, the difference is not what it has got.
+    return had.containsAll(has) || !Collections.disjoint(authors, side.members())
         ? Optional.empty()
         : Optional.of(updates(Wording.GOT, sides.now(), had, has));
   }

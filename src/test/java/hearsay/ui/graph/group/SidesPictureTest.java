@@ -1,6 +1,7 @@
 package hearsay.ui.graph.group;
 
 import static hearsay.base.text.Wording.GRAPH;
+import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
@@ -15,6 +16,7 @@ import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.Splits;
 import hearsay.ui.graph.Stages;
 import hearsay.ui.graph.link.LinkFrames;
+import hearsay.ui.model.narration.claim.PartitionStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +124,20 @@ class SidesPictureTest {
             "East: 2, " + GRAPH.text("side.lacks.from", GRAPH.text("side.lacks.count", 1), "n1"));
     assertThat(picture.healMark()).isEmpty();
     assertThat(picture.gaps()).singleElement().matches(SidesPicture.Gap::isHealed);
+  }
+
+  @Test
+  void aSideHasNotGotItsOwnUpdate() {
+    var picture = healing("nodes 2; split n1 | n2; n1+1; n2+1; heal all; n2>n1; n1+1");
+
+    assertThat(picture.islands().getFirst().heading().sentence()).endsWith("1 → 3");
+  }
+
+  @Test
+  void theBarGivesNoLetterToSidesThatAreStillMerging() {
+    var now = PlayedStory.of("nodes 3; split n1 | n2 | n3; n1+1; heal n1-n2").latest();
+
+    assertThat(PartitionStatus.of(now)).contains(LAB.text("verdict.side.joined", "n1"));
   }
 
   @Test

@@ -45,11 +45,25 @@ public final class PartitionStatus {
         side.members().stream()
             .flatMap(name -> snapshot.node(name).stream())
             .map(NodeSnapshot::state);
-    var name = SideNames.brief(snapshot, side);
+    var name = name(side, snapshot);
     return switch (snapshot.rule().type()) {
       case PN, VERSIONED, CUSTOM_COUNTER -> describeCounters(name, states);
       case CART -> describeCarts(name, states);
     };
+  }
+
+  /// Sides that have joined keep their islands until they agree, so a letter would name only a
+  /// part.
+  private static String name(Group side, ClusterSnapshot snapshot) {
+    var merge = snapshot.partitionMerge();
+    var hasJoined =
+        merge != null
+            && merge.sides().stream().filter(it -> side.members().containsAll(it.members())).count()
+                > 1;
+    var nodes = side.members().stream().flatMap(name -> snapshot.node(name).stream());
+    return hasJoined && nodes.map(node -> node.state().hash()).distinct().count() > 1
+        ? TEXTS.get("verdict.side.joined", NodeNames.sorted(side.members()).getFirst())
+        : SideNames.brief(snapshot, side);
   }
 
   private static String describeCounters(String name, Stream<ReplicaState> states) {
