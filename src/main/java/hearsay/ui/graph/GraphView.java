@@ -231,8 +231,14 @@ public final class GraphView extends Region {
     var isServerChanged = server.onFrame(showing);
     var isReleased = merge.isVacant() && !pointer.isClicking();
     var isRearranged = followRecovery();
-    if (isReleased || isRearranged) {
-      model.onInput(model.frameNanos()); // the cards slide, which needs the full frame rate
+    // The digests that open a heal bring no news, so they would move at the idle rate.
+    var isCrossing =
+        recovery.isExchanging()
+            && messages.flights().size() > 0
+            && showing.isLive()
+            && !next.isPaused();
+    if (isReleased || isRearranged || isCrossing) {
+      model.onMotion();
     }
     var isStale =
         isRearranged

@@ -67,6 +67,10 @@ final class RecoveryPacer {
     return table;
   }
 
+  boolean isExchanging() {
+    return !isLingering && !sides.joinedIn().isEmpty();
+  }
+
   /// Whether the sides are about to close up.
   boolean isLingering() {
     return isLingering;

@@ -561,6 +561,11 @@ public final class LabViewModel implements AutoCloseable {
         || rate.isDue(realNanos, reader.unread(timeline.liveRun().journal(), PulseRate.MAX_UNREAD));
   }
 
+  /// Raises the frame rate for a motion that only a view knows of.
+  public void onMotion() {
+    rate.markActive(frameNanos);
+  }
+
   /// Records user input, which raises the frame rate.
   public void onInput(long realNanos) {
     rate.markInput(realNanos);
