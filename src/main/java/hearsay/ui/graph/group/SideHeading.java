@@ -83,6 +83,11 @@ public record SideHeading(String name, String former, String value, List<Note> n
   /// Says which updates a side has got from the others since the heal.
   private static Optional<Note> received(ShownSides sides, Group side) {
     var before = sides.origin();
+    var states = nodes(before, side).map(NodeSnapshot::state).toList();
+    // In a tie of versions, one side's updates count as held by all, although no state has changed.
+    if (nodes(sides.now(), side).map(NodeSnapshot::state).allMatch(states::contains)) {
+      return Optional.empty();
+    }
     var had = before.knowledge().applied(nodes(before, side).toList());
     var has = sides.now().knowledge().applied(nodes(sides.now(), sides.running(side)).toList());
     var authors = sides.now().knowledge().missing(had, has).keySet();

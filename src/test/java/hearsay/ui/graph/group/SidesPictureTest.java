@@ -5,7 +5,9 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.Story;
 import hearsay.journal.merge.MergeHistory;
+import hearsay.journal.merge.Merges;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
@@ -131,6 +133,17 @@ class SidesPictureTest {
     var picture = healing("nodes 2; split n1 | n2; n1+1; n2+1; heal all; n2>n1; n1+1");
 
     assertThat(picture.islands().getFirst().heading().sentence()).endsWith("1 → 3");
+  }
+
+  @Test
+  void inATieNeitherSideHasGotAnything() {
+    var story = Story.of(Rule.VERSIONED, "n1", "n2").cut("n1", "n2").click("n1", 1).click("n2", 1);
+    var before = story.snapshot();
+    var now = Merges.healAll(story).snapshot();
+
+    var headings = SideHeading.ofSides(ShownSides.joined(before, now).orElseThrow(), Lag.of(now));
+
+    assertThat(headings.values()).hasSize(2).flatMap(SideHeading::notes).isEmpty();
   }
 
   @Test
