@@ -63,7 +63,7 @@ interface Shape {
                 count,
                 /* width= */ height,
                 /* height= */ width,
-                new Box(0, 0, cell.height(), cell.width()))
+                new Box(0, 0, /* width= */ cell.height(), /* height= */ cell.width()))
             .stream()
             .map(at -> new Point(width - at.y(), at.x()))
             .toList();
