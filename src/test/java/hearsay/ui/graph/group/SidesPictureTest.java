@@ -150,7 +150,7 @@ class SidesPictureTest {
   void theBarGivesNoLetterToSidesThatAreStillMerging() {
     var now = PlayedStory.of("nodes 3; split n1 | n2 | n3; n1+1; heal n1-n2").latest();
 
-    assertThat(PartitionStatus.of(now)).contains(LAB.text("verdict.side.joined", "n1"));
+    assertThat(PartitionStatus.of(now)).contains(LAB.text("verdict.side.joined"));
   }
 
   @Test

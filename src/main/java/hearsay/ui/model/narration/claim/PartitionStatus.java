@@ -62,7 +62,7 @@ public final class PartitionStatus {
                 > 1;
     var nodes = side.members().stream().flatMap(name -> snapshot.node(name).stream());
     return hasJoined && nodes.map(node -> node.state().hash()).distinct().count() > 1
-        ? TEXTS.get("verdict.side.joined", NodeNames.sorted(side.members()).getFirst())
+        ? TEXTS.get("verdict.side.joined")
         : SideNames.brief(snapshot, side);
   }
 
