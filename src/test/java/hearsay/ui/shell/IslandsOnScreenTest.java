@@ -61,7 +61,7 @@ class IslandsOnScreenTest {
     var within = new Link("n1", "n2");
     lab.run(() -> lab.viewModel().links().cut(Set.of(within)));
     lab.run(() -> lab.viewModel().links().cut(Set.copyOf(BETWEEN_SIDES)));
-    lab.until(() -> graph().sides().cuts() == BETWEEN_SIDES.size());
+    lab.until(() -> graph().sides().cuts() == BETWEEN_SIDES.size() && !graph().areCardsMoving());
 
     lab.click(onScreen(sides().healMark().orElseThrow().center()));
 
