@@ -126,6 +126,11 @@ public final class Phone implements AutoCloseable {
                     .isEqualTo(expected));
   }
 
+  /// Waits until the page with this title has run its scripts. It has its title before that.
+  public void awaitsLoaded(String title) {
+    awaits("document.readyState + ' ' + document.title", "complete " + title);
+  }
+
   private String seen() {
     try {
       return says("location + ' ' + document.body.innerText + ' ' + JSON.stringify(localStorage)");

@@ -39,7 +39,7 @@ class PageEntriesTest {
         _ -> {});
 
     try (var page = new Phone(browser.get(), directory, file.toUri())) {
-      page.awaits("document.title", "merge");
+      page.awaitsLoaded("merge");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 0 n2 2 n3 0");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".unused"))).isEqualTo("n3 0");
       assertThat(page.says(TEXTS.formatted("flying", ".entry"))).isEqualTo("n1 3−1");

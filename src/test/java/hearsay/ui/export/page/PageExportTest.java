@@ -52,7 +52,7 @@ class PageExportTest {
     var page = page(session, "Monday's <script>class</script>");
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
-      reader.awaits("document.title", "Monday's <script>class</script>");
+      reader.awaitsLoaded("Monday's <script>class</script>");
       assertThat(reader.says("byId('verdict').textContent")).doesNotContain(VERDICT.text("nobody"));
       for (int i = 0; i < session.bookmarks().size(); i++) {
         var then = journal.snapshotAt(session.bookmarks().get(i).position());
@@ -140,7 +140,7 @@ class PageExportTest {
     var page = page(new Session(journal, List.of(), Map.of(), 0), "quick");
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
-      reader.awaits("document.title", "quick · " + LAB.text("rule.versioned"));
+      reader.awaitsLoaded("quick · " + LAB.text("rule.versioned"));
       for (var entry : journal.read(journal.end() - 6, 6)) {
         var seconds = (entry.wallMillis() - journal.originMillis()) / 1e3;
         reader.says("(location.hash = %s, followAddress())".formatted(seconds));
@@ -179,7 +179,7 @@ class PageExportTest {
             + " it.card.querySelector('.value').textContent > 0), flying.childElementCount])";
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
-      reader.awaits("document.title", "pause");
+      reader.awaitsLoaded("pause");
 
       assertThat(reader.says(seen.formatted(paused))).isEqualTo("false,0");
       assertThat(reader.says(seen.formatted(paused + 3))).isEqualTo("true,1");
