@@ -60,7 +60,13 @@ public record Cue(int after, Content content, int line) {
   public enum Stage {
     GRAPH,
     BOTH,
-    DIAGRAM
+    DIAGRAM,
+    /// The graph with opened cards, the bytes of a message and the discovery server.
+    INSIDE;
+
+    public boolean hasDiagram() {
+      return this == BOTH || this == DIAGRAM;
+    }
   }
 
   /// Whether the class reads it, other than as a title.

@@ -339,7 +339,7 @@ final class StoryParser {
 
   private static Cue.Show readShow(TokenStream tokens) {
     var stage = oneOf(Cue.Stage.values(), tokens);
-    boolean hasLabels = stage != Cue.Stage.GRAPH && tokens.peek().kind() != Token.Kind.END;
+    boolean hasLabels = stage.hasDiagram() && tokens.peek().kind() != Token.Kind.END;
     return new Cue.Show(
         stage, hasLabels ? oneOf(EventLabels.values(), tokens) : Cue.Show.DEFAULT.labels());
   }

@@ -214,7 +214,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
       throw Usage.error(spec, "export.scale", MAX_SCALE);
     }
     if (labels != null || isBlank) {
-      if (format.isText() || view == Cue.Stage.GRAPH) {
+      if (format.isText() || (view != null && !view.hasDiagram())) {
         throw Usage.error(spec, "export.labels");
       }
       view = view == null ? Cue.Stage.DIAGRAM : view;

@@ -11,7 +11,6 @@ import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
 import hearsay.journal.spacetime.LabelText;
 import hearsay.journal.spacetime.NodeMark;
-import hearsay.story.Cue;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.clock.ClockText;
 import hearsay.ui.model.selection.Measure;
@@ -117,7 +116,7 @@ final class PageDiagram {
       return ClockText.latestUnlabelled(index, FILTER, now);
     }
     boolean isNarrated =
-        press.stage() != Cue.Stage.GRAPH
+        press.stage().hasDiagram()
             && (labels.kind().isClock() || labels.isBlank() || now.isManual());
     return isNarrated
         ? ClockText.latest(index, FILTER, labels.kind(), labels.isBlank(), now)

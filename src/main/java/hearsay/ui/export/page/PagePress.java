@@ -151,6 +151,6 @@ record PagePress(
   }
 
   boolean hasDiagram() {
-    return canSwitch || stage != Cue.Stage.GRAPH;
+    return canSwitch || stage.hasDiagram();
   }
 }

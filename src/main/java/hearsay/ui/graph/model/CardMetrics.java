@@ -6,7 +6,9 @@ import java.util.Comparator;
 ///
 /// @param em the font size, from which all other dimensions are derived
 /// @param fit the padding; only a roomy disc shows its name
-public record CardMetrics(CardSize size, double em, CardFit fit, double width, double height) {
+/// @param isOpened whether the bottom [#openedHeight] of the card shows its peers, timer and log
+public record CardMetrics(
+    CardSize size, double em, CardFit fit, double width, double height, boolean isOpened) {
   /// Orders full cards before small cards before discs, then by descending area.
   public static final Comparator<CardMetrics> LARGEST =
       Comparator.comparing(CardMetrics::size)
@@ -23,6 +25,13 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
 
   /// The height of a node's vector, and of each line of its buffer, in em.
   public static final double BUFFER_LINE_EMS = 1.5;
+
+  /// The height that opening adds to a card, in em.
+  private static final double OPENED_EMS = 6;
+
+  public CardMetrics(CardSize size, double em, CardFit fit, double width, double height) {
+    this(size, em, fit, width, height, false);
+  }
 
   public static CardMetrics full(double em) {
     return new CardMetrics(CardSize.FULL, em, CardFit.ROOMY, 12.25 * em, 8.5 * em);
@@ -71,6 +80,16 @@ public record CardMetrics(CardSize size, double em, CardFit fit, double width, d
   /// Returns a card that is taller by the vector and the buffer of an operation-based counter.
   public CardMetrics withBuffer() {
     return new CardMetrics(size, em, fit, width, height + bufferHeight());
+  }
+
+  /// Returns a card that is taller by its peers, its timer and its log.
+  public CardMetrics opened() {
+    return new CardMetrics(size, em, fit, width, height + Math.rint(OPENED_EMS * em), true);
+  }
+
+  /// The part of the height that lies below the face and the buffer; 0 unless the card is opened.
+  public double openedHeight() {
+    return isOpened ? Math.rint(OPENED_EMS * em) : 0;
   }
 
   public int bufferLines() {

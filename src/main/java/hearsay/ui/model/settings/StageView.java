@@ -2,18 +2,19 @@ package hearsay.ui.model.settings;
 
 import hearsay.story.Cue;
 
-/// What the stage shows: the graph, the space–time diagram, or both.
+/// What the stage shows: the graph, the space–time diagram, both, or the graph with opened cards.
 public enum StageView {
   GRAPH,
   BOTH,
-  DIAGRAM;
+  DIAGRAM,
+  INSIDE;
 
   public boolean hasGraph() {
     return this != DIAGRAM;
   }
 
   public boolean hasDiagram() {
-    return this != GRAPH;
+    return toCue().hasDiagram();
   }
 
   public static StageView of(Cue.Stage stage) {
@@ -21,6 +22,7 @@ public enum StageView {
       case GRAPH -> GRAPH;
       case BOTH -> BOTH;
       case DIAGRAM -> DIAGRAM;
+      case INSIDE -> INSIDE;
     };
   }
 
@@ -29,6 +31,7 @@ public enum StageView {
       case GRAPH -> Cue.Stage.GRAPH;
       case BOTH -> Cue.Stage.BOTH;
       case DIAGRAM -> Cue.Stage.DIAGRAM;
+      case INSIDE -> Cue.Stage.INSIDE;
     };
   }
 }

@@ -43,7 +43,7 @@ record StageMenu(LabViewModel lab) {
         switch (shown.get()) {
           case GRAPH -> StageView.BOTH;
           case BOTH -> StageView.DIAGRAM;
-          case DIAGRAM -> StageView.GRAPH;
+          case DIAGRAM, INSIDE -> StageView.GRAPH;
         });
   }
 
