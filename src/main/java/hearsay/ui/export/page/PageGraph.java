@@ -129,7 +129,7 @@ final class PageGraph {
       var usual =
           area.width() < area.height() && names.size() == 3 && CardForm.of(end) == CardForm.CART
               ? zigzag(names, area)
-              : ClusterLayout.plan(area.width(), area.height(), names, end, positions, TEXT);
+              : ClusterLayout.plan(area.width(), area.height(), names, end, positions, TEXT, false);
       plans.put(area, arranged(usual, area));
     }
     return plans;

@@ -12,6 +12,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.settings.StageView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,8 @@ public final class CardPositions {
       TextSize text,
       Rule rule,
       boolean isCompared,
-      boolean isInRounds) {}
+      boolean isInRounds,
+      boolean isInside) {}
 
   private record ZoomKey(CardPlan whole, double zoom, TextSize text) {}
 
@@ -88,7 +90,8 @@ public final class CardPositions {
                 snapshot.nodes().keySet(),
                 arrangement.sides(),
                 arrangement.order(),
-                top > 0),
+                top > 0,
+                isInside()),
             now.isJump(),
             realNanos);
     var zoom = camera.viewport().zoom();
@@ -122,6 +125,10 @@ public final class CardPositions {
   /// The opacity of the cards. When reduced motion is on, cards fade in instead of moving.
   public double opacity() {
     return isMotionReduced() ? MIN_OPACITY + (1 - MIN_OPACITY) * animation.progress() : 1;
+  }
+
+  private boolean isInside() {
+    return appearance.stageProperty().get() == StageView.INSIDE;
   }
 
   private boolean isMotionReduced() {
@@ -165,7 +172,8 @@ public final class CardPositions {
             text,
             snapshot.rule(),
             compared.get(),
-            snapshot.rounds().isOn());
+            snapshot.rounds().isOn(),
+            isInside());
     if (wanted.equals(layoutKey)) {
       return false;
     }
@@ -173,7 +181,17 @@ public final class CardPositions {
     if (compared.get()) {
       layout.forgetHistory(snapshot, text);
     }
-    usual = layout.plan(area, snapshot, positions, text);
+    usual =
+        isInside() && snapshot.nodes().size() <= OpenedLayout.MAX_CARDS
+            ? ClusterLayout.plan(
+                area.width(),
+                area.height(),
+                snapshot.nodes().keySet(),
+                snapshot,
+                Map.of(),
+                text,
+                true)
+            : layout.plan(area, snapshot, positions, text);
     return true;
   }
 

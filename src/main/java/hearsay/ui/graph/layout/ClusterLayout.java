@@ -53,15 +53,20 @@ public final class ClusterLayout {
   }
 
   /// Lays out one card per name, even for nodes that never exist at the same time.
+  ///
+  /// @param isOpened whether to open the cards, which takes at most five. [Arrangement] and
+  ///   [hearsay.ui.graph.link.LinkRouter] tell from the plan whether they are opened.
   public static CardPlan plan(
       double width,
       double height,
       Collection<String> names,
       ClusterSnapshot snapshot,
       Map<String, double[]> positions,
-      TextSize text) {
-
-    return new ClusterLayout(width, height, snapshot, positions, text).cards(names);
+      TextSize text,
+      boolean isOpened) {
+    return isOpened && !names.isEmpty() && names.size() <= OpenedLayout.MAX_CARDS
+        ? OpenedLayout.plan(new Box(0, 0, width, height), names, CardForm.of(snapshot))
+        : new ClusterLayout(width, height, snapshot, positions, text).cards(names);
   }
 
   /// Whether node positions depend on links instead of a fixed shape.

@@ -43,6 +43,9 @@ public final class LinkRouter {
   }
 
   private static Bends bends(CardPlan plan, Set<Link> pairs, Box area) {
+    if (Arcs.suit(plan)) {
+      return Arcs.of(plan, byLength(plan, pairs), area);
+    }
     var detour = new Detour(plan.boxes().values(), area.grown(-3), reserved(plan));
     var blocked = new ArrayList<Link>();
     // Short links take the inner lanes, so that long ones need not cross them.

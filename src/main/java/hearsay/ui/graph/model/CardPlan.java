@@ -26,8 +26,8 @@ public record CardPlan(
   public static final CardPlan EMPTY = new CardPlan(CardMetrics.full(16), Map.of());
 
   private static final double BADGE_WIDTH_EM = 7.7;
-  private static final double BADGE_HEIGHT_EM = 1;
-  private static final double REQUEST_LABEL_EM = 1.3;
+  public static final double BADGE_HEIGHT_EM = 1;
+  public static final double REQUEST_LABEL_EM = 1.3;
 
   public CardPlan(CardMetrics metrics, Map<String, Box> boxes) {
     this(metrics, boxes, CollapsedNodes.NONE, metrics, List.of());

@@ -1,0 +1,176 @@
+package hearsay.ui.graph.layout;
+
+import hearsay.journal.event.NodeNames;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.link.Arcs;
+import hearsay.ui.graph.model.CardFit;
+import hearsay.ui.graph.model.CardForm;
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.Island;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+
+/// The layout of a few opened cards, as large as fits: a row with room above it for [Arcs], or two
+/// rows if the area is narrow. The cards stand in name order, and cannot be dragged.
+final class OpenedLayout {
+  static final int MAX_CARDS = 5;
+
+  /// In two rows, more cards than this would stand in the way of links.
+  private static final int MAX_IN_TWO_ROWS = 4;
+
+  /// The factor by which two rows must enlarge the font to be preferred.
+  private static final double TWO_ROWS_GAIN = 1.1;
+
+  /// The range of font sizes, in pixels.
+  private static final double MAX_EM = 44;
+
+  private static final double MIN_EM = 1;
+
+  // The remaining lengths are in em.
+  private static final double MARGIN = 0.6;
+  private static final double MIN_GAP = 0.8;
+
+  /// A card grows up to this width, for a longer log, while that leaves [#WIDE_GAP] beside it.
+  private static final double WIDE_CARD = 14;
+
+  private static final double WIDE_GAP = 2;
+
+  /// The gaps between the cards of two rows, whose links are straight.
+  private static final double COLUMN_GAP = 8;
+
+  private static final double ROW_GAP = 4;
+
+  /// The height above a row: for the lowest arc with a message on each side, and for each further
+  /// one. Below a heading, the arcs move closer together instead of shrinking the cards.
+  private static final double FIRST_ARC = 4.2;
+
+  private static final double NEXT_ARC = 0.9;
+  private static final double FIRST_ARC_ON_ISLAND = 1.7;
+
+  /// Some cards and the area that they share.
+  private record Group(Box area, List<String> names) {}
+
+  private final List<Group> groups;
+  private final CardForm form;
+  private final int rows;
+  private final int count;
+
+  private OpenedLayout(List<Group> groups, CardForm form, int rows) {
+    this.groups = groups;
+    this.form = form;
+    this.rows = rows;
+    count = count(groups);
+  }
+
+  /// Lays out at least one card within an area.
+  static CardPlan plan(Box area, Collection<String> names, CardForm form) {
+    return plan(List.of(new Group(area, NodeNames.sorted(names))), form, MAX_EM);
+  }
+
+  /// Lays out the cards of `usual` on the islands or, if there are none, within the area. The font
+  /// does not grow.
+  static CardPlan rearranged(CardPlan usual, Box area, List<Island> islands, CardForm form) {
+    var groups =
+        islands.isEmpty()
+            ? List.of(new Group(area, List.copyOf(usual.boxes().keySet())))
+            : islands.stream()
+                .map(it -> new Group(it.body(), NodeNames.sorted(it.cards())))
+                .toList();
+    return plan(groups, form, usual.metrics().em());
+  }
+
+  private static CardPlan plan(List<Group> groups, CardForm form, double maxEm) {
+    var one = new OpenedLayout(groups, form, 1).largest(maxEm);
+    if (count(groups) > MAX_IN_TWO_ROWS) {
+      return one;
+    }
+    var two = new OpenedLayout(groups, form, 2).largest(maxEm);
+    return two.metrics().em() > TWO_ROWS_GAIN * one.metrics().em() ? two : one;
+  }
+
+  private static int count(List<Group> groups) {
+    return groups.stream().mapToInt(group -> group.names().size()).sum();
+  }
+
+  private CardPlan largest(double maxEm) {
+    var em = maxEm;
+    while (em > MIN_EM && !fits(card(em))) {
+      em -= 0.5;
+    }
+    var card = widened(card(em));
+    var boxes = new TreeMap<String, Box>(NodeNames.ORDER);
+    for (var group : groups) {
+      for (var i = 0; i < group.names().size(); i++) {
+        boxes.put(group.names().get(i), place(group, i, card));
+      }
+    }
+    return new CardPlan(card, boxes);
+  }
+
+  private CardMetrics card(double em) {
+    var counter = CardMetrics.canBeDense(em) ? CardMetrics.dense(em) : CardMetrics.tight(em);
+    var closed =
+        switch (form) {
+          case COUNTER, CALLER -> counter;
+          case BUFFER -> CardMetrics.dense(em).withBuffer();
+          case CART -> CardMetrics.cart(em, CardFit.TIGHT);
+        };
+    return closed.opened();
+  }
+
+  private boolean fits(CardMetrics card) {
+    var height = rows * card.height() + (above() + (rows - 1) * ROW_GAP + below()) * card.em();
+    return card.width() <= widest(rows == 1 ? MIN_GAP : COLUMN_GAP, card.em())
+        && groups.stream().allMatch(group -> height <= group.area().height());
+  }
+
+  private double above() {
+    var first = groups.size() > 1 ? FIRST_ARC_ON_ISLAND : FIRST_ARC;
+    return rows > 1 || count == 1 ? CardPlan.BADGE_HEIGHT_EM : first + NEXT_ARC * furtherArcs();
+  }
+
+  /// Three cards rarely need arcs between neighbours.
+  private int furtherArcs() {
+    return count <= 3 ? 0 : count - 2;
+  }
+
+  private static double below() {
+    return CardPlan.REQUEST_LABEL_EM;
+  }
+
+  /// The greatest width of a card that leaves a gap between all neighbours, in pixels.
+  private double widest(double gapEms, double em) {
+    return groups.stream()
+        .mapToDouble(
+            it ->
+                (it.area().width() - (2 * MARGIN + (columns(it) - 1) * gapEms) * em) / columns(it))
+        .min()
+        .orElseThrow();
+  }
+
+  /// Widens a card, but not so far that straight links between neighbours would become arcs.
+  private CardMetrics widened(CardMetrics card) {
+    var straight = widest(Arcs.STRAIGHT_EMS + 0.1, card.em());
+    var room = straight >= card.width() || rows > 1 ? straight : widest(WIDE_GAP, card.em());
+    var width = Math.max(card.width(), Math.min(room, WIDE_CARD * card.em()));
+    return new CardMetrics(card.size(), card.em(), card.fit(), width, card.height(), true);
+  }
+
+  private int columns(Group group) {
+    return Math.ceilDiv(group.names().size(), rows);
+  }
+
+  private Box place(Group group, int index, CardMetrics card) {
+    var area = group.area();
+    var columns = columns(group);
+    var spare = area.width() - 2 * MARGIN * card.em() - card.width();
+    var across = columns == 1 ? 0.5 : (double) (index % columns) / (columns - 1);
+    var y =
+        index / columns < rows - 1
+            ? area.y() + above() * card.em()
+            : area.bottom() - below() * card.em() - card.height();
+    return new Box(area.x() + MARGIN * card.em() + across * spare, y, card.width(), card.height());
+  }
+}
