@@ -155,6 +155,8 @@ public final class StepRunner {
         crash(node);
         engine.restart(node);
       }
+      case Step.CrashDiscovery _ -> engine.asCluster().stopDiscovery();
+      case Step.RestartDiscovery _ -> engine.asCluster().startDiscovery();
       case Step.Leave(var nodes) -> engine.removeNodes(nodes);
       case Step.SetClock(var node, long millis) -> engine.setClockOffset(node, millis);
       case Step.SetConsistency(var levels) -> engine.setConsistency(levels);

@@ -8,6 +8,7 @@ import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.CartNames;
@@ -130,6 +131,7 @@ public final class StepTargets {
       case Step.Send it -> it.receivers().forEach(to -> checkLink(new Link(it.node(), to), here));
       case Step.Cut(var links) -> links.forEach(link -> checkLink(link, here));
       case Step.Heal(var links) -> links.forEach(link -> checkLink(link, here));
+      case Step.OnDiscovery _ -> Feature.DISCOVERY.require(here.rule());
       case Step.Rewire _ when !here.topology().equals(there.topology()) ->
           throw refusal("sides.setting");
       case Step.SetConsistency _ when !here.consistency().equals(there.consistency()) ->

@@ -81,12 +81,15 @@ public final class CommandParser {
 
   private final String text;
   private final TokenStream line;
+  private final ProcessNames processes;
   private final Function<Token, String> nodeNames;
 
   /// Creates a parser that reads `line`, which has the tokens of `text`.
   ///
   /// @param nodeNames gives the standard name of a node, or throws a [SyntaxException]
-  CommandParser(String text, TokenStream line, Function<Token, String> nodeNames) {
+  CommandParser(
+      String text, TokenStream line, ProcessNames processes, Function<Token, String> nodeNames) {
+    this.processes = processes;
     this.text = text;
     this.line = line;
     this.nodeNames = nodeNames;
@@ -114,7 +117,8 @@ public final class CommandParser {
       throw new SyntaxException(1, String.valueOf(malformed.getMessage()));
     }
     var line = new TokenStream(labels.command());
-    var command = new CommandParser(text, line, Token::text).command(line.oneOf(VERBS));
+    var command =
+        new CommandParser(text, line, ProcessNames.NONE, Token::text).command(line.oneOf(VERBS));
     if (line.peek().is(",")) {
       throw new SyntaxException(
           line.peek().column(), "put multiple commands in a list, such as [join, pause]");
@@ -149,8 +153,8 @@ public final class CommandParser {
       case "heal" -> heal();
       case "lose" -> lose();
       case "faults" -> faults();
-      case "crash" -> new Step.Crash(node());
-      case "restart" -> new Step.Restart(node());
+      case "crash" -> takeServer() ? new Step.CrashDiscovery() : new Step.Crash(node());
+      case "restart" -> takeServer() ? new Step.RestartDiscovery() : new Step.Restart(node());
       case "join" -> new Step.Join(joining());
       case "visit" -> new Command.StartExternalNode();
       case "leave" -> new Step.Leave(nodes(new HashSet<>()));
@@ -170,6 +174,11 @@ public final class CommandParser {
       case "wait" -> line.takeIf("until") ? new Command.Wait(condition()) : new Command.Wait();
       default -> new Command.Remember(line.word("a name for the snapshot").text());
     };
+  }
+
+  /// Takes the word for the discovery server, unless a process has that name.
+  private boolean takeServer() {
+    return processes.node("discovery").isEmpty() && line.takeIf("discovery");
   }
 
   private Command operate(Operation operation) {

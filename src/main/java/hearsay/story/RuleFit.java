@@ -131,6 +131,8 @@ final class RuleFit {
           Optional.of(Feature.QUORUMS.reason().text());
       case Step.Amnesia(boolean isOn) when isOn && !rule.isStateBasedCounter() ->
           Optional.of(Feature.INJECTED_BUGS.reason().text());
+      case Step.OnDiscovery _ when !rule.supports(Feature.DISCOVERY) ->
+          Optional.of(Feature.DISCOVERY.reason().text());
       case Step.SetClock _ when !rule.type().hasClocks() -> Optional.of(reason("refused.clocks"));
       case Command _ ->
           command.updates().stream()

@@ -46,7 +46,7 @@ final class StoryParser {
 
   /// The same for `show`.
   private static final Pattern STAGE =
-      Pattern.compile("(?iu)show\\h++(graph|both|diagram)[\\h\\p{L}]*+");
+      Pattern.compile("(?iu)show\\h++(graph|both|diagram|inside)[\\h\\p{L}]*+");
 
   private static final String PUNCTUATION = "[\\s\\h,.\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]";
   private static final Pattern AROUND =
@@ -311,7 +311,7 @@ final class StoryParser {
       var labels = SideLabels.read(notation, opening.names());
       var text = ARROW.matcher(ShortNotation.lowerCase(labels.command())).replaceAll("->");
       var tokens = new TokenStream(text);
-      var parser = new CommandParser(text, tokens, this::node);
+      var parser = new CommandParser(text, tokens, opening.names(), this::node);
       var verb = tokens.oneOf(VERBS);
       if (steps.isEmpty() && opening.accepts(verb) && !verb.equals(NameList.VERB)) {
         opening.read(verb, place.line(), parser, tokens);

@@ -15,12 +15,12 @@ import hearsay.engine.node.peer.Loopback;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.DiscoverySnapshot;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +31,6 @@ import org.jspecify.annotations.Nullable;
 /// nodes do not wait for discovery, which is needed only to find external nodes. Discovery runs in
 /// real time, regardless of the message delay. Callers must hold the `CommandLock`.
 public final class Discovery {
-  /// Lifetime of a registration. It is twice the default, so that fewer heartbeats are needed.
-  private static final Duration TTL = DiscoveryServer.DEFAULT_TTL.multipliedBy(2);
-
-  /// In a large cluster, the registration lifetime is this value times the number of nodes. This
-  /// limits the whole cluster to about 50 heartbeats per second.
-  private static final Duration TTL_PER_NODE = Duration.ofMillis(60);
-
   /// Number of ports to try before falling back to an ephemeral port. An ephemeral port is the last
   /// resort, because another socket may take it while the server is stopped.
   private static final int MAX_PORT_TRIES = 20;
@@ -60,7 +53,7 @@ public final class Discovery {
       ExternalNodes externalNodes,
       BooleanSupplier isLargeCluster) {
     this.choice = settings.discovery();
-    this.ttl = Collections.max(List.of(TTL, TTL_PER_NODE.multipliedBy(settings.nodes())));
+    this.ttl = DiscoverySnapshot.lifetime(settings.nodes());
     this.listenConfig = settings.listenConfig();
     this.journal = journal;
     this.externalNodes = externalNodes;

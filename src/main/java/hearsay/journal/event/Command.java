@@ -26,7 +26,7 @@ public sealed interface Command
       case Step.Leave(var nodes) -> nodes.size();
       case Step.Merge _, Step.Reset _, Step.DeliverCopy _ -> 2;
       case Step.Move _, Step.Operate _, Step.Read _, Step.Crash _, Step.Restart _ -> 1;
-      case Step.Cut _, Step.Split _, Step.Isolate _, Step.Heal _ -> 1;
+      case Step.Cut _, Step.Split _, Step.Isolate _, Step.Heal _, Step.OnDiscovery _ -> 1;
       case Command _ -> 0;
     };
   }

@@ -356,6 +356,25 @@ public sealed interface Step extends Command {
     }
   }
 
+  /// A step on the cluster's own discovery server.
+  sealed interface OnDiscovery extends Step {}
+
+  /// Stops the discovery server. The nodes keep their peers, but a newcomer gets none.
+  record CrashDiscovery() implements OnDiscovery {
+    @Override
+    public String toString() {
+      return "crash discovery";
+    }
+  }
+
+  /// Starts a stopped discovery server with an empty list, on which the nodes register again.
+  record RestartDiscovery() implements OnDiscovery {
+    @Override
+    public String toString() {
+      return "restart discovery";
+    }
+  }
+
   /// `n1:restart`, in which n1 crashes and restarts at once. Its waiting messages remain.
   record Reset(String node) implements Step {
     @Override

@@ -141,6 +141,7 @@ final class StepNotation {
       case Step.Leave it -> it.nodes();
       case Step.SetClock it -> List.of(it.node());
       case Step.Rewire _,
+          Step.OnDiscovery _,
           Step.SetConsistency _,
           Step.Amnesia _,
           Step.SetGossip _,

@@ -58,10 +58,16 @@ record SessionHeader(
   /// The first version whose base snapshot has the seats of the sides.
   static final int SEATS_VERSION = 15;
 
+  /// The first version with steps on the discovery server, and whose base snapshot has the nodes
+  /// that wait for their peers.
+  static final int DISCOVERY_VERSION = 16;
+
   /// The newest format version. Whatever older releases cannot read gets the next number, either
   /// above or in the entry of a [Rule].
   static final int VERSION =
-      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(SEATS_VERSION, Math::max);
+      Stream.of(Rule.values())
+          .mapToInt(Rule::recordingVersion)
+          .reduce(DISCOVERY_VERSION, Math::max);
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);

@@ -302,6 +302,8 @@ public final class StoredNames {
     subtype(Message.Query.class, "Query", "known");
     subtype(Message.Feedback.class, "Feedback", "");
     subtype(Step.SetGossip.class, "SetGossip", "mode");
+    subtype(Step.CrashDiscovery.class, "CrashDiscovery", "");
+    subtype(Step.RestartDiscovery.class, "RestartDiscovery", "");
     subtype(JournalEvent.GossipChanged.class, "GossipChanged", "mode isManual seed");
     subtype(JournalEvent.GossipRoundBegan.class, "GossipRoundBegan", "round");
     subtype(JournalEvent.GossipRoundEnded.class, "GossipRoundEnded", "round");
@@ -341,7 +343,7 @@ public final class StoredNames {
         Environment.class,
         "isLogged isAmnesiac discovery begunWith tuned departed ruleName ruleFaults manualSince"
             + " names sideNames");
-    members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed");
+    members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed newcomers");
     members(DiscoverySnapshot.Contact.class, "errand isOk detail atNanos isRegistered");
     members(Environment.Departed.class, "address name position");
     members(PartitionMerge.class, "sides brings");

@@ -45,6 +45,10 @@ final class StoredRules {
     if (journal.base().reachability().saved().seats() != null) {
       version = Math.max(version, SessionHeader.SEATS_VERSION);
     }
+    var discovery = journal.base().environment().discovery();
+    if (discovery != null && discovery.newcomers() != null) {
+      version = Math.max(version, SessionHeader.DISCOVERY_VERSION);
+    }
     if (journal.base().trackedRounds() != null) {
       version = Math.max(version, SessionHeader.ROUNDS_VERSION);
     }
@@ -71,6 +75,7 @@ final class StoredRules {
           Math.max(
               started.rule().recordingVersion(),
               started.names() == null ? 0 : SessionHeader.NAMES_VERSION);
+      case JournalEvent.Stepped(Step.OnDiscovery _, _) -> SessionHeader.DISCOVERY_VERSION;
       case JournalEvent.SidesNamed _ -> SessionHeader.SIDES_VERSION;
       case JournalEvent.RoundEvent _, JournalEvent.Stepped(Step.SetGossip _, _) ->
           SessionHeader.ROUNDS_VERSION;

@@ -236,6 +236,9 @@ final class ClusterFold {
     if (requests != null && nodes.isDown(event.node())) {
       requests.stoppedOrRestarted(event.node());
     }
+    if (event.isLocal() && nodes.get(event.node()) == null) {
+      environment.added(event.node());
+    }
     nodes.started(event, environment.environment(), lost, atNanos);
     if (!event.isLocal()) {
       return;
@@ -456,6 +459,7 @@ final class ClusterFold {
   private void topologyChanged(JournalEvent.TopologyChanged event) {
     topology = event.topology();
     links.rewired(event.links(), nodes::isExternalLink);
+    environment.rewired(event.links());
     regroup();
   }
 

@@ -202,6 +202,21 @@ public record ClusterSnapshot(
     return NodeNames.sorted(blank);
   }
 
+  /// Whether a running node stands alone because the discovery server has not given it a peer list.
+  /// It has no links, and is a [group][#groups] of its own.
+  public boolean awaitsPeers(String node) {
+    var discovery = environment.discovery();
+    return discovery != null && discovery.withoutPeers().contains(node) && isRunning(node);
+  }
+
+  /// Returns the nodes that [#awaitsPeers], in [NodeNames#ORDER].
+  public List<String> awaitingPeers() {
+    var discovery = environment.discovery();
+    return discovery == null || discovery.newcomers() == null
+        ? List.of()
+        : NodeNames.sorted(discovery.withoutPeers().stream().filter(this::isRunning).toList());
+  }
+
   public boolean isTraced() {
     return nodes.values().stream().anyMatch(NodeSnapshot::isTraced);
   }

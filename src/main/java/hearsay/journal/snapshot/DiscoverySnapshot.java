@@ -2,10 +2,14 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.journal.event.JournalEvent;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
@@ -18,13 +22,34 @@ import org.pcollections.PSet;
 /// @param note a notice for the user; may be empty
 /// @param contacts the latest request of each local node
 /// @param listed the external nodes in the server's latest peer list
+/// @param newcomers the local nodes that were added later and have no peer list yet, including
+///   crashed ones; null if there are none
 public record DiscoverySnapshot(
     String url,
     boolean isEmbedded,
     boolean isRunning,
     Detail note,
     PMap<String, Contact> contacts,
-    PSet<String> listed) {
+    PSet<String> listed,
+    @Nullable PSet<String> newcomers) {
+  private static final Duration MIN_LIFETIME = Duration.ofSeconds(10);
+  private static final Duration LIFETIME_PER_NODE = Duration.ofMillis(60);
+
+  public DiscoverySnapshot {
+    newcomers = newcomers == null || newcomers.isEmpty() ? null : newcomers;
+  }
+
+  /// Returns how long an embedded server keeps an entry without a heartbeat, in real time. It grows
+  /// with the nodes that the cluster starts with, which limits them to about 50 heartbeats a
+  /// second.
+  public static Duration lifetime(int firstNodes) {
+    return Collections.max(List.of(MIN_LIFETIME, LIFETIME_PER_NODE.multipliedBy(firstNodes)));
+  }
+
+  /// Returns [#newcomers], or an empty set.
+  public PSet<String> withoutPeers() {
+    return newcomers == null ? HashTreePSet.empty() : newcomers;
+  }
 
   public Set<String> registeredNodes() {
     var own = contacts.keySet().stream().filter(this::isRegistered);
@@ -38,13 +63,13 @@ public record DiscoverySnapshot(
         && !contacts.values().stream().allMatch(Contact::isCrash);
   }
 
-  private boolean isRegistered(String own) {
+  boolean isRegistered(String own) {
     var contact = contacts.get(own);
     return contact != null && contact.isRegistered();
   }
 
   DiscoverySnapshot withRunning(boolean runs) {
-    return new DiscoverySnapshot(url, isEmbedded, runs, note, contacts, listed);
+    return new DiscoverySnapshot(url, isEmbedded, runs, note, contacts, listed, newcomers);
   }
 
   DiscoverySnapshot withContact(String node, Contact contact) {
@@ -52,11 +77,15 @@ public record DiscoverySnapshot(
   }
 
   DiscoverySnapshot withContacts(PMap<String, Contact> changed) {
-    return new DiscoverySnapshot(url, isEmbedded, isRunning, note, changed, listed);
+    return new DiscoverySnapshot(url, isEmbedded, isRunning, note, changed, listed, newcomers);
   }
 
   DiscoverySnapshot withListed(PSet<String> names) {
-    return new DiscoverySnapshot(url, isEmbedded, isRunning, note, contacts, names);
+    return new DiscoverySnapshot(url, isEmbedded, isRunning, note, contacts, names, newcomers);
+  }
+
+  DiscoverySnapshot withNewcomers(PSet<String> names) {
+    return new DiscoverySnapshot(url, isEmbedded, isRunning, note, contacts, listed, names);
   }
 
   DiscoverySnapshot withoutRegistrations() {

@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import java.util.Collections;
 import java.util.Map;
@@ -63,11 +64,12 @@ final class EnvironmentFold {
   /// The new cluster reports its own discovery server, which it stops if the old one was stopped.
   void continued(GossipSettings gossip) {
     var discovery = environment.discovery();
+    boolean isKept = discovery != null && (!discovery.isRunning() || discovery.newcomers() != null);
     environment =
         new Environment(
             environment.isLogged(),
             environment.isAmnesiac(),
-            discovery == null || discovery.isRunning() ? null : discovery,
+            isKept ? discovery : null,
             environment.initialBug(),
             gossip.equals(GossipSettings.DEFAULT) ? null : gossip,
             environment.departed(),
@@ -86,7 +88,33 @@ final class EnvironmentFold {
             : before.withoutRegistrations().contacts();
     changed(
         new DiscoverySnapshot(
-            event.url(), event.isEmbedded(), true, event.note(), contacts, HashTreePSet.empty()));
+            event.url(),
+            event.isEmbedded(),
+            true,
+            event.note(),
+            contacts,
+            HashTreePSet.empty(),
+            before == null ? null : before.newcomers()));
+  }
+
+  /// A node that is added to a cluster with a discovery server has no peers at first.
+  void added(String node) {
+    var discovery = environment.discovery();
+    if (discovery != null) {
+      changed(discovery.withNewcomers(discovery.withoutPeers().plus(node)));
+    }
+  }
+
+  /// A newcomer has its peers once it has a link. The only node on a server's list gets none.
+  void rewired(Set<Link> links) {
+    var discovery = environment.discovery();
+    if (discovery != null && discovery.newcomers() != null) {
+      var admitted =
+          links.isEmpty()
+              ? discovery.withoutPeers().stream().filter(discovery::isRegistered)
+              : links.stream().map(Link::from);
+      changed(discovery.withNewcomers(discovery.withoutPeers().minusAll(admitted.toList())));
+    }
   }
 
   void discoveryStopped() {
@@ -170,7 +198,8 @@ final class EnvironmentFold {
       changed(
           discovery
               .withContacts(discovery.contacts().minus(node))
-              .withListed(discovery.listed().minus(node)));
+              .withListed(discovery.listed().minus(node))
+              .withNewcomers(discovery.withoutPeers().minus(node)));
     }
   }
 

@@ -138,6 +138,7 @@ public record Page(
             Step.SetConsistency _,
             Step.SetManual _,
             Step.Amnesia _,
+            Step.OnDiscovery _,
             Step.Rewire _,
             Command.StartOver _ ->
             Optional.of(EVERYTHING);

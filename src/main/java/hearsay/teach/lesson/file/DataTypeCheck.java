@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.engine.crdt.DataType;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
@@ -131,6 +132,7 @@ final class DataTypeCheck {
           command.updates().stream().allMatch(update -> rule.allows(update.operation()));
       case Step.SetClock _ -> type().hasClocks();
       case Command.StartExternalNode _ -> rule.supportsExternalNodes();
+      case Step.OnDiscovery _ -> rule.supports(Feature.DISCOVERY);
       case Step.Read _, Step.SetConsistency _, Step.Amnesia _ -> rule.isStateBasedCounter();
       case Command _ -> true;
     };
