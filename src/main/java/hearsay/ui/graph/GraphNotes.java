@@ -67,17 +67,13 @@ final class GraphNotes extends HBox {
   }
 
   void showLegend(
-      Journal journal,
-      ClusterSnapshot now,
-      ShownMessages shown,
-      Presentation presentation,
-      boolean hasServer) {
+      Journal journal, ClusterSnapshot now, ShownMessages shown, Presentation presentation) {
     var isSetupHidden = presentation.hides(Concealed.STATE);
     Settling.finishedCurve(now)
         .filter(_ -> !presentation.hides(Concealed.PROGRESS))
         .ifPresentOrElse(
             curve -> legend.showResult(curve, now),
-            () -> legend.show(seen.drawn(now, journal, shown), now, isSetupHidden, hasServer));
+            () -> legend.show(seen.drawn(now, journal, shown), now, isSetupHidden));
   }
 
   /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root.

@@ -8,7 +8,6 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.RecoveryPacer.Pace;
-import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -36,6 +35,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
+import hearsay.ui.model.settings.StageView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,9 @@ import java.util.stream.Stream;
 import javafx.collections.MapChangeListener;
 import javafx.css.PseudoClass;
 import javafx.scene.control.MenuItem;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import org.jspecify.annotations.Nullable;
 
 /// The live graph of the cluster. From back to front, it shows the sides of a partition, links,
 /// gossip calls, messages in flight, node cards and gesture feedback.
@@ -78,13 +80,16 @@ public final class GraphView extends Region {
   private final WaitingLayer waiting;
   private final GraphNotes notes = new GraphNotes();
   private final GesturePane gestures = new GesturePane();
-  private final ServerView server;
+  private final Pane bandHost = new Pane();
   private final LinkGestures linkGestures;
   private final Camera camera;
   private final CardPositions places;
   private final ViewportPane viewportPane;
   private final BroadcastTreeDisplay treeDisplay;
   private final LinkLayer links;
+
+  /// Null unless the *Inside* stage is shown.
+  private @Nullable BandLayer band;
 
   private ShownMoment now;
   private Highlights highlights = Highlights.NONE;
@@ -109,21 +114,27 @@ public final class GraphView extends Region {
     places.comparedProperty().bind(model.verdict().comparedProperty());
     nodes = new CardLayer(model, linkMenu, messageMenu, camera, pixels, this::drag, this::refresh);
     nodes.cards.trackMouse(this);
-    server = new ServerView(model.discovery(), operations, gestures);
+    bandHost.setManaged(false);
+    bandHost.setPickOnBounds(false);
     new GraphFocus(
-        this, nodes.cards, server, waiting.controls(), () -> plan.boxes(), camera, this::relayout);
+        this,
+        nodes.cards,
+        List.of(waiting.controls(), bandHost),
+        () -> plan.boxes(),
+        camera,
+        this::relayout);
     viewportPane = new ViewportPane(camera);
     treeDisplay =
         new BroadcastTreeDisplay(
             model.timeline(), operations, selectionState, model.presentation());
-    links = new LinkLayer(pixels, treeDisplay, server);
+    links = new LinkLayer(pixels, treeDisplay);
 
-    messages = new MessageLayer(pixels, treeDisplay, server, waiting, model::shownMessages);
+    messages = new MessageLayer(pixels, treeDisplay, waiting, model::shownMessages);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
     getChildren().addAll(islands, gestures.hovered(), pixels, gestures.crossed());
-    getChildren().addAll(server, notes, merge);
+    getChildren().addAll(bandHost, notes, merge);
     getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.labels());
     getChildren().addAll(viewportPane, waiting.controls(), gestures, nodes.popover);
     var viewportGestures = new ViewportGestures(camera, this);
@@ -163,7 +174,7 @@ public final class GraphView extends Region {
             model.presentation().hiding(Concealed.STATUS),
             model.presentation().hiding(Concealed.FUTURE),
             model.presentation().hiding(Concealed.STATE),
-            model.discovery().shownProperty(),
+            appearance.stageProperty(),
             model.timeline().speedProperty(),
             model.gate().obstacleProperty(),
             widthProperty(),
@@ -228,7 +239,6 @@ public final class GraphView extends Region {
     now = showing;
     pseudoClassStateChanged(UPDATES_LOCKED, model.operations().isLocked());
     messages.addEffects(showing);
-    var isServerChanged = server.onFrame(showing);
     var isReleased = merge.isVacant() && !pointer.isClicking();
     var isRearranged = followRecovery();
     // The digests that open a heal bring no news, so they would move at the idle rate.
@@ -243,8 +253,7 @@ public final class GraphView extends Region {
     var isStale =
         isRearranged
             || isReleased
-            // A jump may also change the discovery registrations.
-            || (showing.isJump() && (server.isVisible() || LayoutChanges.differ(before, next)))
+            || (showing.isJump() && (band != null || LayoutChanges.differ(before, next)))
             || wasLive != showing.isLive()
             || before.isPaused() != next.isPaused()
             || places.areMoving()
@@ -258,7 +267,7 @@ public final class GraphView extends Region {
       messages.updateFlights(next);
       showCounts();
     }
-    if ((isServerChanged || areLinksDue) && !isStale) {
+    if (areLinksDue && !isStale) {
       drawLinks();
     } else if (!isStale
         && (before.rounds().calls() != next.rounds().calls()
@@ -306,15 +315,14 @@ public final class GraphView extends Region {
         model.timeline().journal(),
         now.snapshot(),
         model.shownMessages(),
-        model.presentation().get(),
-        server.isVisible());
+        model.presentation().get());
   }
 
   @Override
   protected void layoutChildren() {
     for (var pane :
         List.of(
-            server,
+            bandHost,
             nodes.cards,
             nodes.tags,
             messages.labels(),
@@ -342,7 +350,7 @@ public final class GraphView extends Region {
   private void updateLayout() {
     var snapshot = now.snapshot();
     var all = new Box(0, 0, Math.max(1, getWidth()), Math.max(1, getHeight()));
-    var free = server.reserveSpace(all, snapshot, textSize());
+    var free = reserveBand(all);
     var count = snapshot.nodes().size();
     var aboveNotes = notes.reserveSpace(free, textSize());
     var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
@@ -362,9 +370,7 @@ public final class GraphView extends Region {
     islands.setClip(camera.clip(area));
     nodes.cards.setClip(camera.clip(area));
     nodes.cards.fade(places.opacity());
-    // The lines to the discovery server leave the card area.
-    pixels.setClip(server.isVisible() ? null : camera.clip(area));
-    server.connect(plan);
+    pixels.setClip(camera.clip(area));
     gestures.avoid(plan.boxes().values());
     notes.place(free, textSize(), viewportPane.taken());
     messages.plan(plan, palette(), textSize(), isMotionReduced);
@@ -374,6 +380,19 @@ public final class GraphView extends Region {
 
     var below = new Box(area.x(), area.y() + top, area.width(), area.height() - top);
     waiting.plan(plan, below, model.presentation().hides(Concealed.STATE));
+  }
+
+  /// Returns what the *Inside* stage, if it is shown, leaves of `all` for the cards.
+  private Box reserveBand(Box all) {
+    if (model.appearance().stageProperty().get() == StageView.INSIDE) {
+      band = band == null ? new BandLayer(model, bandHost, gestures) : band;
+      return band.reserveSpace(all, now, textSize(), outputScale());
+    }
+    if (band != null) {
+      band.close();
+      band = null;
+    }
+    return all;
   }
 
   private void planLinks() {
@@ -399,11 +418,7 @@ public final class GraphView extends Region {
   private void paintLinks() {
     islands.show(links.sides(), palette());
     links.draw(
-        now,
-        palette(),
-        messages.serverPainter(),
-        model.appearance().projectorProperty().get(),
-        merge.picture(palette()));
+        now, palette(), model.appearance().projectorProperty().get(), merge.picture(palette()));
   }
 
   private void previewUpdate() {
@@ -444,10 +459,13 @@ public final class GraphView extends Region {
         model.gate().canAct(),
         isTimePassing && !model.appearance().reducedMotionProperty().get());
     var taken =
-        Stream.of(links.sides().taken(), List.of(merge.taken()), server.taken(), waiting.boxes())
+        Stream.of(links.sides().taken(), List.of(merge.taken()), waiting.boxes())
             .<Box>flatMap(Collection::stream)
             .toList();
     messages.paint(now, links.frame(), highlights, taken);
+    if (band != null) {
+      band.show(now, palette());
+    }
   }
 
   private double outputScale() {

@@ -6,8 +6,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
-import hearsay.ui.graph.discovery.ServerPainter;
-import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.group.SidesPainter;
 import hearsay.ui.graph.group.SidesPicture;
@@ -21,12 +19,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The static layer behind the messages: the sides of a partition, links, the calls of a gossip
-/// round, and lines to the discovery server. JavaFX thread only.
+/// The static layer behind the messages: the sides of a partition, links and the calls of a gossip
+/// round. JavaFX thread only.
 final class LinkLayer {
   private final PixelLayer pixels;
   private final BroadcastTreeDisplay treeDisplay;
-  private final ServerView server;
   private CardPlan plan = CardPlan.EMPTY;
   private Set<Link> pairs = Set.of();
   private LinkFrame frame = LinkFrame.EMPTY;
@@ -36,10 +33,9 @@ final class LinkLayer {
 
   private record PendingRedraw(ClusterSnapshot snapshot, LinkFrames.Emphasis emphasis) {}
 
-  LinkLayer(PixelLayer pixels, BroadcastTreeDisplay treeDisplay, ServerView server) {
+  LinkLayer(PixelLayer pixels, BroadcastTreeDisplay treeDisplay) {
     this.pixels = pixels;
     this.treeDisplay = treeDisplay;
-    this.server = server;
   }
 
   void plan(ClusterSnapshot snapshot, CardPlan plan) {
@@ -101,25 +97,17 @@ final class LinkLayer {
   }
 
   /// Draws the links and calls if their appearance has changed.
-  void draw(
-      ShownMoment now,
-      Palette palette,
-      ServerPainter serverPainter,
-      boolean isProjector,
-      MergeLayer.Picture merge) {
+  void draw(ShownMoment now, Palette palette, boolean isProjector, MergeLayer.Picture merge) {
     var arrows = treeDisplay.calls(now.snapshot());
     var calls = new CallPainter(palette, plan, arrows, frame.marks().keySet());
     // Hundreds of wide links would hide the nodes.
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
     pixels.drawBase(
-        server.isVisible()
-            ? new Object()
-            : List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge),
+        List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge),
         surface -> {
           new SidesPainter(palette, sides).paint(surface);
           merge.paint(surface);
-          server.paintRoutes(surface, serverPainter);
           painter.paintLines(surface, frame, now.snapshot().names());
           calls.paint(surface, now.snapshot().names());
           painter.paintMarks(surface, frame, plan.boxes().values());

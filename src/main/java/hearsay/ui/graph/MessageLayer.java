@@ -4,8 +4,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
-import hearsay.ui.graph.discovery.ServerPainter;
-import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.flight.MessageEffect;
@@ -29,7 +27,6 @@ import java.util.function.Supplier;
 final class MessageLayer {
   private final PixelLayer pixels;
   private final BroadcastTreeDisplay treeDisplay;
-  private final ServerView server;
   private final WaitingLayer waiting;
   private final Supplier<ShownMessages> filter;
   private final MessageLabels labels = new MessageLabels();
@@ -39,19 +36,16 @@ final class MessageLayer {
   private ShownMessages shown = ShownMessages.ALL;
   private FlightTable flights = FlightTable.EMPTY;
   private GraphPainter painter = new GraphPainter(Palette.of(false), plan, false);
-  private ServerPainter serverPainter = new ServerPainter(Palette.of(false), 10, 16, false);
 
   MessageLayer(
       PixelLayer pixels,
       BroadcastTreeDisplay treeDisplay,
-      ServerView server,
       WaitingLayer waiting,
       Supplier<ShownMessages> filter) {
     this.filter = filter;
     this.waiting = waiting;
     this.pixels = pixels;
     this.treeDisplay = treeDisplay;
-    this.server = server;
   }
 
   MessageLabels labels() {
@@ -62,17 +56,11 @@ final class MessageLayer {
     return flights;
   }
 
-  ServerPainter serverPainter() {
-    return serverPainter;
-  }
-
   /// Adapts the painters to a new layout. Call [#updateFlights] afterwards.
   void plan(CardPlan plan, Palette palette, TextSize text, boolean isMotionReduced) {
     this.plan = plan;
     this.palette = palette;
     painter = new GraphPainter(palette, plan, isMotionReduced);
-    serverPainter =
-        new ServerPainter(palette, painter.dotRadius(), text.smallest(), isMotionReduced);
   }
 
   void updateFlights(ClusterSnapshot snapshot) {
@@ -106,12 +94,10 @@ final class MessageLayer {
         links.isThinned() && !isInRounds && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     pixels.draw(
         surface -> {
-          server.paintExchanges(surface, serverPainter, wallNanos);
           painter.paint(
               surface, flights, visible, showsActiveLinks, highlights, clusterNanos, wallNanos);
           waiting.paint(surface, palette, highlights.frame(), wallNanos);
         });
-    server.updateCaption(wallNanos);
     labels.show(flights, visible, taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
   }
 

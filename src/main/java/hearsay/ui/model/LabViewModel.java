@@ -211,7 +211,7 @@ public final class LabViewModel implements AutoCloseable {
     rules = new RuleFiles(run, modes, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(run, otherSide, notices);
-    discovery = new DiscoveryControl(run, gate, captions, notices, appearance.levelProperty());
+    discovery = new DiscoveryControl(run, gate, captions, notices);
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
     sessions = new Sessions(timeline, run, modes, prompt, twin, shown, captions, notices, activity);
@@ -285,7 +285,6 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Restores the view and the layout of the first screen.
   void resetView() {
-    discovery.resetShown();
     appearance.levelPreference().choose(DetailLevel.LECTURE);
     appearance.stagePreference().choose(StageView.GRAPH);
     appearance.allMessagesPreference().choose(false);
@@ -617,7 +616,7 @@ public final class LabViewModel implements AutoCloseable {
       races.onFrame(showing.snapshot());
     }
     var isActive = isBusy() || timeline.playingProperty().get();
-    rate.onFrame(paced, isActive, discovery.shownProperty().get(), realNanos);
+    rate.onFrame(paced, isActive, appearance.stageProperty().get() == StageView.INSIDE, realNanos);
     rate.markPulsed(timeline.journal(), realNanos);
   }
 

@@ -17,6 +17,7 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,7 +37,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
-/// The architecture view over a cluster with a real embedded discovery server.
+/// The Inside stage over a cluster with a real embedded discovery server.
 @ExtendWith(ApplicationExtension.class)
 @Tag("long")
 class ArchitectureOnScreenTest {
@@ -86,12 +87,12 @@ class ArchitectureOnScreenTest {
     assertThat(isShown("#discovery-server")).isFalse();
 
     showArchitecture();
-    untilText("#discovery-state", GRAPH.text("server.running"));
-    untilText("#discovery-registered", GRAPH.text("server.registered", "3"));
+    untilServerSays(GRAPH.text("server.running"));
+    untilServerSays(GRAPH.text("server.registered", "3"));
 
     onFx(
         () -> {
-          model.discovery().shownProperty().set(false);
+          model.appearance().stageProperty().set(StageView.GRAPH);
           return true;
         });
     until(() -> !isShown("#discovery-server"));
@@ -100,15 +101,15 @@ class ArchitectureOnScreenTest {
   @Test
   void clickStopsTheServerAndAnotherStartsItAndHeartbeatsFillIt() {
     showArchitecture();
-    untilText("#discovery-registered", GRAPH.text("server.registered", "3"));
+    untilServerSays(GRAPH.text("server.registered", "3"));
 
     click();
-    untilText("#discovery-state", GRAPH.text("server.stopped"));
-    untilText("#discovery-registered", GRAPH.text("server.registered", "0"));
+    untilServerSays(GRAPH.text("server.stopped"));
+    untilServerSays(GRAPH.text("server.registered", "0"));
 
     click();
-    untilText("#discovery-state", GRAPH.text("server.running"));
-    untilText("#discovery-registered", GRAPH.text("server.registered", "3"));
+    untilServerSays(GRAPH.text("server.running"));
+    untilServerSays(GRAPH.text("server.registered", "3"));
   }
 
   @Test
@@ -133,7 +134,7 @@ class ArchitectureOnScreenTest {
     until(() -> robot.lookup("#discovery-server").query().isFocused());
     robot.type(KeyCode.ENTER);
 
-    untilText("#discovery-state", GRAPH.text("server.stopped"));
+    untilServerSays(GRAPH.text("server.stopped"));
   }
 
   @Test
@@ -175,7 +176,7 @@ class ArchitectureOnScreenTest {
   private void showArchitecture() {
     onFx(
         () -> {
-          model.discovery().shownProperty().set(true);
+          model.appearance().stageProperty().set(StageView.INSIDE);
           return true;
         });
     until(() -> isShown("#discovery-server"));
@@ -203,6 +204,14 @@ class ArchitectureOnScreenTest {
 
   private static boolean isVisible(Node node) {
     return node.isVisible() && (node.getParent() == null || isVisible(node.getParent()));
+  }
+
+  private void untilServerSays(String text) {
+    until(
+        () ->
+            labelOrNode("#discovery-server")
+                .filter(node -> node.getAccessibleText().contains(text))
+                .isPresent());
   }
 
   private void untilText(String id, String text) {

@@ -16,6 +16,7 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,7 +176,10 @@ class PastPictureTest {
         () -> {
           model = new LabViewModel(cluster, LabSettings.DEFAULT);
           model.appearance().levelProperty().set(DetailLevel.EXPLORE);
-          model.discovery().shownProperty().set(true);
+          model
+              .appearance()
+              .stageProperty()
+              .set(discovery instanceof DiscoveryChoice.None ? StageView.GRAPH : StageView.INSIDE);
           model.pulses().add(showing -> shown = showing);
           graph = new GraphView(model);
           // The look of pictures: + and − are not greyed in the past.

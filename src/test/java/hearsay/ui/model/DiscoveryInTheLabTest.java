@@ -9,8 +9,6 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.DiscoverySnapshot;
-import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.settings.KeyChoice;
 import hearsay.ui.model.setup.DiscoveryControl;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,26 +26,6 @@ class DiscoveryInTheLabTest {
   @AfterEach
   void stop() {
     lab.close();
-  }
-
-  @Test
-  void theViewIsForThoseWhoExploreAndOutlivesALecture() throws IOException {
-    lab = new PulsedLab(settings(new DiscoveryChoice.None()));
-    var shown = lab.model().discovery().shownProperty();
-
-    lab.model().discovery().toggle();
-    assertThat(shown.get()).as("in a lecture").isFalse();
-    assertThat(lab.caption().text()).contains(KeyChoice.expandKeys(LAB.text("architecture.level")));
-
-    lab.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
-    lab.model().discovery().toggle();
-    assertThat(shown.get()).isTrue();
-
-    lab.model().appearance().levelProperty().set(DetailLevel.LECTURE);
-    assertThat(shown.get()).isFalse();
-
-    lab.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
-    assertThat(shown.get()).isTrue();
   }
 
   @Test

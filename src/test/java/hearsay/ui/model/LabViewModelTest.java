@@ -17,6 +17,7 @@ import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.io.IOException;
 import java.time.Duration;
@@ -329,21 +330,21 @@ class LabViewModelTest {
     viewModel.operations().operate("n1", 1);
     lab.until(() -> lab.value("n1") == 1);
 
-    viewModel.discovery().shownProperty().set(true);
+    viewModel.appearance().stageProperty().set(StageView.INSIDE);
     viewModel.panes().rightTabProperty().set(1);
 
     viewModel.start().resetToDefaults();
     viewModel.run().resetAll();
 
     assertThat(viewModel.panes().rightTabProperty().get()).isZero();
-    assertThat(viewModel.discovery().shownProperty().get()).isFalse();
+    assertThat(viewModel.appearance().stageProperty().get()).isEqualTo(StageView.GRAPH);
     lab.until(() -> lab.value("n5") == 0 && lab.value("n1") == 0);
     assertThat(viewModel.choice().shape().topologyProperty().get()).isEqualTo(Topology.MESH);
     assertThat(viewModel.appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     assertThat(viewModel.appearance().projectorProperty().get()).isFalse();
     assertThat(viewModel.timeline().script().runs()).hasSize(2);
     viewModel.appearance().levelProperty().set(DetailLevel.EXPLORE);
-    assertThat(viewModel.discovery().shownProperty().get()).isFalse();
+    assertThat(viewModel.appearance().stageProperty().get()).isEqualTo(StageView.GRAPH);
   }
 
   @Test

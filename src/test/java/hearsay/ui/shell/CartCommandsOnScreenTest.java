@@ -51,13 +51,7 @@ class CartCommandsOnScreenTest {
     choose(Rule.SIBLINGS);
 
     for (var key :
-        List.of(
-            "node.read",
-            "name.consistency",
-            "name.log",
-            "rule.inject",
-            "view.scale",
-            "command.architecture")) {
+        List.of("node.read", "name.consistency", "name.log", "rule.inject", "view.scale")) {
       assertThat(find(SHELL.text(key))).as(key).noneMatch(result -> isUnder(result, key));
     }
     lab.until(() -> !lab.isShown("#consistency"));

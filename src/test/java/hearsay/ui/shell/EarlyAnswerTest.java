@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.settings.StageView;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.event.Event;
 import javafx.scene.input.KeyCode;
@@ -54,7 +55,8 @@ class EarlyAnswerTest {
           return isPressed.get();
         });
 
-    assertThat(lab.onFx(lab.viewModel().discovery().shownProperty()::get)).isFalse();
+    assertThat(lab.onFx(lab.viewModel().appearance().stageProperty()::get))
+        .isEqualTo(StageView.GRAPH);
   }
 
   private static boolean isSettingUpChoices(Lessons.View view) {

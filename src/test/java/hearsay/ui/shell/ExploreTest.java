@@ -118,7 +118,7 @@ class ExploreTest {
 
   @Test
   void theArchitectureIsShownAndItsServerStoppedAndStartedByClicks() {
-    lab.choose("#menu-view", SHELL.text("name.stage"), SHELL.text("command.architecture"));
+    lab.choose("#menu-view", SHELL.text("name.stage"), SHELL.text("stage.inside"));
     lab.until(() -> lab.isShown("#discovery-server"));
     lab.until(() -> registered() == 5);
 

@@ -7,6 +7,7 @@ import hearsay.journal.event.Link;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ class FirstPictureTest {
     shown(() -> lab.stage().setWidth(800));
     shown(() -> appearance.levelProperty().set(DetailLevel.EXPLORE));
     shown(() -> lab.viewModel().selection().selectedNodeProperty().set("n2"));
-    shown(() -> lab.viewModel().discovery().toggle());
+    shown(() -> appearance.stageProperty().set(StageView.INSIDE));
     shown(() -> appearance.projectorProperty().set(true));
     shown(() -> lab.viewModel().steps().back());
     shown(() -> appearance.projectorProperty().set(false));

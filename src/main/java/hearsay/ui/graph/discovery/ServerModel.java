@@ -6,7 +6,7 @@ import hearsay.ui.model.setup.DiscoveryControl;
 import java.util.Locale;
 import java.util.Set;
 
-/// The immutable content of the discovery server's card.
+/// The immutable state of the discovery server.
 ///
 /// @param registered the displayed nodes that believe they are registered
 /// @param isSilent whether the server is not responding
@@ -49,6 +49,10 @@ record ServerModel(State state, String address, Set<String> registered, boolean 
 
   boolean isStopped() {
     return state == State.STOPPED;
+  }
+
+  boolean isAnswering() {
+    return !isStopped() && !isSilent;
   }
 
   String registeredText() {

@@ -1,2 +1,2 @@
-/// The discovery server as shown in the graph. Start with [ServerView].
+/// The discovery server on the *Inside* stage. Start with [ServerList].
 package hearsay.ui.graph.discovery;

@@ -88,7 +88,7 @@ public final class Legend extends Pane {
       var key = Settling.finishedCurve(cluster).map(curve -> key("shades.order", curve));
       legend.setItems(Stream.concat(key.stream(), roundItems(symbols, modes).stream()).toList());
     } else {
-      legend.show(symbols, cluster, false, false);
+      legend.show(symbols, cluster, false);
     }
     return Styles.styled(new StackPane(legend), "legend-row");
   }
@@ -115,8 +115,7 @@ public final class Legend extends Pane {
   /// Lists the `seen` symbols as they look in this cluster.
   ///
   /// @param isSetupHidden whether to list only the symbols that all data types share
-  public void show(
-      Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden, boolean hasServer) {
+  public void show(Set<Symbol> seen, ClusterSnapshot cluster, boolean isSetupHidden) {
     if (cluster.rounds().isOn() && !isSetupHidden) {
       setItems(roundItems(seen, List.of(cluster.rounds().mode())));
       return;
@@ -127,7 +126,7 @@ public final class Legend extends Pane {
     var hasOperations = type != null && !cluster.rule().sendsStates();
     setItems(
         Stream.of(Symbol.values())
-            .filter(symbol -> symbol == Symbol.DISCOVERY ? hasServer : seen.contains(symbol))
+            .filter(seen::contains)
             .flatMap(
                 symbol ->
                     Stream.concat(
@@ -184,7 +183,6 @@ public final class Legend extends Pane {
       case REDUNDANT -> new Item("old", "");
       case UNCHANGED -> hasBadges || type == null ? new Item("unchanged", "=") : null;
       case STATE -> type != null && hasDigests(type) && !hasBadges ? new Item("state", "") : null;
-      case DISCOVERY -> new Item("discovery", "");
     };
   }
 
@@ -193,7 +191,7 @@ public final class Legend extends Pane {
       case VERSION ->
           sample.has(Kind.DELIVERED) ? new Item("delivered", "count", "(1, 0, 0)") : null;
       case MESSAGE -> new Item("operation", "entry", "+1");
-      case BEHIND, BUFFERED, CUT, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE, DISCOVERY ->
+      case BEHIND, BUFFERED, CUT, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE ->
           item(symbol, DataType.PN, true);
     };
   }

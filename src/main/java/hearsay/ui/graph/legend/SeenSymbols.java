@@ -33,8 +33,7 @@ public final class SeenSymbols {
     DIGEST,
     REDUNDANT,
     UNCHANGED,
-    STATE,
-    DISCOVERY
+    STATE
   }
 
   private final Map<Symbol, Long> firstPositions = new EnumMap<>(Symbol.class);

@@ -2,11 +2,11 @@ package hearsay.ui.graph.navigate;
 
 import hearsay.ui.graph.card.CardPane;
 import hearsay.ui.graph.card.NodeCard;
-import hearsay.ui.graph.discovery.ServerView;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.layout.Camera;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -18,25 +18,24 @@ import javafx.scene.layout.Pane;
 public final class GraphFocus {
   private final Node graph;
   private final CardPane cards;
-  private final ServerView server;
-  private final Pane messages;
+  private final List<Pane> controls;
   private final Supplier<Map<String, Box>> places;
   private final Camera camera;
   private final Runnable relayout;
 
   /// Attaches the key handler. `relayout` must redraw the graph after the viewport has moved.
+  ///
+  /// @param controls panes whose buttons are also targets
   public GraphFocus(
       Node graph,
       CardPane cards,
-      ServerView server,
-      Pane messages,
+      List<Pane> controls,
       Supplier<Map<String, Box>> places,
       Camera camera,
       Runnable relayout) {
     this.graph = graph;
     this.cards = cards;
-    this.server = server;
-    this.messages = messages;
+    this.controls = controls;
     this.places = places;
     this.camera = camera;
     this.relayout = relayout;
@@ -55,11 +54,11 @@ public final class GraphFocus {
   }
 
   private void move(KeyEvent event, int dx, int dy) {
-    var boxes = new LinkedHashMap<>(server.withServer(places.get()));
+    var boxes = new LinkedHashMap<>(places.get());
     var buttons = new HashMap<String, Node>();
     var from = focused();
-    for (var node : messages.getChildren()) {
-      if (node instanceof Button it) {
+    for (var node : controls.stream().flatMap(it -> it.getChildren().stream()).toList()) {
+      if (node instanceof Button it && it.isVisible()) {
         boxes.put(
             it.getId(), new Box(it.getLayoutX(), it.getLayoutY(), it.getWidth(), it.getHeight()));
         buttons.put(it.getId(), it);
@@ -80,15 +79,11 @@ public final class GraphFocus {
   }
 
   private void focus(String name) {
-    if (name.equals(server.serverName())) {
-      server.focus();
-    } else {
-      // A card outside the viewport is not in the scene graph.
-      if (camera.reveal(places.get().getOrDefault(name, camera.area()))) {
-        relayout.run();
-      }
-      cards.focus(name);
+    // A card outside the viewport is not in the scene graph.
+    if (camera.reveal(places.get().getOrDefault(name, camera.area()))) {
+      relayout.run();
     }
+    cards.focus(name);
   }
 
   private String focused() {
@@ -100,6 +95,6 @@ public final class GraphFocus {
         return card.name();
       }
     }
-    return server.holdsFocus() ? server.serverName() : "";
+    return "";
   }
 }

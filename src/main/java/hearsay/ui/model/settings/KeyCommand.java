@@ -28,6 +28,7 @@ public enum KeyCommand {
   TIMELINE("T"),
   /// Shows the next [StageView]. Stored key choices use this name.
   WHOLE("F"),
+  /// Opens or closes [StageView#INSIDE]. Stored key choices use this name.
   ARCHITECTURE("A");
 
   private final String defaultKey;

@@ -15,15 +15,10 @@ import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
-import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.settings.KeyChoice;
 import java.util.Optional;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import org.jspecify.annotations.Nullable;
 
-/// View model for showing, stopping and starting the discovery server. Application thread only.
+/// View model for stopping and starting the discovery server. Application thread only.
 public final class DiscoveryControl {
   private static final Texts TEXTS = Texts.of(DiscoveryControl.class);
 
@@ -31,13 +26,8 @@ public final class DiscoveryControl {
   private final CommandGate gate;
   private final Captions captions;
   private final Notices notices;
-  private final ReadOnlyObjectProperty<DetailLevel> level;
-  private final BooleanProperty shown = new SimpleBooleanProperty();
 
   private final ClassNetwork network;
-
-  /// Whether the user wants the discovery server drawn, even while the detail level hides it.
-  private boolean isWanted;
 
   /// Whether the user asked to stop or start the discovery server. If so, a caption is shown.
   private boolean isUserRequested;
@@ -48,51 +38,16 @@ public final class DiscoveryControl {
 
   private @Nullable Notice unreachableNotice;
 
-  public DiscoveryControl(
-      RunController run,
-      CommandGate gate,
-      Captions captions,
-      Notices notices,
-      ReadOnlyObjectProperty<DetailLevel> level) {
+  public DiscoveryControl(RunController run, CommandGate gate, Captions captions, Notices notices) {
     this.run = run;
     this.gate = gate.requiring(Control.EVERYTHING);
     this.captions = captions;
     this.notices = notices;
-    this.level = level;
     this.network = new ClassNetwork(this.gate, captions, notices);
-    shown.addListener((property, before, now) -> remember(now));
-    level.addListener(changed -> showIfAllowed());
-    showIfAllowed();
   }
 
   public ClassNetwork network() {
     return network;
-  }
-
-  /// Whether the discovery server and its traffic are drawn.
-  public BooleanProperty shownProperty() {
-    return shown;
-  }
-
-  /// Shows or hides the discovery server. At the Lecture detail level, only a hint is shown.
-  public void toggle() {
-    if (isAllowed()) {
-      shown.set(!shown.get());
-      showCaption(shown.get());
-    } else {
-      captions.showText(KeyChoice.expandKeys(TEXTS.get("architecture.level")));
-    }
-  }
-
-  private void showCaption(boolean isShown) {
-    var url = discovery().map(DiscoverySnapshot::url);
-    if (!isShown) {
-      captions.showText(TEXTS.phrase("architecture.hidden"));
-    } else if (url.isEmpty()) {
-      captions.showText(TEXTS.phrase("architecture.alone"));
-    } else {
-      captions.offer(TEXTS.phrase("architecture.shown", url.get()), new Caption.Copy(url.get()));
-    }
   }
 
   /// Stops or starts the discovery server in the background, unless the server is external.
@@ -198,25 +153,6 @@ public final class DiscoveryControl {
 
   public static String shortUrl(String url) {
     return url.replaceFirst("^https?://", "").replaceFirst("/$", "");
-  }
-
-  public void resetShown() {
-    isWanted = false;
-    showIfAllowed();
-  }
-
-  private void remember(boolean isShown) {
-    if (isAllowed()) {
-      isWanted = isShown;
-    }
-  }
-
-  private void showIfAllowed() {
-    shown.set(isWanted && isAllowed());
-  }
-
-  private boolean isAllowed() {
-    return level.get() != DetailLevel.LECTURE;
   }
 
   private Optional<DiscoverySnapshot> discovery() {

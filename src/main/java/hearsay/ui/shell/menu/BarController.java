@@ -9,6 +9,7 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.presentation.Concealed;
@@ -75,6 +76,7 @@ public final class BarController {
   @FXML private ToggleButton stageGraph;
   @FXML private ToggleButton stageBoth;
   @FXML private ToggleButton stageDiagram;
+  @FXML private ToggleButton stageInside;
   @FXML private ToggleButton lessons;
 
   public BarController(LabViewModel lab, ActionList actions, ClusterMenus cluster) {
@@ -100,6 +102,7 @@ public final class BarController {
     bind(stageGraph, actions.get("stage.graph"));
     bind(stageBoth, actions.get("stage.both"));
     bind(stageDiagram, actions.get("stage.diagram"));
+    bind(stageInside, actions.get("stage.inside"));
     bind(lessons, actions.get("command.lessons").withText(() -> TEXTS.get("name.lessons")));
     bind(startOver, actions.get("name.startOver"));
     bind(commands, actions.get("palette"));
@@ -302,6 +305,8 @@ public final class BarController {
     Stream.of(stepNext, stepBack).forEach(button -> Visibility.set(button, hasSteps));
     Stream.of(paceBox, manualBox).forEach(box -> Visibility.set(box, !hidden.contains("pace")));
     Visibility.set(stageSwitch, !hidden.contains("stage"));
+    Visibility.set(stageInside, !hidden.contains("architecture"));
+    Styles.toggle(stageDiagram, "last", !stageInside.isVisible());
     consistencyBox.setManaged(!hidden.contains("consistency"));
     // The data type warns of an injected bug, and no preset hides that.
     rule.pseudoClassStateChanged(BROKEN, cluster.showsBug());

@@ -43,7 +43,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   /// The entries that need a built-in counter.
   private static final Set<String> COUNTER_ONLY =
-      Set.of("node.read", "name.consistency", "advanced", "command.architecture");
+      Set.of("node.read", "name.consistency", "advanced");
 
   ActionGroup menu() {
     var updates = new UpdateActions(lab, this);

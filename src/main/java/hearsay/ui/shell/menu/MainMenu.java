@@ -51,7 +51,7 @@ public final class MainMenu {
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
                 view.menu(
-                    new StageMenu(lab).menu(panes.architecture()).keeping(cluster::applies),
+                    new StageMenu(lab).menu().keeping(cluster::applies),
                     panes.panes(),
                     panes
                         .history()

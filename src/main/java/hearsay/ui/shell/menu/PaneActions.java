@@ -2,7 +2,6 @@ package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
-import hearsay.cluster.settings.Capability;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;
@@ -52,12 +51,6 @@ record PaneActions(LabViewModel lab, Stage stage) {
         handler.run();
       }
     };
-  }
-
-  Action architecture() {
-    var discovery = lab.discovery();
-    return toggle(KeyCommand.ARCHITECTURE, discovery.shownProperty()::get, discovery::toggle)
-        .enabledIf(() -> lab.engine().can(Capability.DISCOVERY));
   }
 
   Action addBookmark() {

@@ -13,17 +13,18 @@ import java.util.Locale;
 
 /// The actions that choose what the stage shows.
 record StageMenu(LabViewModel lab) {
-  ActionGroup menu(Action architecture) {
+  ActionGroup menu() {
     var positions = lab.positions();
     return ActionGroup.of(
         "name.stage",
         choice(StageView.GRAPH),
         choice(StageView.BOTH),
         choice(StageView.DIAGRAM),
-        Action.of(KeyCommand.WHOLE, this::showNext).enabledIf(this::allowsDiagram),
+        choice(StageView.INSIDE),
+        Action.of(KeyCommand.WHOLE, this::showNext).enabledIf(this::allowsOtherViews),
+        toggleInside(),
         SEPARATOR,
         Action.toggle("view.all_messages", lab.appearance().allMessagesProperty()),
-        architecture,
         Action.toggle("view.tree", lab.selection().treeShownProperty()),
         Action.of("view.arrange", positions::clear)
             .withText(Caption.Arrange::label)
@@ -34,7 +35,7 @@ record StageMenu(LabViewModel lab) {
     var shown = lab.appearance().stageProperty();
     return Action.of("stage." + view.name().toLowerCase(Locale.ROOT), () -> shown.set(view))
         .checkedIf(() -> shown.get() == view)
-        .enabledIf(() -> !view.hasDiagram() || allowsDiagram());
+        .enabledIf(() -> view == StageView.GRAPH || allowsOtherViews());
   }
 
   private void showNext() {
@@ -43,12 +44,22 @@ record StageMenu(LabViewModel lab) {
         switch (shown.get()) {
           case GRAPH -> StageView.BOTH;
           case BOTH -> StageView.DIAGRAM;
-          case DIAGRAM, INSIDE -> StageView.GRAPH;
+          case DIAGRAM -> StageView.INSIDE;
+          case INSIDE -> StageView.GRAPH;
         });
   }
 
-  /// The diagram would give away the fault that a lesson asks the user to find.
-  private boolean allowsDiagram() {
+  /// Shows *Inside*, or the graph if *Inside* is shown.
+  private Action toggleInside() {
+    var shown = lab.appearance().stageProperty();
+    return Action.of(
+            KeyCommand.ARCHITECTURE,
+            () -> shown.set(shown.get() == StageView.INSIDE ? StageView.GRAPH : StageView.INSIDE))
+        .enabledIf(this::allowsOtherViews);
+  }
+
+  /// The diagram and the bytes would give away the fault that a lesson asks the user to find.
+  private boolean allowsOtherViews() {
     return !lab.presentation().hides(Concealed.SETUP);
   }
 }

@@ -22,6 +22,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.CurrentLanguage;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +54,7 @@ class GraphLanguageTest {
             .withDiscovery(new DiscoveryChoice.Embedded(0));
     model = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT);
     model.appearance().levelProperty().set(DetailLevel.EXPLORE);
-    model.discovery().shownProperty().set(true);
+    model.appearance().stageProperty().set(StageView.INSIDE);
     view = new GraphView(model);
     stage.setScene(new Scene(view, 1000, 700));
     stage.setX(0);

@@ -28,7 +28,7 @@ class LegendTest {
         onFx(
             () -> {
               var legend = new Legend();
-              legend.show(Set.of(Symbol.VERSION, Symbol.MESSAGE), now, false, false);
+              legend.show(Set.of(Symbol.VERSION, Symbol.MESSAGE), now, false);
               return legend.getChildren().stream().map(it -> ((Label) it).getText()).toList();
             });
 

@@ -55,9 +55,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
           "view.scale",
           "presets",
           "language",
-          "menu.help",
-          // It needs a discovery server, which a cluster in memory lacks.
-          "command.architecture");
+          "menu.help");
 
   /// The commands that lead from one feature to another, which are pressed more often.
   private static final List<String> FREQUENT =

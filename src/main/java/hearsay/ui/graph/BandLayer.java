@@ -1,0 +1,94 @@
+package hearsay.ui.graph;
+
+import hearsay.base.text.Language;
+import hearsay.journal.snapshot.DiscoverySnapshot;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.PixelLayer;
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.discovery.ServerButton;
+import hearsay.ui.graph.discovery.ServerList;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.inside.Band;
+import hearsay.ui.graph.inside.Panel;
+import hearsay.ui.graph.link.GesturePane;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.pulse.ShownMoment;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.AccessibleRole;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
+import org.jspecify.annotations.Nullable;
+
+/// The top of the *Inside* stage: the bytes of a message, and the discovery server. JavaFX thread
+/// only.
+final class BandLayer {
+  private final LabViewModel model;
+  private final Pane host;
+  private final PixelLayer pixels = new PixelLayer();
+
+  /// Draws nothing, but gives screen readers the place and the text of the bytes.
+  private final Region bytesText = new Region();
+
+  private final ServerButton server;
+  private @Nullable Band band;
+  private @Nullable ServerList list;
+  private @Nullable DiscoverySnapshot listed;
+  private List<Object> painted = List.of();
+
+  /// Fills `host`, whose origin is that of the graph.
+  BandLayer(LabViewModel model, Pane host, GesturePane gestures) {
+    this.model = model;
+    this.host = host;
+    server = new ServerButton(model.discovery(), model.operations(), gestures);
+    bytesText.setId("bytes");
+    bytesText.setManaged(false);
+    bytesText.setMouseTransparent(true);
+    bytesText.setAccessibleRole(AccessibleRole.TEXT);
+    host.getChildren().setAll(pixels, bytesText, server);
+    host.applyCss(); // during layout, JavaFX's own CSS pass is already over
+  }
+
+  /// Places the panels at the top of `stage`, and returns the room that remains.
+  Box reserveSpace(Box stage, ShownMoment now, TextSize text, double scale) {
+    band = Band.of(stage, now.snapshot().environment().discovery() != null, text.notes());
+    place(bytesText, band.bytes());
+    place(server, band.server());
+    pixels.fit(stage.width(), band.rest().y() + 1, scale);
+    painted = List.of();
+    list = null;
+    return band.rest();
+  }
+
+  private static void place(Region region, Box box) {
+    region.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+  }
+
+  /// Repaints the panels if they have changed.
+  void show(ShownMoment now, Palette palette) {
+    var places = band;
+    if (places == null) {
+      return;
+    }
+    var journal = model.timeline().journal();
+    var discovery = now.snapshot().environment().discovery();
+    if (discovery != null && (list == null || !discovery.equals(listed))) {
+      list = new ServerList(journal, now.snapshot(), discovery);
+      listed = discovery;
+    }
+    var entries = Optional.ofNullable(list).map(it -> it.at(now.second() * 1000));
+    List<Object> key = List.of(entries, palette, Language.current());
+    if (!key.equals(painted)) {
+      painted = key;
+      server.show(discovery, entries.map(Panel::text).orElse(""));
+      pixels.drawBase(
+          surface -> entries.ifPresent(it -> it.paint(surface, places.server(), palette)));
+      pixels.draw(_ -> {});
+    }
+  }
+
+  void close() {
+    server.leave();
+    host.getChildren().clear();
+  }
+}

@@ -1,0 +1,145 @@
+package hearsay.ui.graph.discovery;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.draw.TextWidth;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.inside.Panel;
+import hearsay.ui.graph.style.AddressText;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Draws the discovery server with a column for each entry of its list.
+record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
+  private static final Texts TEXTS = Texts.of(ServerPanel.class);
+
+  /// The most entries that are drawn. The newest nodes are last, so the first ones give way.
+  private static final int MAX_DRAWN = 7;
+
+  // The least size of the panel, in em.
+  private static final double WIDTH = 17;
+  private static final double HEIGHT = 6.2;
+  private static final double PADDING = 0.6;
+  private static final double MAX_COLUMN = 6.5;
+
+  ServerPanel {
+    entries = List.copyOf(entries);
+  }
+
+  /// A node on the list.
+  ///
+  /// @param ageSeconds the time since its last heartbeat, or [#UNKNOWN]
+  record Entry(String name, int colour, String port, int ageSeconds, int lifetimeSeconds) {
+    static final int UNKNOWN = -1;
+
+    boolean isExpired() {
+      return ageSeconds >= lifetimeSeconds;
+    }
+
+    /// Whether a heartbeat has been missed. A node sends three in each lifetime.
+    boolean isLate() {
+      return 2 * ageSeconds >= lifetimeSeconds;
+    }
+
+    String age() {
+      return ageSeconds == UNKNOWN
+          ? TEXTS.get("server.listed")
+          : isExpired() ? TEXTS.get("server.expired") : TEXTS.get("server.age", ageSeconds);
+    }
+  }
+
+  @Override
+  public String text() {
+    return entries.stream()
+        .map(it -> " " + it.name() + ": " + it.age() + ".")
+        .collect(Collectors.joining("", server.accessibleText(), ""));
+  }
+
+  @Override
+  public void paint(Surface surface, Box box, Palette palette) {
+    double em = Math.min(box.width() / WIDTH, box.height() / HEIGHT);
+    surface.named(this::text, () -> new Drawing(surface, palette, em).paint(this, box));
+  }
+
+  private record Drawing(Surface surface, Palette palette, double em) {
+    void paint(ServerPanel panel, Box box) {
+      var server = panel.server();
+      boolean isUp = server.isAnswering();
+      box(box, 0.45 * em, 0, isUp ? palette.surface() : palette.background());
+      box(box, 0.45 * em, 1, isUp ? palette.line() : palette.cut());
+      var inner = box.grown(-PADDING * em);
+      var body = new Box(inner.x(), inner.y() + 1.5 * em, inner.width(), inner.height() - 1.5 * em);
+      heading(server, !panel.entries().isEmpty(), inner);
+      if (!isUp) {
+        var why = server.isStopped() ? server.state().text() : server.registeredText();
+        middle(why, body, 1.6, palette.cutText());
+      } else if (panel.entries().isEmpty()) {
+        middle(server.registeredText(), body, 1.2, palette.muted());
+      } else {
+        entries(panel.entries(), body);
+      }
+    }
+
+    private void heading(ServerModel server, boolean hasAges, Box inner) {
+      double y = inner.y() + 0.85 * em;
+      var title = TEXTS.get("server") + " " + AddressText.withoutLoopback(server.address());
+      var unit = hasAges ? TEXTS.get("server.heartbeat") : "";
+      double size = TextWidth.fittingSize(title, em, 0.64 * inner.width());
+      surface.text(title, inner.x(), y, Anchor.START, size, true, palette.ink());
+      if (hasAges) {
+        size = TextWidth.fittingSize(unit, 0.8 * em, 0.36 * inner.width());
+        surface.text(unit, inner.right(), y, Anchor.END, size, false, palette.muted());
+      }
+    }
+
+    private void entries(List<Entry> entries, Box body) {
+      int columns = Math.min(entries.size(), MAX_DRAWN);
+      int hidden = entries.size() > MAX_DRAWN ? entries.size() - MAX_DRAWN + 1 : 0;
+      double width = Math.min(body.width() / columns, MAX_COLUMN * em);
+      for (int i = 0; i < columns; i++) {
+        var column = new Box(body.x() + i * width, body.y(), width - 0.35 * em, body.height());
+        if (i == 0 && hidden > 0) {
+          middle("+" + hidden, column, 1, palette.muted());
+        } else {
+          entry(entries.get(entries.size() - columns + i), column);
+        }
+      }
+    }
+
+    /// Draws the name, the port, the age, and a bar of the time left.
+    private void entry(Entry entry, Box column) {
+      var chip = new Box(column.x(), column.y(), column.width(), 1.2 * em);
+      box(chip, 0.25 * em, 0, entry.isExpired() ? palette.link() : palette.node(entry.colour()));
+      middle(entry.name(), chip, 0.95, palette.onNode());
+      middle(entry.port(), below(chip, 0.95), 0.75, palette.muted());
+      var age = below(below(chip, 0.95), 1.05);
+      middle(entry.age(), age, 0.85, entry.isLate() ? palette.cutText() : palette.ink());
+      if (entry.ageSeconds() != Entry.UNKNOWN) {
+        var bar = below(age, 0.25);
+        double left = 1 - (double) entry.ageSeconds() / entry.lifetimeSeconds();
+        box(bar, 0.1 * em, 0, palette.line());
+        if (left > 0) {
+          var rest = new Box(bar.x(), bar.y(), left * bar.width(), bar.height());
+          box(rest, 0.1 * em, 0, entry.isLate() ? palette.cut() : palette.good());
+        }
+      }
+    }
+
+    private Box below(Box above, double ems) {
+      return new Box(above.x(), above.bottom(), above.width(), ems * em);
+    }
+
+    private void middle(String text, Box box, double ems, int argb) {
+      double size = TextWidth.fittingSize(text, ems * em, box.width());
+      var at = box.center();
+      surface.text(text, at.x(), at.y() + 0.36 * size, Anchor.MIDDLE, size, true, argb);
+    }
+
+    private void box(Box box, double radius, double thickness, int argb) {
+      var at = box.center();
+      surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, radius, thickness, argb);
+    }
+  }
+}
