@@ -24,8 +24,19 @@ final class CardAnimation {
   private @Nullable CardPlan from;
   private @Nullable CardPlan shown;
   private Object key = "";
+  private Point origin = new Point(0, 0);
   private long sinceNanos;
   private double fraction = 1;
+
+  /// Tells where the area of the plans begins in the window. If it moves, the next animation still
+  /// starts where the cards were seen.
+  void moveOrigin(Point next) {
+    if (shown != null && !next.equals(origin)) {
+      var before = new Box(origin.x() - next.x(), origin.y() - next.y(), 0, 0);
+      shown = SemanticZoom.transform(shown, shown.metrics(), 1, before).with(shown.bends());
+    }
+    origin = next;
+  }
 
   /// The interpolated positions at real time `nanos`. An animation starts whenever `nextKey`
   /// changes.

@@ -5,6 +5,7 @@ import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.link.LinkRouter;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
@@ -36,6 +37,7 @@ public final class CardPositions {
   private final StableLayout layout = new StableLayout();
   private final BooleanProperty compared = new SimpleBooleanProperty();
   private @Nullable LayoutKey layoutKey;
+  private ClusterSnapshot laidOut = ClusterSnapshot.EMPTY;
   private CardPlan usual = CardPlan.EMPTY;
   private Arrangement arrangement = Arrangement.USUAL;
 
@@ -43,6 +45,7 @@ public final class CardPositions {
   private final Map<String, double[]> arrangedDrags = new HashMap<>();
 
   private boolean hasNewDrag;
+  private @Nullable Dock dock;
 
   private CardPlan whole = CardPlan.EMPTY;
   private @Nullable ZoomKey zoomKey;
@@ -61,7 +64,7 @@ public final class CardPositions {
       Rule rule,
       boolean isCompared,
       boolean isInRounds,
-      boolean isInside) {}
+      boolean isOpened) {}
 
   private record ZoomKey(CardPlan whole, double zoom, TextSize text) {}
 
@@ -69,6 +72,28 @@ public final class CardPositions {
     this.positions = positions;
     this.appearance = appearance;
     this.camera = camera;
+  }
+
+  /// Returns the part of `area` that the [#dock] leaves for the cards.
+  public Box reserveSpace(Box area, ClusterSnapshot snapshot) {
+    dock = isInside() ? Dock.of(area, snapshot) : null;
+    return dock == null ? area : dock.rest();
+  }
+
+  /// Where the selected node is opened, in window coordinates; null if all nodes are, or none.
+  public @Nullable Dock dock() {
+    return dock;
+  }
+
+  /// Whether the cards stay legible below a free height of `top` pixels. Only opened cards may not,
+  /// because they have no smaller form.
+  public boolean canLeaveFree(double top, ClusterSnapshot snapshot, TextSize text) {
+    if (!isOpened() || snapshot.nodes().isEmpty()) {
+      return true;
+    }
+    var below = new Box(0, top, camera.area().width(), camera.area().height() - top);
+    var plan = OpenedLayout.plan(below, snapshot.nodes().keySet(), CardForm.of(snapshot));
+    return plan.metrics().em() >= text.cards().smallest();
   }
 
   /// The card positions in window coordinates.
@@ -82,6 +107,7 @@ public final class CardPositions {
     layOut(snapshot, origin, text, top);
     var area = camera.area();
     var routed = router.route(whole, snapshot, new Box(0, top, area.width(), area.height() - top));
+    animation.moveOrigin(new Point(area.x(), area.y()));
     var animated =
         animation.toward(
             routed,
@@ -131,15 +157,21 @@ public final class CardPositions {
     return appearance.stageProperty().get() == StageView.INSIDE;
   }
 
+  private boolean isOpened() {
+    return isInside() && dock == null;
+  }
+
   private boolean isMotionReduced() {
     return appearance.reducedMotionProperty().get();
   }
 
   /// Moves a card to a position given in fractions of the graph. On an island or below a merge,
-  /// that leaves its usual place as it is.
+  /// that leaves its usual place as it is. On the *Inside* stage, cards stay where they are.
   public void drag(String node, double[] position) {
-    (arrangement.isUsual() ? positions : arrangedDrags).put(node, position);
-    hasNewDrag = true;
+    if (!isInside()) {
+      (arrangement.isUsual() ? positions : arrangedDrags).put(node, position);
+      hasNewDrag = true;
+    }
   }
 
   private void layOut(ClusterSnapshot snapshot, ClusterSnapshot origin, TextSize text, double top) {
@@ -168,40 +200,40 @@ public final class CardPositions {
             CollapsedNodes.expectsExternalNodes(snapshot),
             snapshot.topology(),
             NodePlacement.of(snapshot),
-            Map.copyOf(positions),
+            isInside() ? Map.of() : Map.copyOf(positions),
             text,
             snapshot.rule(),
             compared.get(),
             snapshot.rounds().isOn(),
-            isInside());
+            isOpened());
     if (wanted.equals(layoutKey)) {
       return false;
     }
     layoutKey = wanted;
+    laidOut = snapshot;
     if (compared.get()) {
       layout.forgetHistory(snapshot, text);
     }
     usual =
-        isInside() && snapshot.nodes().size() <= OpenedLayout.MAX_CARDS
+        isOpened()
             ? ClusterLayout.plan(
-                area.width(),
-                area.height(),
-                snapshot.nodes().keySet(),
-                snapshot,
-                Map.of(),
-                text,
-                true)
-            : layout.plan(area, snapshot, positions, text);
+                area.width(), area.height(), wanted.nodes(), snapshot, Map.of(), text, true)
+            : layout.plan(area, snapshot, wanted.positions(), text);
     return true;
   }
 
-  /// The nodes' usual positions as fractions of the whole graph. Nodes without a card are omitted.
+  /// The nodes' usual positions on the *Graph* stage, as fractions of the whole graph. Nodes
+  /// without a card are omitted.
   public Map<String, Session.Position> of(Set<String> nodes) {
     var places = new HashMap<String, Session.Position>();
     var width = Math.max(1, camera.area().width());
     var height = Math.max(1, camera.area().height());
+    var plan =
+        isInside() && layoutKey != null
+            ? ClusterLayout.plan(width, height, laidOut, positions, layoutKey.text())
+            : usual;
     for (var node : nodes) {
-      var box = usual.find(node);
+      var box = plan.find(node);
       if (box != null) {
         places.put(node, new Session.Position(box.center().x() / width, box.center().y() / height));
       }

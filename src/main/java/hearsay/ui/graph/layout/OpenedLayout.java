@@ -26,10 +26,10 @@ final class OpenedLayout {
   /// The range of font sizes, in pixels.
   private static final double MAX_EM = 44;
 
-  private static final double MIN_EM = 1;
+  private static final double MIN_EM = 4;
 
   // The remaining lengths are in em.
-  private static final double MARGIN = 0.6;
+  static final double MARGIN = 0.6;
   private static final double MIN_GAP = 0.8;
 
   /// A card grows up to this width, for a longer log, while that leaves [#WIDE_GAP] beside it.
@@ -81,6 +81,12 @@ final class OpenedLayout {
     return plan(groups, form, usual.metrics().em());
   }
 
+  /// An opened card has no more detail to show, so it simply grows with the zoom.
+  static CardMetrics zoomed(CardMetrics card, double zoom, CardForm form) {
+    var em = Math.floor(2 * zoom * card.em()) / 2;
+    return withWidth(card(em, card.fit(), form), card.width() * em / card.em());
+  }
+
   private static CardPlan plan(List<Group> groups, CardForm form, double maxEm) {
     var one = new OpenedLayout(groups, form, 1).largest(maxEm);
     if (count(groups) > MAX_IN_TWO_ROWS) {
@@ -110,7 +116,11 @@ final class OpenedLayout {
   }
 
   private CardMetrics card(double em) {
-    var counter = CardMetrics.canBeDense(em) ? CardMetrics.dense(em) : CardMetrics.tight(em);
+    return card(em, CardMetrics.canBeDense(em) ? CardFit.DENSE : CardFit.TIGHT, form);
+  }
+
+  private static CardMetrics card(double em, CardFit fit, CardForm form) {
+    var counter = fit == CardFit.DENSE ? CardMetrics.dense(em) : CardMetrics.tight(em);
     var closed =
         switch (form) {
           case COUNTER, CALLER -> counter;
@@ -154,7 +164,10 @@ final class OpenedLayout {
   private CardMetrics widened(CardMetrics card) {
     var straight = widest(Arcs.STRAIGHT_EMS + 0.1, card.em());
     var room = straight >= card.width() || rows > 1 ? straight : widest(WIDE_GAP, card.em());
-    var width = Math.max(card.width(), Math.min(room, WIDE_CARD * card.em()));
+    return withWidth(card, Math.max(card.width(), Math.min(room, WIDE_CARD * card.em())));
+  }
+
+  private static CardMetrics withWidth(CardMetrics card, double width) {
     return new CardMetrics(card.size(), card.em(), card.fit(), width, card.height(), true);
   }
 

@@ -19,6 +19,9 @@ public final class SemanticZoom {
   /// The largest card size that fits at a zoom factor.
   static CardMetrics metrics(
       CardPlan whole, double zoom, Box graphBounds, TextSize text, CardForm form) {
+    if (whole.metrics().isOpened()) {
+      return OpenedLayout.zoomed(whole.metrics(), zoom, form);
+    }
     var centers = whole.boxes().values().stream().map(Box::center).toList();
     var pixels = graphBounds.width() * graphBounds.height();
     return CardSizes.of(centers.size(), pixels, text.cards(), form)

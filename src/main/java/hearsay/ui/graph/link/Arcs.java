@@ -47,10 +47,9 @@ public final class Arcs {
     em = plan.metrics().em();
   }
 
-  /// Whether a plan is one row of opened cards.
-  static boolean suit(CardPlan plan) {
-    return plan.metrics().isOpened()
-        && plan.boxes().values().stream().mapToDouble(Box::y).distinct().count() == 1;
+  /// Whether a plan has its cards in one row.
+  static boolean isRow(CardPlan plan) {
+    return plan.boxes().values().stream().mapToDouble(Box::y).distinct().count() == 1;
   }
 
   /// The shapes of the links between `pairs` of cards, within an area and below any headings.

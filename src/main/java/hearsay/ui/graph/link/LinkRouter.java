@@ -43,7 +43,7 @@ public final class LinkRouter {
   }
 
   private static Bends bends(CardPlan plan, Set<Link> pairs, Box area) {
-    if (Arcs.suit(plan)) {
+    if (plan.metrics().isOpened() && Arcs.isRow(plan)) {
       return Arcs.of(plan, byLength(plan, pairs), area);
     }
     var detour = new Detour(plan.boxes().values(), area.grown(-3), reserved(plan));
