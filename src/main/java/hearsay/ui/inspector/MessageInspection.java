@@ -3,15 +3,12 @@ package hearsay.ui.inspector;
 import hearsay.base.text.Texts;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
-import hearsay.engine.protocol.FrameFieldMap;
-import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.StoredText;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.FrameHistory;
 import hearsay.ui.inspector.content.Action;
 import hearsay.ui.inspector.content.Cell;
@@ -21,19 +18,19 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
+import hearsay.ui.model.bytes.ByteField;
+import hearsay.ui.model.bytes.MessageBytes;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// The inspector content for a message: its timing, payload, encoding and effect on the receiver.
 record MessageInspection(
     InspectionContext context, FrameHistory story, JournalEvent.FrameSent sent) {
   private static final Texts TEXTS = Texts.of(MessageInspection.class);
-  private static final Texts CART = Texts.of(MessageInspection.class, "cart");
 
   /// The maximum number of message bytes displayed; the clipboard still gets the whole message.
   private static final int MAX_BYTES = 512;
@@ -46,14 +43,6 @@ record MessageInspection(
 
   /// Durations shorter than this are shown in cluster time, because wall-clock time is too coarse.
   private static final long MIN_REAL_MILLIS = 20;
-
-  /// Matches the index in a field name such as "entry 2 name".
-  private static final Pattern NUMBER = Pattern.compile("\\d+");
-
-  /// A cart's history and a vector are encoded like a PN-counter, but these fields differ in
-  /// meaning.
-  private static final List<String> HISTORY_FIELDS =
-      List.of("part.entries", "part.entry_n_increments", "part.entry_n_decrements");
 
   /// Builds the inspector content for a message. `story` is empty if the message has not been sent
   /// yet or is no longer in the journal.
@@ -77,13 +66,25 @@ record MessageInspection(
             effect(delivery));
     var rows = new ArrayList<Row>();
     rows.add(new Row.Cells(List.of(Cell.of(text)), Row.Highlight.NONE, received.selection()));
-    var bytes = MessageBytes.of(context.snapshot(), delivery.link(), received.message());
-    bytes.ifPresent(known -> rows.add(MessageBytes.row(known, MAX_LAST_BYTES)));
+    var journal = context.journal();
+    var bytes =
+        journal
+            .find(received.selection().sentPosition())
+            .flatMap(it -> MessageBytes.of(journal, it));
+    bytes.ifPresent(known -> rows.add(dump(known, MAX_LAST_BYTES)));
     return new Section(
         TEXTS.get("heard"),
-        bytes.map(MessageBytes::text).orElse(""),
+        bytes.map(it -> MessageBytes.hex(it.fields())).orElse(""),
         SectionColumn.FULL_WIDTH,
         rows);
+  }
+
+  /// Returns the fields that begin within the first `max` bytes, cut off there.
+  private static Row dump(MessageBytes bytes, int max) {
+    var more = MessageBytes.length(bytes.fields()) - max;
+    return new Row.Bytes(
+        bytes.fields().stream().filter(it -> it.offset() < max).map(it -> it.until(max)).toList(),
+        more <= 0 ? "" : TEXTS.get("bytes.more", InspectorFormat.bytes(more)));
   }
 
   private Inspection inspection() {
@@ -95,20 +96,25 @@ record MessageInspection(
     }
     var sections = new ArrayList<Section>();
     sections.add(Section.of("", Row.text(meaning(sent.message().kind()))));
+    var bytes = MessageBytes.of(context.journal(), story.sent());
+    bytes.ifPresent(
+        known ->
+            sections.add(
+                new Section(
+                    TEXTS.get("bytes"),
+                    MessageBytes.hex(known.fields()),
+                    SectionColumn.FACTS,
+                    List.of(
+                        dump(known, MAX_BYTES),
+                        Row.labelled(TEXTS.get("wire.size"), known.size())))));
+    if (bytes.isEmpty()) {
+      var size = Row.labelled(TEXTS.get("wire.size"), InspectorFormat.bytes(sent.bytes()));
+      sections.add(Section.of(TEXTS.get("bytes"), size));
+    }
     sections.add(transitSection());
     sections.addAll(
         PayloadSection.of(context.snapshot(), sent.message(), firstDelivery(), sent.link().to()));
-    var bytes = MessageBytes.of(senderSnapshot(), sent);
-    bytes.ifPresent(
-        known -> {
-          sections.add(
-              new Section(
-                  TEXTS.get("bytes"),
-                  MessageBytes.text(known),
-                  SectionColumn.FACTS,
-                  List.of(MessageBytes.row(known, MAX_BYTES))));
-          sections.add(fields(known));
-        });
+    bytes.ifPresent(known -> sections.add(fields(known.fields())));
     return new Inspection(
         sent.message().kind() + " " + titled(sent.link()),
         "",
@@ -124,13 +130,6 @@ record MessageInspection(
     return from.equals(to) ? link : new Link(from, to);
   }
 
-  /// Returns a snapshot that contains the sending node, even if that node was later removed.
-  private ClusterSnapshot senderSnapshot() {
-    return context.snapshot().node(sent.link().from()).isPresent()
-        ? context.snapshot()
-        : context.journal().snapshotAt(story.sent().position());
-  }
-
   private Section transitSection() {
     var rows = new ArrayList<Row>();
     rows.add(Row.labelled(TEXTS.get("wire.sent"), context.timeText(story.sent())));
@@ -139,7 +138,6 @@ record MessageInspection(
       rows.add(Row.labelled(TEXTS.get("wire.now"), inFlightText()));
     }
     if (sent.note() == null) {
-      rows.add(Row.labelled(TEXTS.get("wire.size"), InspectorFormat.bytes(sent.bytes())));
       rows.add(Row.labelled(TEXTS.get("wire.frame"), InspectorFormat.frame(sent.frame())));
     }
     return Section.of(TEXTS.get("wire"), SectionColumn.FACTS, rows);
@@ -255,10 +253,12 @@ record MessageInspection(
     return end instanceof JournalEvent.FrameLost;
   }
 
-  private Section fields(byte[] bytes) {
+  private Section fields(List<ByteField> all) {
     var rows = new ArrayList<Row>();
-    var all = FrameFieldMap.of(bytes);
-    all.stream().limit(MAX_FIELDS).map(this::fieldRow).forEach(rows::add);
+    all.stream()
+        .limit(MAX_FIELDS)
+        .map(it -> new Row.Field(it.name(), it.value(), it.offset(), it.length()))
+        .forEach(rows::add);
     if (all.size() > MAX_FIELDS) {
       rows.add(Row.text(TEXTS.get("parts.more", all.size() - MAX_FIELDS)));
     }
@@ -270,26 +270,6 @@ record MessageInspection(
     return List.of(
         Action.of(TEXTS.get("do.causality"), new Action.Command.ShowCausality(position)),
         Action.of(TEXTS.get("do.go_to.sending"), new Action.Command.GoTo(position)));
-  }
-
-  private Row.Field fieldRow(FrameFieldMap.Field part) {
-    return new Row.Field(fieldName(part.name()), fieldValue(part), part.offset(), part.length());
-  }
-
-  private String fieldName(String name) {
-    var number = NUMBER.matcher(name);
-    var key = "part." + number.replaceAll("n").replace(' ', '_');
-    var isCounting =
-        !sent.message().kind().type().isCounter() || sent.message() instanceof Message.OfOperations;
-    var isHistory = isCounting && HISTORY_FIELDS.contains(key);
-    var texts = isHistory ? CART : TEXTS;
-    return number.reset().find() ? texts.get(key, number.group()) : texts.get(key);
-  }
-
-  private static String fieldValue(FrameFieldMap.Field part) {
-    return part.name().equals("flags")
-        ? TEXTS.get("flags." + part.value().replace(' ', '_'))
-        : part.value();
   }
 
   /// In a round, the meaning of a message depends on the style under which it was sent.

@@ -39,7 +39,7 @@ class TextRulesTest {
           (fill|stroke)Text\\(; ScrubberPainter
           (new |extends |<)(TextFlow|Hyperlink|TitledPane|(Table|Tree|TreeTable)View)\\b; ''
           setSkin\\(|createDefaultSkin; LessonPane VoteView
-          javafx\\.scene\\.text\\.(Text\\b|\\*); HeadlineRow HexView ShapedLabel ShapedText SvgScene \
+          javafx\\.scene\\.text\\.(Text\\b|\\*); HeadlineRow ShapedLabel ShapedText SvgScene \
           TextLines TextOutline TimeBar ToolbarFit
           """)
   void onlyTheKnownFilesUseTextOfJavaFx(String regex, String allowed) {

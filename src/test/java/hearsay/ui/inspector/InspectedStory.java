@@ -9,6 +9,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
+import hearsay.engine.protocol.Codec;
+import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
@@ -22,6 +24,7 @@ import hearsay.ui.inspector.content.Action;
 import hearsay.ui.inspector.content.Cell;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Row;
+import hearsay.ui.model.bytes.MessageBytes;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
@@ -111,7 +114,8 @@ public final class InspectedStory {
   Selection.Frame send(String from, String to, Message message) {
     var key = new FrameKey(7, ++frames, 0);
     var link = new Link(from, to);
-    var position = journal.append(new JournalEvent.FrameSent(key, link, message, 36));
+    int bytes = Codec.encode(new Frame(PeerAddress.parse("127.0.0.1:20001"), message)).length;
+    var position = journal.append(new JournalEvent.FrameSent(key, link, message, bytes));
     return new Selection.Frame(key, link, position);
   }
 
@@ -211,7 +215,7 @@ public final class InspectedStory {
       case Row.Text(var text, _) -> text;
       case Row.Cells cells -> String.join("|", cells.cells().stream().map(Cell::text).toList());
       case Row.Field field -> field.name() + "|" + field.value();
-      case Row.Bytes bytes -> bytes.hex();
+      case Row.Bytes bytes -> MessageBytes.hex(bytes.fields()).replace(" ", "");
     };
   }
 

@@ -2,6 +2,7 @@ package hearsay.ui.inspector.content;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.journal.event.NodeNames;
+import hearsay.ui.model.bytes.ByteField;
 import hearsay.ui.model.selection.Selection;
 import java.util.List;
 
@@ -24,11 +25,14 @@ public sealed interface Row {
     }
   }
 
-  /// A hex dump.
+  /// A hex dump, coloured by field.
   ///
-  /// @param hex two digits per byte, without separators
   /// @param more a note about omitted bytes, or empty
-  record Bytes(String hex, String more) implements Row {}
+  record Bytes(List<ByteField> fields, String more) implements Row {
+    public Bytes {
+      fields = List.copyOf(fields);
+    }
+  }
 
   /// The reason for highlighting a row. A highlighted row must also state the reason in its text.
   enum Highlight {

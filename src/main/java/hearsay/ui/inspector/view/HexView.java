@@ -1,112 +1,69 @@
 package hearsay.ui.inspector.view;
 
 import hearsay.ui.control.Visibility;
+import hearsay.ui.draw.FieldColour;
 import hearsay.ui.inspector.content.Row;
-import javafx.geometry.Insets;
-import javafx.geometry.Orientation;
-import javafx.geometry.VPos;
-import javafx.scene.layout.Region;
-import javafx.scene.shape.Path;
-import javafx.scene.text.Text;
+import hearsay.ui.model.bytes.ByteField;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
 
-/// A hex dump that wraps to the available width and highlights a range of bytes.
-final class HexView extends Region {
-  /// Each line of the hex dump holds a multiple of this many bytes, so offsets are easy to count.
-  private static final int GROUP = 4;
+/// A hex dump that is coloured by field, wraps to the available width and highlights a range of
+/// bytes.
+final class HexView extends FlowPane {
+  private static final PseudoClass QUIET = PseudoClass.getPseudoClass("quiet");
+  private static final PseudoClass MARKED = PseudoClass.getPseudoClass("marked");
 
-  private static final int CHARACTERS_PER_BYTE = 3;
+  /// A longer field is split into runs of this many bytes, between which a line can break.
+  private static final int RUN = 8;
 
-  private final Row.Bytes bytes;
-  private final Text text = new Text();
-  private final Path highlight = new Path();
-  private ByteHighlight.Bytes marked;
-  private int perLine;
+  private final Map<Integer, Node> runsByOffset = new HashMap<>();
 
   HexView(Row.Bytes bytes, ByteHighlight marking) {
-    this.bytes = bytes;
     getStyleClass().add("hex");
-    text.getStyleClass().add("hex-text");
-    text.setTextOrigin(VPos.TOP);
-    highlight.getStyleClass().add("hex-light");
-    highlight.setManaged(false);
-    text.setManaged(false);
-    getChildren().addAll(highlight, text);
-    marked = marking.shownProperty().get();
+    for (var field : bytes.fields()) {
+      for (int from = 0; from < field.length(); from += RUN) {
+        var run = run(field, from);
+        runsByOffset.put(field.offset() + from, run);
+        getChildren().add(run);
+      }
+    }
+    if (!bytes.more().isEmpty()) {
+      getChildren().add(new Label(bytes.more()));
+    }
+    mark(marking.shownProperty().get());
     Visibility.whileShown(this, marking.shownProperty()).subscribe(this::mark);
-    text.fontProperty().addListener(changed -> requestLayout());
+  }
+
+  private static Node run(ByteField field, int from) {
+    var digits =
+        new Label(
+            IntStream.range(from, Math.min(from + RUN, field.length()))
+                .mapToObj(field::digits)
+                .collect(Collectors.joining(" ")));
+    digits.getStyleClass().add("hex-text");
+    var run = new VBox(digits);
+    run.getStyleClass().add("hex-run");
+    run.setStyle("-hex-field: " + FieldColour.of(field).css() + ";");
+    run.pseudoClassStateChanged(QUIET, field.isQuiet());
+    if (from == 0 && !field.isQuiet()) {
+      var caption = new Label(field.shortCaption());
+      caption.getStyleClass().add("hex-caption");
+      run.getChildren().add(caption);
+    }
+    return run;
   }
 
   private void mark(ByteHighlight.Bytes range) {
-    marked = range;
-    requestLayout();
-  }
-
-  @Override
-  public Orientation getContentBias() {
-    return Orientation.HORIZONTAL;
-  }
-
-  @Override
-  protected double computePrefWidth(double height) {
-    return 0;
-  }
-
-  @Override
-  protected double computePrefHeight(double width) {
-    var insets = getInsets();
-    wrap(width - insets.getLeft() - insets.getRight());
-    return text.getLayoutBounds().getHeight() + insets.getTop() + insets.getBottom();
-  }
-
-  @Override
-  protected void layoutChildren() {
-    Insets insets = getInsets();
-    wrap(getWidth() - insets.getLeft() - insets.getRight());
-    text.relocate(insets.getLeft(), insets.getTop());
-    highlight.setLayoutX(text.getLayoutX());
-    highlight.setLayoutY(text.getLayoutY());
-    highlight.getElements().setAll(text.rangeShape(start(marked), end(marked)));
-  }
-
-  private int start(ByteHighlight.Bytes range) {
-    return Math.min(range.offset() * CHARACTERS_PER_BYTE, text.getText().length());
-  }
-
-  /// Returns the text offset at which the range ends, excluding the trailing separator.
-  private int end(ByteHighlight.Bytes range) {
-    var end = (range.offset() + range.length()) * CHARACTERS_PER_BYTE - 1;
-    return range.length() == 0 ? start(range) : Math.min(end, text.getText().length());
-  }
-
-  private void wrap(double width) {
-    var characterWidth = characterWidth();
-    var room = (int) ((width + characterWidth) / (CHARACTERS_PER_BYTE * characterWidth));
-    var now = Math.max(GROUP, room / GROUP * GROUP);
-    if (now != perLine) {
-      perLine = now;
-      text.setText(lines(bytes, now));
-    }
-  }
-
-  private double characterWidth() {
-    var probe = new Text("00000000");
-    probe.setFont(text.getFont());
-    return probe.getLayoutBounds().getWidth() / probe.getText().length();
-  }
-
-  /// Formats the dump with exactly one separator between bytes, so that text offsets are easy to
-  /// compute.
-  static String lines(Row.Bytes bytes, int perLine) {
-    var lines = new StringBuilder();
-    var count = bytes.hex().length() / 2;
-    for (int i = 0; i < count; i++) {
-      lines.append(bytes.hex(), 2 * i, 2 * i + 2);
-      if (i < count - 1) {
-        lines.append((i + 1) % perLine == 0 ? '\n' : ' ');
-      }
-    }
-    return bytes.more().isEmpty()
-        ? lines.toString()
-        : lines.append("\n").append(bytes.more()).toString();
+    runsByOffset.forEach(
+        (offset, run) ->
+            run.pseudoClassStateChanged(
+                MARKED, offset >= range.offset() && offset < range.offset() + range.length()));
   }
 }

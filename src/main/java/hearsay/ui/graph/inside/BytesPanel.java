@@ -1,0 +1,80 @@
+package hearsay.ui.graph.inside;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.draw.TextWidth;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.model.bytes.ByteField;
+import hearsay.ui.model.bytes.MessageBytes;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The bytes of one message, large and coloured by field. The sender's address, which precedes them
+/// on the socket, stands apart beside the title. The panel draws its own frame.
+///
+/// @param title names the message, or says why there are no bytes
+public record BytesPanel(String title, @Nullable MessageBytes bytes) implements Panel {
+  private static final Texts BYTES = Texts.of(BytesPanel.class, "bytes");
+
+  /// The font size of the title, as a share of the panel's height and at most of its width.
+  private static final double TITLE_OF_HEIGHT = 0.165;
+
+  private static final double TITLE_OF_WIDTH = 0.036;
+  private static final int MAX_SPOKEN_FIELDS = 16;
+
+  @Override
+  public void paint(Surface surface, Box box, Palette palette) {
+    var em = Math.rint(Math.min(TITLE_OF_HEIGHT * box.height(), TITLE_OF_WIDTH * box.width()));
+    var at = box.center();
+    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, em / 2, 0, palette.surface());
+    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, em / 2, 1, palette.line());
+    var left = box.x() + 0.7 * em;
+    var width = box.width() - 1.4 * em;
+    if (bytes == null) {
+      var size = TextWidth.fittingSize(title, 0.9 * em, width);
+      surface.text(title, at.x(), at.y() + size / 3, Anchor.MIDDLE, size, false, palette.muted());
+      return;
+    }
+    var size = TextWidth.fittingSize(title, em, 0.68 * width);
+    var baseline = box.y() + 1.3 * em;
+    surface.text(title, left, baseline, Anchor.START, size, true, palette.ink());
+    var used = TextWidth.of(title, size) + em / 2;
+    paintSender(surface, bytes, new Box(left + used, box.y(), width - used, 1.3 * em), em, palette);
+    var top = baseline + 0.45 * em;
+    var row = new Box(left, top, width, box.bottom() - 0.1 * em - top);
+    BytesRow.fitting(bytes.message(), row).paint(surface, row, palette);
+  }
+
+  /// Ends at the lower right corner of `room`. The digits are left out where they do not fit.
+  private static void paintSender(
+      Surface surface, MessageBytes bytes, Box room, double em, Palette palette) {
+    var length = MessageBytes.length(bytes.sender());
+    var hex = MessageBytes.hex(bytes.sender());
+    var words = BYTES.get("sender", length);
+    var size = Math.rint(0.8 * em);
+    if (TextWidth.of(words + ": " + hex, size) > room.width()) {
+      words = BYTES.get("sender.short", length);
+    }
+    var fitting = TextWidth.fittingSize(words + ": " + hex, size, room.width());
+    var text = fitting >= 0.55 * em ? words + ": " + hex : words;
+    size = TextWidth.fittingSize(text, size, room.width());
+    surface.text(text, room.right(), room.bottom(), Anchor.END, size, false, palette.muted());
+  }
+
+  @Override
+  public String text() {
+    if (bytes == null) {
+      return title;
+    }
+    var fields =
+        bytes.message().stream()
+            .filter(it -> !it.isQuiet())
+            .limit(MAX_SPOKEN_FIELDS)
+            .map(ByteField::caption)
+            .collect(Collectors.joining(", "));
+    var sender = BYTES.get("sender", MessageBytes.length(bytes.sender()));
+    return BYTES.get("spoken", title + ", " + sender, fields);
+  }
+}

@@ -1,0 +1,68 @@
+package hearsay.ui.graph.inside;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.Journal;
+import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.graph.flight.FeaturedMessage;
+import hearsay.ui.model.bytes.MessageBytes;
+import hearsay.ui.model.presentation.Concealed;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the panel of bytes for a moment. It remembers its last result to save work, but the result
+/// depends only on the arguments and the language. Needs no JavaFX. Not thread-safe.
+public final class ShownBytes {
+  private static final Texts BYTES = Texts.of(ShownBytes.class, "bytes");
+
+  /// What a panel is made from. The title changes with the language and the nodes' names.
+  private record Source(JournalEntry sent, String title) {}
+
+  private final FeaturedMessage featured = new FeaturedMessage();
+  private @Nullable Source source;
+  private Panel panel = hint("");
+
+  /// Returns the bytes of the [FeaturedMessage] at `now`, a snapshot of the journal, or a hint.
+  ///
+  /// @param picked the message that the user selected, if any
+  public Panel at(
+      Journal journal, ClusterSnapshot now, @Nullable FrameKey picked, Set<Concealed> concealed) {
+    if (concealed.contains(Concealed.STATE)) {
+      return hint(BYTES.get("hidden"));
+    }
+    if (now.isTraced()) {
+      return hint(BYTES.get("trace"));
+    }
+    var entry =
+        featured.at(journal, now, picked, !concealed.contains(Concealed.TRAFFIC)).orElse(null);
+    if (entry == null || !(entry.event() instanceof JournalEvent.FrameSent sent)) {
+      return hint(BYTES.get("none"));
+    }
+    var next = new Source(entry, title(entry, sent, now, 0));
+    if (!next.equals(source)) {
+      source = next;
+      panel =
+          MessageBytes.of(journal, entry)
+              .map(
+                  it ->
+                      new BytesPanel(
+                          title(entry, sent, now, MessageBytes.length(it.message())), it))
+              .orElseGet(() -> hint(BYTES.get("unknown")));
+    }
+    return panel;
+  }
+
+  private static BytesPanel hint(String text) {
+    return new BytesPanel(text, null);
+  }
+
+  private static String title(
+      JournalEntry entry, JournalEvent.FrameSent sent, ClusterSnapshot now, int length) {
+    var from = now.displayName(sent.link().from(), entry.position());
+    var to = now.displayName(sent.link().to(), entry.position());
+    return now.names()
+        .in(BYTES.get("title", sent.message().kind().name().replace('_', ' '), from, to, length));
+  }
+}
