@@ -510,7 +510,11 @@ public final class Cluster implements Engine {
 
   /// Starts an anti-entropy round on the node immediately.
   public void runRound(String node) {
-    members.get(node).offer(new Event.RoundRequested());
+    if (members.isManual()) {
+      manual.runRound(node);
+    } else {
+      members.get(node).offer(new Event.RoundRequested());
+    }
   }
 
   /// Sets whether a node that has no write-ahead log wrongly reuses its replica ID after a restart.

@@ -26,6 +26,7 @@ record DeliverySwitch(
         () -> {
           members.waitingMessages().restartNames();
           members.setManual(true);
+          tellAll(new Event.DeliveryChanged(true));
           journal.append(new JournalEvent.DeliveryChanged(true));
         });
   }
@@ -74,7 +75,7 @@ record DeliverySwitch(
   }
 
   private void afterSilence(Runnable change) {
-    tellAll(new Event.DeliveryChanged(true));
+    tellAll(new Event.DeliveryChanged(true, /* answers= */ false));
     var deadline = waits.forCluster();
     boolean isInTime = deadline.await(() -> deliverAll(deadline));
     change.run();

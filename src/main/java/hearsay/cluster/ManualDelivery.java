@@ -31,8 +31,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The commands with which the user is the network. During manual delivery, nodes send nothing of
-/// their own accord. The messages of an update, a read or [#send] cross the real sockets and then
-/// wait under a name, as `ClusterSnapshot.waiting()` lists them.
+/// their own accord. The messages of an update, a read, a round or [#send] cross the real sockets
+/// and then wait under a name, as `ClusterSnapshot.waiting()` lists them.
 ///
 /// - A message keeps waiting if its sender or its receiver crashes or restarts, but it cannot be
 ///   delivered while the receiver is down. A message for a node that is already down is not sent.
@@ -199,8 +199,7 @@ public final class ManualDelivery {
           act(
               it,
               messages
-                  .find(
-                      copy -> copy.name().equals(it.message()) && copy.link().to().equals(it.to()))
+                  .named(it.message(), it.to())
                   .orElseThrow(
                       () ->
                           CommandRefusal.because("refused.manual.absent", it.message(), it.to())));
@@ -228,6 +227,15 @@ public final class ManualDelivery {
     var request = start.get();
     settle(members.get(node));
     return request;
+  }
+
+  /// Starts a node's anti-entropy round with all its peers, and returns once its messages wait.
+  synchronized void runRound(String node) {
+    requireRoom(neighbours(node).size());
+    messages.beginMove(null);
+    var member = members.get(node);
+    member.offer(new Event.RoundRequested());
+    settle(member);
   }
 
   synchronized Outcome update(Step.Update move) {

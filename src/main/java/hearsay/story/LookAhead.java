@@ -30,7 +30,7 @@ final class LookAhead {
   static boolean leavesNamesOpen(Command command, boolean isManual) {
     return switch (command) {
       case Step.SetConsistency(var levels) -> !levels.isEventual();
-      case Step.Operate _, Step.Together _ -> isManual;
+      case Step.Operate _, Step.Together _, Step.Round _ -> isManual;
       case Step.Intercept it -> it.action() == Step.Intercept.Action.HOLD;
       case Command _ -> false;
     };

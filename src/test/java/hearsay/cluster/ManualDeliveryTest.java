@@ -103,7 +103,6 @@ class ManualDeliveryTest {
   /// Lets every timer that would fire within an hour do so.
   private void passAnHour() {
     cluster.clock().advanceTo(cluster.nowNanos() + HOUR);
-    cluster.nodes().forEach(cluster::runRound);
   }
 
   static Stream<ClusterSettings> rules() {

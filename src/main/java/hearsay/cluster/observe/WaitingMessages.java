@@ -10,6 +10,7 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -210,6 +211,14 @@ public final class WaitingMessages implements Interceptor {
 
   public synchronized Optional<Waiting> find(Predicate<Waiting> condition) {
     return waiting.stream().filter(condition).findFirst();
+  }
+
+  /// Returns the first copy of a message for a receiver. If a story gives its own message a name
+  /// that a round has taken, the name means the story's.
+  public synchronized Optional<Waiting> named(String name, String to) {
+    return waiting.stream()
+        .filter(it -> it.name().equals(name) && it.link().to().equals(to))
+        .min(Comparator.comparing(it -> it.frame().message().kind().opensExchange()));
   }
 
   /// Removes a message that the caller delivers. Returns false if it is not waiting.

@@ -19,6 +19,7 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.QuorumRequest;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.Collections;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class NodeCore {
   private final LocalOperations localOperations;
   private final Quorums quorums;
   private boolean isManual;
+  private boolean answers = true;
 
   /// Null under the broadcast tree.
   private @Nullable RoundGossip gossip;
@@ -97,7 +99,6 @@ public final class NodeCore {
   /// Whether the event would make the node probe, retry or suspect without being asked to.
   private static boolean startsOwnWork(Event event) {
     return event instanceof Event.Tick
-        || event instanceof Event.RoundRequested
         || event instanceof Event.LinkOpened
         || event instanceof Event.ConnectionLost
         || event instanceof Event.PeerUnreachable;
@@ -151,9 +152,11 @@ public final class NodeCore {
         quorums.onDiskFailure();
         localOperations.failed(reason, isUnknown, nowNanos);
       }
+      case Event.RoundRequested _ when isQuiet() -> startManualRound(nowNanos);
       case Event.RoundRequested _ -> startRound(nowNanos);
-      case Event.DeliveryChanged(var manual) -> {
-        isManual = manual;
+      case Event.DeliveryChanged change -> {
+        isManual = change.isManual();
+        answers = change.answers();
         onModeChanged(nowNanos);
       }
       case Event.GossipChanged change -> {
@@ -265,6 +268,9 @@ public final class NodeCore {
       return quorums.receive(frame.sender(), peer, (Message.Quorum) frame.message(), nowNanos);
     }
     if (peer != null) {
+      if (isManual && answers && (kind.opensExchange() || kind == MessageKind.REQUEST)) {
+        outbox.allow(it -> it.to().equals(peer.address()) && isAnswer(it.message()));
+      }
       var result = replication.receive(peer, frame.message(), nowNanos);
       peers.handled(peer, kind, result, nowNanos);
       return result;
@@ -280,6 +286,13 @@ public final class NodeCore {
       return ReceiveResult.ignored(Detail.of("sender.refused", refusal));
     }
     return replication.receive(admitSender(frame.sender(), nowNanos), frame.message(), nowNanos);
+  }
+
+  /// Whether a message to a node that has asked is no part of the broadcast tree.
+  private static boolean isAnswer(Message message) {
+    return !(message instanceof Message.Delta
+        || message instanceof Message.Prune
+        || message instanceof Message.Graft);
   }
 
   /// Handles an unknown sender. The sender's first message triggers a probe, and its second message
@@ -474,6 +487,17 @@ public final class NodeCore {
     outbox.publish(
         new NodeObservation.RoundStarted(
             targets.stream().map(Peer::address).toList(), round.nextNanos()));
+  }
+
+  /// Asks every peer, so that the user and not chance decides who is heard. Nobody is suspected.
+  private void startManualRound(long nowNanos) {
+    if (gossip == null && !round.isOff()) {
+      outbox.allow(it -> it.message().kind().opensExchange());
+      var targets = peers.statuses().stream().map(PeerStatus::address).toList();
+      targets.forEach(
+          it -> replication.startAntiEntropy(Objects.requireNonNull(peers.find(it)), nowNanos));
+      outbox.publish(new NodeObservation.RoundStarted(targets, round.nextNanos()));
+    }
   }
 
   private List<Peer> targets(long nowNanos) {

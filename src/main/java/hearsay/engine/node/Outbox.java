@@ -11,18 +11,33 @@ import hearsay.engine.protocol.MessageSplitter;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A buffer that orders the effects of one step: log writes, observations, then sends and replies.
 final class Outbox {
+  private static final Predicate<Effect.Send> NOTHING = _ -> false;
+
   private @Nullable Effect persist;
   private List<Effect> publications = new ArrayList<>();
   private final List<Effect> actions = new ArrayList<>();
   private boolean isQuiet;
 
+  /// The gossip that the current step sends although the outbox is quiet.
+  private Predicate<Effect.Send> exception = NOTHING;
+
   /// A quiet outbox discards gossip, which is every message that is not part of a quorum request.
   void setQuiet(boolean quiet) {
     isQuiet = quiet;
+  }
+
+  boolean isQuiet() {
+    return isQuiet;
+  }
+
+  /// Lets a quiet outbox send some gossip until the end of this step, each message once.
+  void allow(Predicate<Effect.Send> sends) {
+    exception = sends.and(it -> !actions.contains(it));
   }
 
   void persist(ActorId actor, CounterState state) {
@@ -31,7 +46,7 @@ final class Outbox {
   }
 
   void send(PeerAddress to, Message message) {
-    if (!isQuiet || message.kind().isQuorum()) {
+    if (!isQuiet || message.kind().isQuorum() || exception.test(new Effect.Send(to, message))) {
       sendEvenIfQuiet(to, message);
     }
   }
@@ -89,6 +104,7 @@ final class Outbox {
     effects.addAll(actions);
     publications = new ArrayList<>();
     actions.clear();
+    exception = NOTHING;
     return effects;
   }
 }

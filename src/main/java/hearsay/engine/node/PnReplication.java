@@ -196,6 +196,10 @@ final class PnReplication implements Replication {
     if (!from.isKnown()) {
       return replyWithDigest(theirs, from, nowNanos);
     }
+    if (outbox.isQuiet()) { // in manual mode, the answer must not depend on the time
+      outbox.send(from.address(), new Message.Request(null, null, state));
+      return ReceiveResult.DIFFERED;
+    }
     var next = isBackingOff(theirs, from, nowNanos) ? null : throttle.nextPartner(from, nowNanos);
     if (next != from) {
       outbox.send(from.address(), new Message.DigestAck(digest()));

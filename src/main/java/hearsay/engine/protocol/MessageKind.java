@@ -59,6 +59,15 @@ public enum MessageKind {
     return code >= WRITE.code && code <= READ_REPAIR.code;
   }
 
+  /// Whether an anti-entropy round begins with a message of this kind.
+  public boolean opensExchange() {
+    return this == PULL
+        || this == DIGEST
+        || this == CART_PULL
+        || this == COUNTER_PULL
+        || this == VECTOR;
+  }
+
   public DataType type() {
     return type;
   }

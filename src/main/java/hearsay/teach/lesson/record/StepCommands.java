@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record StepCommands(ClusterSnapshot before) {
   List<Command> of(Step step) {
     return switch (step) {
-      case Step.Round _ when before.rounds().isOn() -> List.of(step);
+      case Step.Round _ when before.rounds().isOn() || before.isManual() -> List.of(step);
       case Step.Intercept _, Step.Round _ -> List.of();
       case Step.OnMessage _ when !before.isManual() -> List.of();
       case Step.Operate it -> List.of(new Step.Operate(it.node(), it.operation()));

@@ -85,7 +85,6 @@ public final class CardMenu {
         var crash = item(TEXTS.get("menu.crash", node), () -> nodes.crash(node));
         menu.getItems().add(lockable(Control.CRASH, crash));
         if (engine.can(Capability.GOSSIP)
-            && !snapshot.isManual()
             && !snapshot.rounds().isOn()
             && snapshot.rule().hasAntiEntropy()) {
           menu.getItems()

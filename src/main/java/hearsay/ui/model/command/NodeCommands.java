@@ -148,7 +148,7 @@ public final class NodeCommands {
     } else if (!gate.snapshots().stream().allMatch(side -> side.rule().hasAntiEntropy())) {
       captions.showText(TEXTS.phrase("round.none"));
     } else if (gate.latest().isManual()) {
-      captions.showText(TEXTS.phrase("round.manual"));
+      rounds.take(new Step.Round(node.isEmpty() ? null : node));
     } else {
       var done = node.isEmpty() ? TEXTS.phrase("round.all") : TEXTS.phrase("round", node);
       rounds.take(new Step.Round(node.isEmpty() ? null : node), () -> captions.showText(done));

@@ -203,7 +203,9 @@ class DeliveryOrderChoiceTest {
     assertThat(runRound()).isEqualTo(texts.phrase("round.all"));
 
     play(STORY, 1);
-    assertThat(runRound()).isEqualTo(texts.phrase("round.manual"));
+    int waiting = model.snapshotProperty().get().waiting().size();
+    runRound();
+    assertThat(model.snapshotProperty().get().waiting()).hasSizeGreaterThan(waiting);
   }
 
   private Object runRound() {
