@@ -163,8 +163,9 @@ public final class ManualDelivery {
     }
   }
 
+  /// Whether a message of this name waits. See [WaitingMessages#named] for those of a round.
   boolean isWaiting(String message) {
-    return messages.find(it -> it.name().equals(message)).isPresent();
+    return messages.find(it -> it.name().equals(message) && !it.opensExchange()).isPresent();
   }
 
   /// Returns why an update was not acknowledged.

@@ -34,6 +34,10 @@ public final class WaitingMessages implements Interceptor {
     public FrameKey key() {
       return FrameMatcher.key(id);
     }
+
+    public boolean opensExchange() {
+      return frame.message().kind().opensExchange();
+    }
   }
 
   private record Send(String from, Message message) {}
@@ -218,7 +222,7 @@ public final class WaitingMessages implements Interceptor {
   public synchronized Optional<Waiting> named(String name, String to) {
     return waiting.stream()
         .filter(it -> it.name().equals(name) && it.link().to().equals(to))
-        .min(Comparator.comparing(it -> it.frame().message().kind().opensExchange()));
+        .min(Comparator.comparing(Waiting::opensExchange));
   }
 
   /// Removes a message that the caller delivers. Returns false if it is not waiting.

@@ -1,6 +1,7 @@
 package hearsay.ui.graph;
 
 import hearsay.base.text.Language;
+import hearsay.journal.event.FrameKey;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
@@ -10,6 +11,7 @@ import hearsay.ui.graph.discovery.ServerList;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.Band;
 import hearsay.ui.graph.inside.Panel;
+import hearsay.ui.graph.inside.ShownBytes;
 import hearsay.ui.graph.link.GesturePane;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.pulse.ShownMoment;
@@ -31,6 +33,7 @@ final class BandLayer {
   private final Region bytesText = new Region();
 
   private final ServerButton server;
+  private final ShownBytes shownBytes = new ShownBytes();
   private @Nullable Band band;
   private @Nullable ServerList list;
   private @Nullable DiscoverySnapshot listed;
@@ -65,7 +68,7 @@ final class BandLayer {
   }
 
   /// Repaints the panels if they have changed.
-  void show(ShownMoment now, Palette palette) {
+  void show(ShownMoment now, @Nullable FrameKey picked, Palette palette) {
     var places = band;
     if (places == null) {
       return;
@@ -77,12 +80,18 @@ final class BandLayer {
       listed = discovery;
     }
     var entries = Optional.ofNullable(list).map(it -> it.at(now.second() * 1000));
-    List<Object> key = List.of(entries, palette, Language.current());
+    var bytes =
+        shownBytes.at(journal, now.snapshot(), picked, model.presentation().get().concealed());
+    List<Object> key = List.of(bytes, entries, palette, Language.current());
     if (!key.equals(painted)) {
       painted = key;
+      bytesText.setAccessibleText(bytes.text());
       server.show(discovery, entries.map(Panel::text).orElse(""));
       pixels.drawBase(
-          surface -> entries.ifPresent(it -> it.paint(surface, places.server(), palette)));
+          surface -> {
+            bytes.paint(surface, places.bytes(), palette);
+            entries.ifPresent(it -> it.paint(surface, places.server(), palette));
+          });
       pixels.draw(_ -> {});
     }
   }

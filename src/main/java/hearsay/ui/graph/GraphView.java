@@ -2,6 +2,7 @@ package hearsay.ui.graph;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.file.Session;
+import hearsay.journal.merge.MergeTable;
 import hearsay.journal.text.EventText;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.Palette;
@@ -20,6 +21,7 @@ import hearsay.ui.graph.link.GesturePane;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkHits;
 import hearsay.ui.graph.link.LinkMenu;
+import hearsay.ui.graph.merge.MergePainter;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GraphDescription;
@@ -353,14 +355,16 @@ public final class GraphView extends Region {
     var free = reserveBand(all);
     var count = snapshot.nodes().size();
     var aboveNotes = notes.reserveSpace(free, textSize());
-    var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
+    var room = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
+    var area = places.reserveSpace(room, snapshot);
+    nodes.popover.dock(places.dock());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
     // The table would cover the cards of a zoomed graph.
     var showsMerge = model.presentation().get().showsMerge() && camera.viewport().showsAll();
     var sides = recovery.sides();
     var isHeld = pointer.isClicking() && sides.list().size() < 2 && !now.isJump();
-    var table = recovery.table().filter(_ -> showsMerge);
+    var table = recovery.table().filter(it -> showsMerge && hasRoom(it, area));
     var top = merge.reserveSpace(table, area, textSize().notes(), isHeld);
     plan = places.at(now, sides.origin(), textSize(), top, model.frameNanos());
     merge.follow(places.progress());
@@ -380,6 +384,11 @@ public final class GraphView extends Region {
 
     var below = new Box(area.x(), area.y() + top, area.width(), area.height() - top);
     waiting.plan(plan, below, model.presentation().hides(Concealed.STATE));
+  }
+
+  private boolean hasRoom(MergeTable table, Box area) {
+    var height = MergePainter.height(table, area, textSize().notes());
+    return places.canLeaveFree(height, now.snapshot(), textSize());
   }
 
   /// Returns what the *Inside* stage, if it is shown, leaves of `all` for the cards.
@@ -464,7 +473,7 @@ public final class GraphView extends Region {
             .toList();
     messages.paint(now, links.frame(), highlights, taken);
     if (band != null) {
-      band.show(now, palette());
+      band.show(now, highlights.frame(), palette());
     }
   }
 
