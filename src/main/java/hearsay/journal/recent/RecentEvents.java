@@ -32,6 +32,9 @@ public final class RecentEvents {
   /// The nodes that were added to the running cluster since the latest update or change of a link.
   private final Set<String> added = new HashSet<>();
 
+  /// The nodes that were added to the running cluster, and have had no peer list yet.
+  private final Set<String> unlisted = new HashSet<>();
+
   private final List<String> crashes = new ArrayList<>();
   private final Deque<FrameDelivered> merges = new ArrayDeque<>();
   private final Deque<JournalEvent> reads = new ArrayDeque<>();
@@ -42,6 +45,8 @@ public final class RecentEvents {
   private @Nullable ClientRequest request;
   private @Nullable JournalEvent nodeChange;
   private JournalEvent.@Nullable Stepped step;
+  private @Nullable String introduced;
+  private long replayedRecords;
   private long changedAt = -1;
   private boolean isUpdateNewer = true;
   private boolean isRequestNewer;
@@ -87,7 +92,11 @@ public final class RecentEvents {
       case JournalEvent.GossipRoundBegan _ -> isInCrashes = false;
       case JournalEvent.NodeFailed(var node, _) -> changed(event, down.add(node));
       case JournalEvent.NodeStarted started -> started(started);
+      case JournalEvent.LogRecovered it -> replayedRecords = it.records();
+      case JournalEvent.DiscoveryContacted it -> contacted(it);
       case JournalEvent.NodeRemoved(var node) -> {
+        unlisted.remove(node);
+        introduced = null;
         down.remove(node);
         requestEntries.remove(node);
         timerStarts.remove(node);
@@ -95,6 +104,7 @@ public final class RecentEvents {
       }
       case JournalEvent.LinkFaultsChanged(_, var faults) -> {
         nodeChange = null;
+        introduced = null;
         added.clear();
         if (faults.isSevered()) {
           merges.clear();
@@ -145,6 +155,7 @@ public final class RecentEvents {
     added.clear();
     isUpdateNewer = true;
     nodeChange = null;
+    introduced = null;
   }
 
   private void merged(FrameDelivered delivered) {
@@ -169,8 +180,19 @@ public final class RecentEvents {
       added.remove(start.node());
     } else {
       added.add(start.node());
+      unlisted.add(start.node());
     }
+    replayedRecords = 0;
     changed(start, isRestart);
+  }
+
+  private void contacted(JournalEvent.DiscoveryContacted contact) {
+    if (contact.isOk()
+        && contact.request() == JournalEvent.DiscoveryRequest.PEERS
+        && unlisted.remove(contact.node())) {
+      introduced = contact.node();
+      nodeChange = null;
+    }
   }
 
   private void crashed(JournalEvent.NodeCrashed crash) {
@@ -184,6 +206,7 @@ public final class RecentEvents {
 
   private void changed(JournalEvent event, boolean isCrashOrRestart) {
     nodeChange = isCrashOrRestart ? event : null;
+    introduced = null;
     request = isCrashOrRestart ? null : request;
   }
 
@@ -220,6 +243,17 @@ public final class RecentEvents {
   /// The latest crash, failure or restart, unless an update, a request or a fault has followed.
   public Optional<JournalEvent> nodeChange() {
     return Optional.ofNullable(nodeChange);
+  }
+
+  /// The number of log records that the node which started last has replayed.
+  public long replayedRecords() {
+    return replayedRecords;
+  }
+
+  /// The added node that has just got its first peer list, unless an update or a fault has
+  /// followed.
+  public Optional<String> introduced() {
+    return Optional.ofNullable(introduced);
   }
 
   /// The nodes of the latest series of crashes with no other step or round between, oldest first.

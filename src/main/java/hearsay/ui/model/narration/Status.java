@@ -9,16 +9,19 @@ import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.ExplainedClaim;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.LabelledEvent;
+import hearsay.ui.model.narration.claim.NewcomerClaim;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.counter.CounterClaim;
 import hearsay.ui.model.narration.custom.CustomClaim;
+import hearsay.ui.model.narration.inside.InsideClaim;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.rounds.RoundClaim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What the status bar and the request badges say at one moment. [StatusRules] derives it.
 ///
@@ -84,6 +87,15 @@ public record Status(
         : Optional.empty();
   }
 
+  /// Whether the status says that newcomers wait for the stopped discovery server.
+  boolean needsDiscovery() {
+    return Stream.concat(Stream.of(headline), line.stream())
+        .anyMatch(
+            claim ->
+                claim instanceof NewcomerClaim.Alone it
+                    && it.obstacle() == NewcomerClaim.Obstacle.SERVER_STOPPED);
+  }
+
   /// Whether the line spells out a merge.
   public boolean showsMerge() {
     return line.filter(
@@ -106,6 +118,9 @@ public record Status(
       return !event.get().isRoutine()
           ? text.text() + ". " + text.detail()
           : isHeadline ? "" : text.text();
+    }
+    if (headline instanceof InsideClaim it) {
+      return it.isRoutine() ? "" : text.text() + ". " + text.detail();
     }
     var isStep = line.filter(ManualClaim.class::isInstance).isPresent();
     var reason =

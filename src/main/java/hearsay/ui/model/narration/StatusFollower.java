@@ -4,8 +4,10 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
 import hearsay.journal.recent.ManualStep;
 import hearsay.journal.recent.RecentEvents;
+import hearsay.journal.spread.Exchange;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;
+import hearsay.journal.spread.ToldExchange;
 import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.LabelledEvent;
@@ -38,6 +40,7 @@ public final class StatusFollower {
   private Optional<ManualStep> step = Optional.empty();
   private Optional<Arrival> stepArrival = Optional.empty();
   private @Nullable StatusInput last;
+  private @Nullable ToldExchange exchanges;
   private Status status = Status.NONE;
   private long askedAt;
 
@@ -102,10 +105,20 @@ public final class StatusFollower {
     if (audience.isAsked() && (last == null || !last.audience().isAsked())) {
       askedAt = now.position();
     }
+    var exchange = Optional.<Exchange>empty();
+    var isTold = false;
+    if (audience.isInside()) {
+      exchanges = exchanges == null ? new ToldExchange() : exchanges;
+      exchange = exchanges.latest(journal.get(), now);
+      isTold = exchanges.at(journal.get(), now, showing.clusterNanos()).isPresent();
+    } else {
+      exchanges = null;
+    }
     if (isChanged
         || last == null
         || !last.audience().equals(audience)
         || !last.event().equals(event)
+        || last.isExchangeTold() != isTold
         || !last.arrival().equals(arrival)) {
       last =
           new StatusInput(
@@ -117,7 +130,9 @@ public final class StatusFollower {
               step,
               askedAt,
               audience,
-              event);
+              event,
+              exchange,
+              isTold);
       status = StatusRules.apply(last);
       listener.accept(last, status);
       setIfChanged(

@@ -19,12 +19,14 @@ import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.LinkClaim;
+import hearsay.ui.model.narration.claim.NewcomerClaim;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.clock.ClockText;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.counter.CounterNarrator;
 import hearsay.ui.model.narration.custom.CustomNarrator;
+import hearsay.ui.model.narration.inside.InsideNarrator;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.manual.ManualNarrator;
 import hearsay.ui.model.narration.operations.OperationFacts;
@@ -58,6 +60,7 @@ final class StatusRules {
   private final Optional<LinkClaim> links;
   private final Optional<LabelledEvent> event;
   private final boolean hasArrival;
+  private final Optional<InsideNarrator.Words> inside;
 
   private StatusRules(StatusInput situation, Map<String, Badge> badges) {
     this.situation = situation;
@@ -74,6 +77,16 @@ final class StatusRules {
     manual = step.map(it -> new ManualNarrator(it, situation, data));
     hasArrival = situation.arrival().isPresent();
     links = recent.links().latest(now).map(it -> LinkClaim.of(it, now));
+    inside =
+        audience.isInside() && isCalm() ? InsideNarrator.of(situation, kind) : Optional.empty();
+  }
+
+  /// Whether neither the data nor a request needs the bar.
+  private boolean isCalm() {
+    return (kind == Kind.CONVERGED || kind == Kind.IN_PROGRESS)
+        && recent.request().isEmpty()
+        && now.requests().waiting().isEmpty()
+        && data.claim(Topic.UNCONFIRMED_LOSS).isEmpty();
   }
 
   static Status apply(StatusInput situation) {
@@ -237,6 +250,11 @@ final class StatusRules {
       case LESSON_HARM -> audience.harm().map(ClusterClaim.LessonHarm::new);
       case ORDERING, HEALED, UNCONFIRMED_LOSS, DETAILS -> data.claim(topic);
       case STEP_ANOMALY -> manual.filter(_ -> !kind.isWrong()).flatMap(ManualNarrator::anomaly);
+      case NEWCOMER ->
+          NewcomerClaim.alone(now)
+              .filter(_ -> !kind.isWrong() && now.groups().size() <= 1)
+              .map(Claim.class::cast);
+      case INSIDE -> inside.flatMap(InsideNarrator.Words::headline);
       case NO_QUORUM -> isSound || isPartitioned ? noQuorum() : Optional.empty();
       case UNSOUND_DATA -> when(!isSound, headline);
       case FAILED_REQUEST ->
@@ -261,6 +279,10 @@ final class StatusRules {
 
       case VERDICT -> Optional.of(headline);
       case BOOKMARK_EDITOR, PROGRESS, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
+      case INSIDE_DETAILS ->
+          inside.filter(it -> it.goesWith(headline)).map(InsideNarrator.Words::line);
+      case NEWCOMER_DETAILS ->
+          NewcomerClaim.alone(now).map(it -> it.equals(headline) ? it.line() : it);
       case STEP_EFFECT -> manual.map(it -> it.withVersion(it.line(headline)));
       case MERGE_AFTER_HEAL ->
           isHealed && !recent.isRequestNewer() && linkChange(headline).isEmpty()
@@ -273,7 +295,8 @@ final class StatusRules {
       case LINK_CHANGE -> linkChange(headline);
       case MERGE -> data.claim(topic).filter(_ -> !isWaitExplained());
       case SPREAD -> now.isManual() ? Optional.empty() : data.claim(topic);
-      case NODE_CHANGE -> data.claim(topic).or(this::crash);
+      case NODE_CHANGE ->
+          data.claim(topic).or(this::crash).or(() -> NewcomerClaim.introduced(situation));
       case RECONNECTED ->
           data.claim(topic)
               .filter(

@@ -29,6 +29,7 @@ public final class VerdictViewModel {
   private final ReadOnlyObjectWrapper<String> restart = new ReadOnlyObjectWrapper<>("");
   private final ReadOnlyObjectWrapper<Optional<GossipMode>> remedy =
       new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final ReadOnlyObjectWrapper<Boolean> needsDiscovery = new ReadOnlyObjectWrapper<>(false);
   private final ReadOnlyObjectWrapper<Map<String, Badge>> badges =
       new ReadOnlyObjectWrapper<>(Map.of());
   private final ReadOnlyObjectWrapper<WhyText> why = new ReadOnlyObjectWrapper<>(WhyText.NONE);
@@ -96,6 +97,11 @@ public final class VerdictViewModel {
     return remedy.getReadOnlyProperty();
   }
 
+  /// Whether the bar offers to start the discovery server.
+  public ReadOnlyObjectProperty<Boolean> needsDiscoveryProperty() {
+    return needsDiscovery.getReadOnlyProperty();
+  }
+
   public ReadOnlyObjectProperty<Map<String, Badge>> badgesProperty() {
     return badges.getReadOnlyProperty();
   }
@@ -123,6 +129,7 @@ public final class VerdictViewModel {
       setIfChanged(totals, status.totalsText());
       setIfChanged(restart, showing.isLive() ? status.restart().orElse("") : "");
       setIfChanged(remedy, status.remedy().filter(_ -> showing.isLive()));
+      setIfChanged(needsDiscovery, showing.isLive() && status.needsDiscovery());
       spoken = status.announcement();
       setIfChanged(badges, status.badges());
       setIfChanged(hidden, status.isWithheld());

@@ -112,6 +112,7 @@ public final class VerdictController {
             viewModel.snapshotProperty().map(ClusterSnapshot::names),
             viewModel.verdict().restartProperty(),
             viewModel.verdict().remedyProperty(),
+            viewModel.verdict().needsDiscoveryProperty(),
             viewModel.races().offeredProperty(),
             viewModel.races().resultProperty(),
             viewModel.verdict().comparedProperty(),
@@ -327,6 +328,9 @@ public final class VerdictController {
       return new Caption.Run(
           TEXTS.phrase("remedy.gossip", GossipText.of(remedy.get().style())),
           () -> viewModel.choice().gossip().changeMode(_ -> remedy.get()));
+    }
+    if (occupant == statusTopic() && viewModel.verdict().needsDiscoveryProperty().get()) {
+      return new Caption.StartDiscovery();
     }
     var down = viewModel.verdict().restartProperty().get();
     if (occupant == statusTopic() && !down.isEmpty()) {

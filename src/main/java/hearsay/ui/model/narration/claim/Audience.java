@@ -1,5 +1,6 @@
 package hearsay.ui.model.narration.claim;
 
+import hearsay.story.Cue;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.Optional;
 import java.util.Set;
@@ -10,8 +11,13 @@ import java.util.Set;
 /// @param concealed what would give away an answer
 /// @param harm the headline for a harm that the lesson names and that has occurred
 /// @param hasTcpServers whether the cluster that the window runs has a TCP server for each node
+/// @param isInside whether the stage is *Inside*
 public record Audience(
-    boolean isFree, Set<Concealed> concealed, Optional<String> harm, boolean hasTcpServers) {
+    boolean isFree,
+    Set<Concealed> concealed,
+    Optional<String> harm,
+    boolean hasTcpServers,
+    boolean isInside) {
   /// Someone who looks at history or at an export, outside a lesson.
   public static final Audience VIEWER = new Audience(false, Set.of(), Optional.empty());
 
@@ -19,9 +25,19 @@ public record Audience(
     concealed = Set.copyOf(concealed);
   }
 
+  public Audience(
+      boolean isFree, Set<Concealed> concealed, Optional<String> harm, boolean hasTcpServers) {
+    this(isFree, concealed, harm, hasTcpServers, false);
+  }
+
   /// An audience that has no TCP servers before it.
   public Audience(boolean isFree, Set<Concealed> concealed, Optional<String> harm) {
     this(isFree, concealed, harm, false);
+  }
+
+  /// Returns this audience before a stage.
+  public Audience at(Cue.Stage stage) {
+    return new Audience(isFree, concealed, harm, hasTcpServers, stage == Cue.Stage.INSIDE);
   }
 
   /// Whether a lesson question is open.

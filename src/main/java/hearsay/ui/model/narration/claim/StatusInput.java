@@ -4,6 +4,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.recent.ManualStep;
 import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
+import hearsay.journal.spread.Exchange;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;
 import java.util.List;
@@ -15,6 +17,8 @@ import java.util.Optional;
 /// @param step the latest step of manual delivery, whose delivery is then the `arrival`
 /// @param askedAt the journal position at which the latest lesson question opened, or 0
 /// @param event the diagram's latest event, if it shows clocks, versions or empty boxes
+/// @param exchange the latest exchange that the *Inside* stage took up; empty on other stages
+/// @param isExchangeTold whether that exchange is still running or being read
 public record StatusInput(
     ClusterSnapshot now,
     RecentEvents recent,
@@ -24,7 +28,9 @@ public record StatusInput(
     Optional<ManualStep> step,
     long askedAt,
     Audience audience,
-    Optional<LabelledEvent> event) {
+    Optional<LabelledEvent> event,
+    Optional<Exchange> exchange,
+    boolean isExchangeTold) {
   /// Whether the paths that the latest updates took still exist, or an update is only in flight.
   public boolean isSpreadCurrent() {
     return recent.isUpdateNewer()
@@ -32,6 +38,16 @@ public record StatusInput(
             && updates.getFirst().receipts().size() == 1
             && updates.getFirst().cost().inFlight() > 0
             && now.node(updates.getFirst().origin()).filter(node -> node.isDown()).isPresent());
+  }
+
+  /// Whether a node on the same side has a higher version.
+  public boolean isBehindItsPeers(String node) {
+    var own = now.node(node).orElseThrow().state().version();
+    return now.groups().stream()
+        .map(Group::members)
+        .filter(members -> members.contains(node))
+        .flatMap(members -> members.stream().flatMap(name -> now.node(name).stream()))
+        .anyMatch(member -> member.state().version().compareTo(own) > 0);
   }
 
   /// The crash or failure that is the latest news.

@@ -6,7 +6,6 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent.NodeStarted;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import hearsay.journal.verdict.VersionTie;
@@ -174,7 +173,7 @@ public final class CounterNarrator implements DataNarrator {
     if (now.environment().isLogged()) {
       return TEXTS.phrase("back.log", node, back.state().version());
     }
-    var willCatchUp = now.runsAntiEntropy() && isBehindItsPeers(node) ? 1 : 0;
+    var willCatchUp = now.runsAntiEntropy() && situation.isBehindItsPeers(node) ? 1 : 0;
     if (!now.rule().type().hasHistory()) {
       return TEXTS.phrase("back.empty", node, willCatchUp);
     }
@@ -185,14 +184,5 @@ public final class CounterNarrator implements DataNarrator {
     return entry.equals(node)
         ? TEXTS.phrase("back.new", node, willCatchUp)
         : TEXTS.phrase("back.entry", node, entry);
-  }
-
-  private boolean isBehindItsPeers(String node) {
-    var own = now.node(node).orElseThrow().state().version();
-    return now.groups().stream()
-        .map(Group::members)
-        .filter(members -> members.contains(node))
-        .flatMap(members -> members.stream().flatMap(name -> now.node(name).stream()))
-        .anyMatch(member -> member.state().version().compareTo(own) > 0);
   }
 }

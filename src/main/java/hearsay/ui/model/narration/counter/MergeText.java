@@ -112,7 +112,7 @@ public final class MergeText {
 
   /// Explains what a delivered message did to its receiver. The result is empty if nothing was
   /// merged, as with a digest, or if an injected bug has replaced the merge rule.
-  static Optional<UpdateSummary> narrate(
+  public static Optional<UpdateSummary> narrate(
       FrameDelivered delivery, Message message, ClusterSnapshot now) {
     if (!hasCorrectMerge(now)) {
       return Optional.empty();
