@@ -68,6 +68,7 @@ public final class Cluster implements Engine {
   private final LinkEditor linkEditor;
   private final Discovery discovery;
   private final MembershipChanges membership;
+  private final Admission admission;
   private final TimeControl time;
   private final NodeClocks clocks;
   private final OperationDispatcher operations;
@@ -118,6 +119,7 @@ public final class Cluster implements Engine {
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
     this.membership =
         new MembershipChanges(settings, journal, members, links, linkEditor, discovery);
+    this.admission = new Admission(settings, waits, commands, discovery, membership);
     this.retirement = new Retirement(clock, members, waits, links, discovery);
     this.rounds = new RoundDriver(waits, links, journal);
     this.toggle = new DeliverySwitch(members, waits, links, matcher, journal);
@@ -254,21 +256,8 @@ public final class Cluster implements Engine {
     }
     members.externalNodes().onNewLink(housekeeping::wake);
     housekeeping.wake();
-    scheduler.spawn(() -> openDiscovery(isServerStopped));
+    admission.openInBackground(isServerStopped);
     return this;
-  }
-
-  /// Sets up discovery on a background thread, because loading the HTTP classes is slow.
-  private void openDiscovery(boolean isStopped) {
-    var found = discovery.find();
-    commands.run(
-        () -> {
-          if (commands.isClosed()) {
-            found.close();
-          } else {
-            membership.openDiscovery(found, isStopped);
-          }
-        });
   }
 
   @Override
@@ -440,9 +429,11 @@ public final class Cluster implements Engine {
     return addNodes(1).getFirst();
   }
 
+  /// Adds nodes. With a discovery server, they stand alone until it has given them their peers; see
+  /// [Admission].
   @Override
   public List<String> addNodes(int count) throws IOException {
-    return commands.change(() -> membership.add(count));
+    return admission.add(count);
   }
 
   /// Starts an external node that joins through discovery and runs until the cluster closes.
@@ -489,11 +480,7 @@ public final class Cluster implements Engine {
   /// @throws IllegalStateException if the cluster is closed
   @Override
   public void restart(String node) throws IOException {
-    commands.change(
-        () -> {
-          membership.restart(members.get(node));
-          return node;
-        });
+    admission.restart(node);
   }
 
   public Topology topology() {
@@ -525,21 +512,26 @@ public final class Cluster implements Engine {
     commands.run(() -> members.recovery().setAmnesia(isOn));
   }
 
-  /// Stops the embedded discovery server if it is running. Nodes keep their current peers.
-  public void stopDiscovery() {
-    commands.run(discovery::stop);
+  /// Waits until the discovery server, if there is one, has answered or refused every running node.
+  public void awaitDiscovery() {
+    admission.awaitRegistrations();
   }
 
-  /// Restarts the embedded discovery server on its previous port with an empty peer list.
+  /// Stops the embedded discovery server if it is running. Nodes keep their current peers.
+  ///
+  /// @throws IllegalArgumentException if the rule allows no server, or the server is external
+  public void stopDiscovery() {
+    admission.stopServer();
+  }
+
+  /// Restarts a stopped discovery server on its previous port with an empty list. It returns once
+  /// the running nodes have registered again, and the newcomers among them have their links.
   ///
   /// @throws IOException if the port is in use
+  /// @throws IllegalArgumentException if the rule allows no server, or the server is external
   /// @throws IllegalStateException if the cluster is closed
   public void startDiscovery() throws IOException {
-    commands.change(
-        () -> {
-          discovery.start();
-          return true;
-        });
+    admission.startServer();
   }
 
   /// Deregisters the nodes and stops the embedded discovery server. A replacement cluster can then
@@ -588,6 +580,7 @@ public final class Cluster implements Engine {
           membership.cleanUpFailed();
           links.refreshExternal(System.nanoTime()); // external nodes always run in real time
         });
+    admission.admitLate(rounds);
   }
 
   public NodeRecovery recovery() {

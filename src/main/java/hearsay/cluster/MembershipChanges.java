@@ -97,10 +97,12 @@ final class MembershipChanges {
         .filter(node -> !down.contains(node.name()))
         .forEach(node -> addAmong(prepared, node));
     members.sort();
+    point.newcomers().forEach(name -> members.setNewcomer(name, true));
     members.restoreMessages(point);
   }
 
-  /// Tells the nodes who the replicas are, now and after every later change of membership.
+  /// Tells the nodes who the replicas are, now and after every later change of membership. A
+  /// newcomer counts as a replica that nobody can reach, so that all quorums intersect.
   void enableQuorums() {
     usesQuorums = true;
     announceReplicas(members.names());
@@ -143,14 +145,6 @@ final class MembershipChanges {
             .toList());
   }
 
-  void openDiscovery(Discovery.Endpoint found, boolean isStopped) {
-    discovery.open(found);
-    if (isStopped) {
-      discovery.stop();
-    }
-    members.all().stream().filter(Member::isRunning).forEach(discovery::join);
-  }
-
   void setTopology(Topology next) {
     try {
       OpenFiles.checkAvailable(OpenFiles.needed(settings, members.size(), next));
@@ -162,7 +156,9 @@ final class MembershipChanges {
   }
 
   private void rewire(List<String> names) {
-    var next = topology.links(names, settings.seed());
+    var linked = new ArrayList<>(names);
+    linked.removeAll(Set.copyOf(members.newcomers()));
+    var next = topology.links(linked, settings.seed());
     linkEditor.extendPartition(next).forEach(links::setDormant);
     links.rewire(topology.text(), next);
     announceReplicas(names);
@@ -172,10 +168,11 @@ final class MembershipChanges {
     journal.append(new JournalEvent.TopologyChanged(topology.text(), next));
   }
 
-  /// Adds nodes. The topology is rebuilt only once at the end, because a rebuild visits every link.
+  /// Adds nodes. If the cluster has a discovery server, they are newcomers until [#admit] is
+  /// called. The topology is rebuilt only once at the end, because a rebuild visits every link.
   ///
   /// @throws IOException if the open-file limit is too low, in which case no node is added; or if a
-  ///   node cannot be started, in which case the nodes already added are kept and linked
+  ///   node cannot be started, in which case the nodes already added are kept
   List<String> add(int count) throws IOException {
     ClusterSettings.checkNodes(settings.rule(), members.size() + count);
     if (members.isManual()) {
@@ -196,10 +193,22 @@ final class MembershipChanges {
   private void join(List<Members.Prepared> added) {
     if (!added.isEmpty()) {
       added.forEach(members::journalStart);
+      added.forEach(node -> members.setNewcomer(node.name(), discovery.exists()));
       added.forEach(node -> members.add(node, List.of()));
-      rewire(members.names());
+      if (discovery.exists()) {
+        announceReplicas(members.names());
+      } else {
+        rewire(members.names());
+      }
       added.forEach(node -> members.get(node.name()).start());
-      added.forEach(node -> discovery.join(members.get(node.name())));
+    }
+  }
+
+  /// Gives newcomers their links.
+  void admit(List<String> newcomers) {
+    if (!newcomers.isEmpty()) {
+      newcomers.forEach(name -> members.setNewcomer(name, false));
+      rewire(members.names());
     }
   }
 
@@ -233,12 +242,15 @@ final class MembershipChanges {
       return;
     }
     var prepared = members.prepare(member);
+    discovery.crash(member.name()); // the node may have failed since the last clean-up
     links.prepare(prepared);
     members.journalStart(prepared);
     members.add(prepared, links.neighbourAddresses(member.name()));
     announceReplicas(members.names());
     member.start();
     links.announceLinks(member.name());
-    discovery.join(member);
+    if (!members.newcomers().contains(member.name())) {
+      discovery.join(member);
+    }
   }
 }

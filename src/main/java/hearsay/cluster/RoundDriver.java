@@ -131,6 +131,19 @@ public final class RoundDriver {
     }
   }
 
+  /// Makes a change that is no step. It first [finishes][#finishRound] any round in progress.
+  void betweenRounds(Runnable change) {
+    suspend();
+    try {
+      if (isOn()) {
+        finishRound();
+      }
+      change.run();
+    } finally {
+      resume();
+    }
+  }
+
   private boolean hasten() {
     if (tryEndRound()) {
       return true;

@@ -3,6 +3,7 @@ package hearsay.cluster;
 import static java.util.stream.Collectors.toMap;
 
 import hearsay.base.text.Detail;
+import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
@@ -141,9 +142,9 @@ public final class StepRunner {
       case Step.Round _ when rounds().isOn() -> rounds().beginRound();
       case Step.Round(var node) ->
           (node == null ? engine.nodes() : List.of(node)).forEach(engine.asCluster()::runRound);
-      case Step.Cut(var links) -> engine.linkEditor().sever(links);
+      case Step.Cut(var links) -> linkEditorFor(step).sever(links);
       case Step.Split it -> split(it);
-      case Step.Isolate(var node) -> engine.linkEditor().partition(List.of(Set.of(node)));
+      case Step.Isolate(var node) -> linkEditorFor(step).partition(List.of(Set.of(node)));
       case Step.Heal(var links) when links.isEmpty() -> engine.linkEditor().healAll();
       case Step.Heal(var links) -> engine.linkEditor().heal(links);
       case Step.Lose(double loss, var links) -> lose(loss, links);
@@ -260,10 +261,22 @@ public final class StepRunner {
     return Optional.empty();
   }
 
+  /// A newcomer has no links to cut, and will join the largest side whatever the step says.
+  private LinkEditor linkEditorFor(Step cut) {
+    var server = engine.journal().latest().environment().discovery();
+    for (var node : cut.nodes()) {
+      if (server != null && server.withoutPeers().contains(node)) {
+        throw CommandRefusal.because("refused.newcomer", node);
+      }
+    }
+    return engine.linkEditor();
+  }
+
   private void split(Step.Split step) {
+    var editor = linkEditorFor(step);
     if (step.names() != null) {
       // A refused step must name nothing.
-      step.nodes().forEach(engine.linkEditor()::requireNode);
+      step.nodes().forEach(editor::requireNode);
       var names = new HashMap<String, String>();
       for (int i = 0; i < step.groups().size(); i++) {
         for (var node : step.groups().get(i)) {
@@ -273,7 +286,7 @@ public final class StepRunner {
       names.values().removeIf(String::isEmpty);
       engine.journal().append(new JournalEvent.SidesNamed(names));
     }
-    engine.linkEditor().partition(step.groups());
+    editor.partition(step.groups());
   }
 
   private void lose(double loss, Collection<Link> links) {

@@ -118,7 +118,9 @@ final class Launcher {
   }
 
   private void start(Launch launch, ClusterSettings wanted, Callback<Run> callback) {
-    var setup = listener.get().prepare(wanted);
+    boolean needsDiscovery = launch.replay().scene().needsDiscovery();
+    var prepared = listener.get().prepare(wanted);
+    var setup = needsDiscovery ? prepared.withSomeDiscovery() : prepared;
     var compared = launch.variant();
     var steps = launch.replay().steps();
     var refusal = new CompletableFuture<Exception>();
@@ -137,6 +139,9 @@ final class Launcher {
             OpenFiles.checkTogether(own, other);
             started.add(compared.otherEngine().orElse(launch.engine()).start(other));
             started.addFirst(launch.engine().start(own));
+          }
+          if (needsDiscovery && started.getFirst() instanceof Cluster main) {
+            main.awaitDiscovery();
           }
           if (!steps.isEmpty()) {
             new StoryTiming(started).playAll(steps).ifPresent(refusal::complete);

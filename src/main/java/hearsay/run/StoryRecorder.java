@@ -60,6 +60,7 @@ public final class StoryRecorder implements AutoCloseable {
         _ -> base.withHopNanos(hopNanos),
         new Callback<>(_ -> {}, cause -> failure = cause));
     Callback.rethrow(failure);
+    cluster().awaitDiscovery(); // the base may have a server, whatever the story needs
   }
 
   /// Plays a story and returns its [#session]. If a custom rule fails, the recording ends there.

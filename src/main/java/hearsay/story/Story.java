@@ -137,8 +137,13 @@ public record Story(
     return new Story(rule, seed, opening, consistency, entries, sources, other);
   }
 
-  /// Returns the first `count` entries without words or text, to be played without an audience.
+  /// Returns the first `count` entries without words or text, to be played without an audience. Its
+  /// `show` lines stay, because a stage may need a discovery server.
   public Story firstSteps(int count) {
+    var stages =
+        prose.cues().stream()
+            .filter(it -> it.content() instanceof Cue.Show && it.after() <= count)
+            .toList();
     return new Story(
         rule,
         seed,
@@ -146,7 +151,7 @@ public record Story(
         consistency,
         entries.subList(0, count),
         sources.subList(0, count),
-        new Prose(prose.title(), prose.line(), prose.setupLines(), List.of(), ""));
+        new Prose(prose.title(), prose.line(), prose.setupLines(), stages, ""));
   }
 
   /// Returns the entry at `index` and the concurrent ones that follow it.

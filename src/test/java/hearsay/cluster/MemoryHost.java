@@ -3,12 +3,19 @@ package hearsay.cluster;
 import hearsay.base.concurrent.Scheduler;
 import hearsay.base.concurrent.VirtualScheduler;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.Host;
+import hearsay.cluster.settings.ListenConfig;
+import hearsay.engine.net.discovery.DiscoveryClient;
+import hearsay.engine.net.discovery.DiscoveryService;
+import hearsay.engine.net.discovery.Lease;
+import hearsay.engine.net.discovery.MemoryDiscovery;
 import hearsay.engine.net.transport.MemoryNetwork;
 import hearsay.engine.net.transport.Transport;
 import hearsay.engine.net.transport.TransportObserver;
+import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -18,6 +25,7 @@ public final class MemoryHost implements Host {
   private final VirtualScheduler scheduler = new VirtualScheduler();
   private final SplittableRandom random;
   private final MemoryNetwork network;
+  private final MemoryDiscovery discovery;
 
   public MemoryHost() {
     this(1);
@@ -27,6 +35,7 @@ public final class MemoryHost implements Host {
   public MemoryHost(long seed) {
     random = new SplittableRandom(seed);
     network = new MemoryNetwork(scheduler, random.split());
+    discovery = new MemoryDiscovery(scheduler, new SplittableRandom(seed));
   }
 
   @Override
@@ -52,11 +61,22 @@ public final class MemoryHost implements Host {
   @Override
   public Transport listen(ClusterSettings settings, int port, TransportObserver observer)
       throws IOException {
-    if (!(settings.discovery() instanceof DiscoveryChoice.None)
-        || settings.listenConfig().identity() != null) {
-      throw new UnsupportedOperationException("discovery and TLS need Host.SYSTEM");
+    if (settings.listenConfig().identity() != null) {
+      throw new UnsupportedOperationException("TLS needs Host.SYSTEM");
     }
     return network.listen(settings.listenConfig().host(), port, observer);
+  }
+
+  @Override
+  public DiscoveryService serveDiscovery(ListenConfig config, int port, Duration ttl)
+      throws IOException {
+    return discovery.serve(config.host(), port, ttl);
+  }
+
+  @Override
+  public Lease register(
+      ListenConfig config, URI server, PeerAddress node, DiscoveryClient.Listener listener) {
+    return discovery.register(server, node, listener);
   }
 
   @Override

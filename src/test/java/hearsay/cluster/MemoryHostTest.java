@@ -1,9 +1,7 @@
 package hearsay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -114,16 +112,5 @@ class MemoryHostTest {
           .hasSize(12)
           .isSortedAccordingTo(NodeNames.LINK_ORDER);
     }
-  }
-
-  @Test
-  void refusesDiscovery() {
-    var settings =
-        Clusters.settings(1)
-            .withHost(new MemoryHost())
-            .withDiscovery(new DiscoveryChoice.Embedded(0));
-
-    assertThatThrownBy(() -> Cluster.start(settings))
-        .isInstanceOf(UnsupportedOperationException.class);
   }
 }

@@ -195,12 +195,12 @@ public final class LinkControl implements LinkTable {
   /// Links newly discovered external nodes, and removes external nodes that have left.
   public void refreshExternal(long realNanos) {
     externalNodes.removeDeparted(realNanos, link -> faults(link).isSevered()).forEach(this::forget);
-    var chosenFor = List.<Object>of(externalNodes.listed(), members.names());
+    var chosenFor = List.<Object>of(externalNodes.listed(), members.linkable());
     if (!chosenFor.equals(lastChosenFor)) {
       lastChosenFor = chosenFor;
       var externals = externalNodes.listed();
       for (var external : externals) {
-        ExternalLinkPolicy.select(external, members.host(), members.names(), externals.size())
+        ExternalLinkPolicy.select(external, members.host(), members.linkable(), externals.size())
             .forEach(own -> externalNodes.attach(own, external));
       }
     }
@@ -212,7 +212,7 @@ public final class LinkControl implements LinkTable {
 
   @Override
   public Set<Link> addPotentialLinks(Predicate<Link> kind) {
-    return externalNodes.addPotentialLinks(members.names(), kind);
+    return externalNodes.addPotentialLinks(members.linkable(), kind);
   }
 
   public void removeExternal(String node) {

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Pure functions that select the links to cut for common network partitions, so that the UI can
@@ -77,9 +78,18 @@ public final class Partitions {
   /// is odd, the left side (labelled A) is larger. A line topology is cut only at its middle link,
   /// even if it is drawn in several rows.
   public static Cut halves(List<String> leftToRight, Collection<Link> links) {
-    var seen = halved(leftToRight, links);
-    var along = isChain(links) ? halved(NodeNames.sorted(leftToRight), links) : seen;
+    var nodes = linked(leftToRight, links);
+    var seen = halved(nodes, links);
+    var along = isChain(links) ? halved(NodeNames.sorted(nodes), links) : seen;
     return along.links().size() < seen.links().size() ? along : seen;
+  }
+
+  /// Leaves out newcomers, which have no links to cut, unless no node has any.
+  private static List<String> linked(List<String> nodes, Collection<Link> links) {
+    var ends =
+        links.stream().flatMap(it -> Stream.of(it.from(), it.to())).collect(Collectors.toSet());
+    var linked = nodes.stream().filter(ends::contains).toList();
+    return linked.isEmpty() ? nodes : linked;
   }
 
   private static Cut halved(List<String> nodes, Collection<Link> links) {
@@ -193,7 +203,7 @@ public final class Partitions {
 
   /// Cuts only the links from the right half of the screen to the left half.
   public static Cut oneWay(List<String> leftToRight, Collection<Link> links) {
-    var left = left(leftToRight, links);
+    var left = left(linked(leftToRight, links), links);
     return cut(
         links,
         link -> !left.contains(link.from()) && left.contains(link.to()),
@@ -203,8 +213,9 @@ public final class Partitions {
 
   /// Splits the nodes into two or three random, non-empty groups that are contiguous on screen.
   ///
-  /// @param around the nodes in circular order around the centre of the screen
-  public static Cut random(List<String> around, Collection<Link> links, long seed) {
+  /// @param nodes the nodes in circular order around the centre of the screen
+  public static Cut random(List<String> nodes, Collection<Link> links, long seed) {
+    var around = linked(nodes, links);
     var random = new SplittableRandom(seed);
     var count = Math.min(around.size(), 2 + random.nextInt(2));
     var firsts = new TreeSet<Integer>();

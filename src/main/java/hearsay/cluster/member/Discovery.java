@@ -1,57 +1,51 @@
 package hearsay.cluster.member;
 
-import hearsay.base.concurrent.Scheduler;
 import hearsay.base.text.Detail;
 import hearsay.cluster.observe.ExternalNodes;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.cluster.settings.Host;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.net.discovery.DiscoveryServer;
-import hearsay.engine.net.http.AccessPolicy;
-import hearsay.engine.net.http.HttpSettings;
-import hearsay.engine.net.transport.socket.PortPicker;
-import hearsay.engine.net.transport.socket.PortReservation;
+import hearsay.engine.net.discovery.DiscoveryService;
 import hearsay.engine.node.peer.Loopback;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Manages a cluster's discovery server, embedded or remote, and registers the nodes with it. Local
-/// nodes do not wait for discovery, which is needed only to find external nodes. Discovery runs in
-/// real time, regardless of the message delay. Callers must hold the `CommandLock`.
+/// Manages a cluster's discovery server, embedded or remote, and registers the nodes with it.
+/// Heartbeats run in real time, regardless of the message delay. Callers must hold the
+/// `CommandLock`, unless a method says otherwise.
 public final class Discovery {
-  /// Number of ports to try before falling back to an ephemeral port. An ephemeral port is the last
-  /// resort, because another socket may take it while the server is stopped.
-  private static final int MAX_PORT_TRIES = 20;
-
+  private final Host host;
   private final DiscoveryChoice choice;
   private final Duration ttl;
   private final ListenConfig listenConfig;
   private final Journal journal;
   private final ExternalNodes externalNodes;
   private final BooleanSupplier isLargeCluster;
-  private final Map<String, Registration> registrations = new HashMap<>();
-  private final PortReservation stoppedPort = new PortReservation();
+  private final Map<String, Registration> registrations = new ConcurrentHashMap<>();
+  private Runnable portRelease = () -> {};
   private @Nullable URI url;
-  private @Nullable DiscoveryServer server;
+  private volatile @Nullable DiscoveryService server;
   private boolean wasServing;
+  private boolean isRetired;
 
   public Discovery(
       ClusterSettings settings,
       Journal journal,
       ExternalNodes externalNodes,
       BooleanSupplier isLargeCluster) {
+    this.host = settings.host();
     this.choice = settings.discovery();
     this.ttl = DiscoverySnapshot.lifetime(settings.nodes());
     this.listenConfig = settings.listenConfig();
@@ -64,7 +58,7 @@ public final class Discovery {
   ///
   /// @param url null if there is no server
   /// @param server null unless the server is embedded
-  public record Endpoint(@Nullable URI url, @Nullable DiscoveryServer server, Detail note) {
+  public record Endpoint(@Nullable URI url, @Nullable DiscoveryService server, Detail note) {
     private static final Endpoint NOTHING = new Endpoint(null, null, Detail.NONE);
 
     public void close() {
@@ -74,10 +68,10 @@ public final class Discovery {
     }
   }
 
-  /// Locates or starts the discovery server, which may be slow. Call this method once; the
-  /// `CommandLock` is not needed. If the server cannot start, the cluster runs without discovery.
-  public Endpoint find() {
-    return switch (choice) {
+  /// Locates or starts the discovery server, which may be slow. The `CommandLock` is not needed. If
+  /// the server cannot start, the cluster runs without discovery.
+  public Endpoint find(DiscoveryChoice wanted) {
+    return switch (wanted) {
       case DiscoveryChoice.None _ -> Endpoint.NOTHING;
       case DiscoveryChoice.External(var elsewhere) -> new Endpoint(elsewhere, null, Detail.NONE);
       case DiscoveryChoice.Embedded(int port) -> embedded(port);
@@ -124,25 +118,12 @@ public final class Discovery {
             new PeerAddress(listenConfig.host(), port));
   }
 
-  private DiscoveryServer listen(int port) throws IOException {
-    for (int next = port, tries = 0; tries < MAX_PORT_TRIES; tries++) {
-      try {
-        if (next != 0) {
-          return listenAt(next);
-        }
-      } catch (IOException taken) {
-        // Try another port. If the host is invalid, the final attempt reports it.
-      }
-      next = PortPicker.SHARED.next();
+  private DiscoveryService listen(int wanted) throws IOException {
+    try {
+      return host.serveDiscovery(listenConfig, wanted, ttl);
+    } catch (IOException taken) {
+      return host.serveDiscovery(listenConfig, 0, ttl);
     }
-    return listenAt(0);
-  }
-
-  private DiscoveryServer listenAt(int port) throws IOException {
-    return DiscoveryServer.start(
-        new InetSocketAddress(listenConfig.host(), port),
-        ttl,
-        HttpSettings.DEFAULT.withAccess(new AccessPolicy(listenConfig.identity(), null)));
   }
 
   private void started(URI where, boolean isEmbedded, Detail note) {
@@ -151,39 +132,75 @@ public final class Discovery {
     journal.append(new JournalEvent.DiscoveryStarted(where.toString(), isEmbedded, note));
   }
 
+  /// Whether the cluster has a server, even a stopped or unreachable one.
+  public boolean exists() {
+    return url != null;
+  }
+
+  /// Whether the embedded server is running, so that every request will succeed in the end.
+  /// Thread-safe.
+  public boolean isServing() {
+    return server != null;
+  }
+
   public void stop() {
     if (server != null && url != null) {
-      stoppedPort.hold(url.getPort());
+      portRelease = host.reservePort(url.getPort());
       server.close();
       server = null;
       journal.append(new JournalEvent.DiscoveryStopped(String.valueOf(url)));
     }
   }
 
-  /// Restarts the embedded server on its previous port with an empty peer list.
-  public void start() throws IOException {
-    if (choice instanceof DiscoveryChoice.Embedded && server == null && url != null) {
-      server = listenAt(url.getPort());
-      stoppedPort.release();
-      started(url, true, Detail.NONE);
+  /// Restarts the embedded server on its previous port with an empty list. The nodes must [#join]
+  /// again, which spares them the rest of their backoff.
+  ///
+  /// @return whether the server was stopped
+  public boolean start() throws IOException {
+    if (choice instanceof DiscoveryChoice.External || server != null || url == null) {
+      return false;
     }
+    var restarted = host.serveDiscovery(listenConfig, url.getPort(), ttl);
+    unregisterAll();
+    server = restarted;
+    releasePort();
+    started(url, true, Detail.NONE);
+    return true;
   }
 
-  /// Registers a started node with the server, replacing any earlier registration of that node.
+  private void releasePort() {
+    portRelease.run();
+    portRelease = () -> {};
+  }
+
+  /// Registers a running node with the server, unless it is trying to already.
   public void join(Member member) {
-    crash(member.name());
-    if (url != null) {
+    var where = url;
+    if (where != null && !isRetired && !registrations.containsKey(member.name())) {
       registrations.put(
           member.name(),
           new Registration(
-              url,
-              listenConfig.identity(),
+              listener -> host.register(listenConfig, where, member.address(), listener),
               member.name(),
-              member.address(),
               journal,
               externalNodes,
               isLargeCluster));
     }
+  }
+
+  /// Whether a running node has received a peer list. Thread-safe.
+  public boolean hasList(String node) {
+    var registration = registrations.get(node);
+    return registration != null && registration.hasList();
+  }
+
+  /// Whether a node can expect a peer list soon: it has asked, and no server that is stopped or
+  /// external has failed to answer. Thread-safe.
+  public boolean expectsList(String node) {
+    var registration = registrations.get(node);
+    return registration != null
+        && !registration.hasList()
+        && (isServing() || !registration.hasFailed());
   }
 
   /// Stops a node's heartbeats without deregistering it.
@@ -198,13 +215,14 @@ public final class Discovery {
   public void leave(String node) {
     var registration = registrations.remove(node);
     if (registration != null) {
-      Thread.ofVirtual().name("hearsay-deregister-" + node).start(registration::close);
+      host.scheduler().spawn(registration::close);
     }
   }
 
   /// Deregisters all nodes and stops the embedded server until [#reactivate] is called.
   public void retire() {
     wasServing = server != null;
+    isRetired = true;
     close(); // not journalled, or a resumed run would start with its server stopped
   }
 
@@ -217,13 +235,14 @@ public final class Discovery {
         start();
       }
     } finally {
+      isRetired = false;
       running.forEach(this::join);
     }
   }
 
   public void close() {
     unregisterAll();
-    stoppedPort.release();
+    releasePort();
     if (server != null) {
       server.close();
       server = null;
@@ -232,12 +251,12 @@ public final class Discovery {
 
   /// Ends all registrations. An embedded server is not notified, because it stops with the nodes.
   private void unregisterAll() {
-    if (choice instanceof DiscoveryChoice.Embedded) {
+    if (!(choice instanceof DiscoveryChoice.External)) {
       registrations.values().forEach(Registration::abandon);
     } else {
       // Each client limits its own wait, and logs a timeout.
       Members.forEachInParallel(
-          Scheduler.SYSTEM, List.copyOf(registrations.values()), Registration::close);
+          host.scheduler(), List.copyOf(registrations.values()), Registration::close);
     }
     registrations.clear();
   }

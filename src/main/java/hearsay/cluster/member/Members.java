@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -67,6 +68,7 @@ public final class Members {
   private final Set<Prepared> waiting = new LinkedHashSet<>();
 
   private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
+  private final Set<String> newcomers = ConcurrentHashMap.newKeySet();
   private final WaitingMessages waitingMessages;
   private volatile boolean isManual;
   private volatile GossipMode gossipMode;
@@ -119,6 +121,24 @@ public final class Members {
   public List<String> names() {
     synchronized (members) {
       return List.copyOf(members.keySet());
+    }
+  }
+
+  /// Returns the [#names] of the nodes that have their peers. Only these may have links.
+  public List<String> linkable() {
+    return names().stream().filter(name -> !newcomers.contains(name)).toList();
+  }
+
+  /// Returns the nodes that wait for their peer list, including crashed ones, in order.
+  public List<String> newcomers() {
+    return NodeNames.sorted(List.copyOf(newcomers));
+  }
+
+  public void setNewcomer(String name, boolean isNewcomer) {
+    if (isNewcomer) {
+      newcomers.add(name);
+    } else {
+      newcomers.remove(name);
     }
   }
 
@@ -408,6 +428,7 @@ public final class Members {
     }
     nodeDown(member.name());
     members.remove(member.name());
+    newcomers.remove(member.name());
     member.releasePort();
     recovery.deleteLog(member.name());
   }

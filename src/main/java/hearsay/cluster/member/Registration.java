@@ -3,16 +3,15 @@ package hearsay.cluster.member;
 import hearsay.base.text.Detail;
 import hearsay.cluster.observe.ExternalNodes;
 import hearsay.engine.net.discovery.DiscoveryClient;
-import hearsay.engine.net.tls.Identity;
+import hearsay.engine.net.discovery.Lease;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
-import java.net.URI;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /// Keeps a running node registered with the discovery server, journals the requests and forwards
 /// the peer list. Callbacks run on the discovery client's thread.
@@ -28,16 +27,16 @@ final class Registration {
   private final BooleanSupplier isLargeCluster;
   private final Map<JournalEvent.DiscoveryRequest, Streak> streaks =
       new EnumMap<>(JournalEvent.DiscoveryRequest.class);
-  private final DiscoveryClient client;
+  private final Lease client;
+  private volatile boolean hasList;
+  private volatile boolean hasFailed;
   private volatile boolean isClosed;
 
   private record Streak(boolean isOk, int length) {}
 
   Registration(
-      URI server,
-      @Nullable Identity identity,
+      Function<DiscoveryClient.Listener, Lease> connect,
       String node,
-      PeerAddress address,
       Journal journal,
       ExternalNodes externalNodes,
       BooleanSupplier isLargeCluster) {
@@ -45,7 +44,17 @@ final class Registration {
     this.journal = journal;
     this.externalNodes = externalNodes;
     this.isLargeCluster = isLargeCluster;
-    this.client = DiscoveryClient.start(server, identity, address, new DiscoveryListener());
+    this.client = connect.apply(new DiscoveryListener());
+  }
+
+  /// Whether the node has received a peer list, and the journal says so.
+  boolean hasList() {
+    return hasList;
+  }
+
+  /// Whether a request has failed, and the journal says so.
+  boolean hasFailed() {
+    return hasFailed;
   }
 
   /// Stops the heartbeats after a crash and lets the registration expire.
@@ -83,6 +92,11 @@ final class Registration {
       var request = JournalEvent.DiscoveryRequest.valueOf(asked.name());
       if (!isClosed && shouldJournal(request, isOk)) {
         journal.append(new JournalEvent.DiscoveryContacted(node, request, isOk, detail));
+      }
+      if (!isOk) {
+        hasFailed = true;
+      } else if (asked == DiscoveryClient.RequestType.PEERS) {
+        hasList = true;
       }
     }
   }

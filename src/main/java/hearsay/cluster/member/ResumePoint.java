@@ -105,8 +105,10 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
     nodes.forEach(node -> check(node, rule, code));
     // A run continues exactly or not at all, so refuse what `at` would adjust.
     var topology = Topology.parse(moment.topology());
-    return wanted
-        .at(moment)
+    var server = moment.environment().discovery();
+    boolean needsServer = server != null && (!server.isRunning() || server.newcomers() != null);
+    var settings = wanted.at(moment);
+    return (needsServer ? settings.withSomeDiscovery() : settings)
         .withTopology(topology)
         .withNodes(nodes.size())
         .withLog(moment.environment().isLogged())
@@ -137,6 +139,15 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
   public boolean isServerStopped() {
     var discovery = snapshot.environment().discovery();
     return discovery != null && !discovery.isRunning();
+  }
+
+  /// Returns the nodes that wait for their peer list, including crashed ones.
+  public List<String> newcomers() {
+    var discovery = snapshot.environment().discovery();
+    return nodes.stream()
+        .map(NodeSnapshot::name)
+        .filter(name -> discovery != null && discovery.withoutPeers().contains(name))
+        .toList();
   }
 
   public boolean isLocal(Link link) {

@@ -149,6 +149,14 @@ public record ClusterSettings(
     return copy(it -> it.discovery = choice);
   }
 
+  /// Returns a copy with an embedded discovery server, unless it has a server already or its rule
+  /// allows none.
+  public ClusterSettings withSomeDiscovery() {
+    return discovery instanceof DiscoveryChoice.None && rule.supports(Feature.DISCOVERY)
+        ? withDiscovery(new DiscoveryChoice.Embedded(0))
+        : this;
+  }
+
   public ClusterSettings withListenConfig(ListenConfig other) {
     return copy(it -> it.listenConfig = other);
   }

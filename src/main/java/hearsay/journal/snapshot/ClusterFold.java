@@ -459,8 +459,10 @@ final class ClusterFold {
   private void topologyChanged(JournalEvent.TopologyChanged event) {
     topology = event.topology();
     links.rewired(event.links(), nodes::isExternalLink);
-    environment.rewired(event.links());
     regroup();
+    if (environment.rewired(event.links())) {
+      updateLosses(); // equal states will meet
+    }
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance

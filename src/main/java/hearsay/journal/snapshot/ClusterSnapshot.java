@@ -203,7 +203,7 @@ public record ClusterSnapshot(
   }
 
   /// Whether a running node stands alone because the discovery server has not given it a peer list.
-  /// It has no links, and is a [group][#groups] of its own.
+  /// It has no links, and so is on no side of a partition.
   public boolean awaitsPeers(String node) {
     var discovery = environment.discovery();
     return discovery != null && discovery.withoutPeers().contains(node) && isRunning(node);
@@ -215,6 +215,12 @@ public record ClusterSnapshot(
     return discovery == null || discovery.newcomers() == null
         ? List.of()
         : NodeNames.sorted(discovery.withoutPeers().stream().filter(this::isRunning).toList());
+  }
+
+  /// Whether the cluster has a discovery server that is stopped or unreachable.
+  public boolean isDiscoveryDown() {
+    var discovery = environment.discovery();
+    return discovery != null && (!discovery.isRunning() || discovery.isUnreachable());
   }
 
   public boolean isTraced() {

@@ -106,15 +106,19 @@ final class EnvironmentFold {
   }
 
   /// A newcomer has its peers once it has a link. The only node on a server's list gets none.
-  void rewired(Set<Link> links) {
+  ///
+  /// @return whether there were newcomers
+  boolean rewired(Set<Link> links) {
     var discovery = environment.discovery();
-    if (discovery != null && discovery.newcomers() != null) {
-      var admitted =
-          links.isEmpty()
-              ? discovery.withoutPeers().stream().filter(discovery::isRegistered)
-              : links.stream().map(Link::from);
-      changed(discovery.withNewcomers(discovery.withoutPeers().minusAll(admitted.toList())));
+    if (discovery == null || discovery.newcomers() == null) {
+      return false;
     }
+    var admitted =
+        links.isEmpty()
+            ? discovery.withoutPeers().stream().filter(discovery::isRegistered)
+            : links.stream().map(Link::from).distinct();
+    changed(discovery.withNewcomers(discovery.withoutPeers().minusAll(admitted.toList())));
+    return true;
   }
 
   void discoveryStopped() {

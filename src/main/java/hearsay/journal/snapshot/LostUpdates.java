@@ -3,6 +3,7 @@ package hearsay.journal.snapshot;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.Lineages;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -35,7 +36,7 @@ public final class LostUpdates {
       Environment environment,
       List<Group> groups) {
     var agreed = lineages;
-    for (var side : sides(nodes, groups)) {
+    for (var side : sides(nodes, groups, environment)) {
       agreed = agreed(agreed, side, environment.manualSince() != null);
     }
     var held = OperationSet.EMPTY;
@@ -56,11 +57,18 @@ public final class LostUpdates {
   }
 
   private static Collection<List<NodeSnapshot>> sides(
-      Collection<NodeSnapshot> nodes, List<Group> groups) {
+      Collection<NodeSnapshot> nodes, List<Group> groups, Environment environment) {
     var sideOf = new HashMap<String, Integer>();
     groups.stream()
         .skip(1)
         .forEach(group -> group.members().forEach(name -> sideOf.put(name, group.index())));
+    var discovery = environment.discovery();
+    if (discovery != null) { // a newcomer has met nobody
+      int next = -2;
+      for (var newcomer : NodeNames.sorted(discovery.withoutPeers())) {
+        sideOf.put(newcomer, next--);
+      }
+    }
     return nodes.stream()
         .filter(NodeSnapshot::isRunning)
         .collect(Collectors.groupingBy(node -> sideOf.getOrDefault(node.name(), -1)))

@@ -27,6 +27,7 @@ public final class Settling {
       return !rounds.isOpen() && (rounds.isManual() || rounds.isAtLimit() || isGossipOver(cluster));
     }
     return cluster.requests().waiting().isEmpty()
+        && (cluster.awaitingPeers().isEmpty() || cluster.isDiscoveryDown())
         && cluster.flights().values().stream()
             .filter(flight -> !flight.waits())
             .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))

@@ -54,11 +54,7 @@ class DiscoveryInTheLabTest {
 
     lab.model().choice().shape().addOne();
 
-    lab.until(
-        () ->
-            lab.caption()
-                .text()
-                .equals(LAB.text("nodes.introduced", LAB.text("nodes.joined", 1, "n4"))));
+    lab.until(() -> lab.caption().text().equals(LAB.text("nodes.alone", 1, "n4")));
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /// Client that keeps one node registered with a discovery server and fetches the peer list when it
 /// changes. Failed requests are reported to the listener and retried; see [HeartbeatSchedule]. Runs
 /// in real time on its own virtual thread. Thread-safe.
-public final class DiscoveryClient implements AutoCloseable {
+public final class DiscoveryClient implements Lease {
   private static final Logger LOG = LoggerFactory.getLogger(DiscoveryClient.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration DEREGISTER_TIMEOUT = Duration.ofMillis(900);
@@ -57,7 +57,7 @@ public final class DiscoveryClient implements AutoCloseable {
     }
   }
 
-  /// Stops the client without deregistering the node. The registration later expires. Idempotent.
+  @Override
   public void abandon() {
     end(State.ABANDONED);
   }
@@ -70,7 +70,9 @@ public final class DiscoveryClient implements AutoCloseable {
 
   private void run() {
     try {
-      heartbeatLoop();
+      while (state.get() == State.RUNNING) {
+        Thread.sleep(protocol.beat(random));
+      }
     } catch (InterruptedException e) {
       LOG.trace("interrupted by shutdown");
     }
@@ -81,25 +83,6 @@ public final class DiscoveryClient implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       LOG.trace("interrupted while deregistering");
-    }
-  }
-
-  private void heartbeatLoop() throws InterruptedException {
-    var failures = 0;
-    while (state.get() == State.RUNNING) {
-      failures = tryRefresh() ? 0 : failures + 1;
-      var schedule = protocol.schedule();
-      Thread.sleep(
-          failures == 0 ? schedule.untilHeartbeat(random) : schedule.untilRetry(failures, random));
-    }
-  }
-
-  private boolean tryRefresh() throws InterruptedException {
-    try {
-      return protocol.refresh();
-    } catch (RuntimeException e) {
-      LOG.error("internal error in {}; continuing", thread.getName(), e);
-      return false;
     }
   }
 

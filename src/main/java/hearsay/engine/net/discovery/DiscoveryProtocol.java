@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,10 +39,11 @@ final class DiscoveryProtocol {
   private static final UUID PROCESS_SECRET = UUID.randomUUID();
 
   private final String server;
-  private final SharedConnections connections;
+  private final Connections connections;
   private final PeerAddress self;
   private final Listener listener;
   private boolean mayBeListed;
+  private int failures;
   private HeartbeatSchedule schedule =
       HeartbeatSchedule.ofTtl(DiscoveryServer.DEFAULT_TTL.toMillis());
   private String etag = "";
@@ -52,8 +54,7 @@ final class DiscoveryProtocol {
   /// could be lost with the response.
   private final String token;
 
-  DiscoveryProtocol(
-      URI server, SharedConnections connections, PeerAddress self, Listener listener) {
+  DiscoveryProtocol(URI server, Connections connections, PeerAddress self, Listener listener) {
     this.server = server.toString().replaceFirst("/+$", "");
     this.connections = connections;
     this.self = self;
@@ -73,12 +74,19 @@ final class DiscoveryProtocol {
     }
   }
 
-  HeartbeatSchedule schedule() {
-    return schedule;
+  /// Makes the requests that are due, and returns the time until the next ones.
+  Duration beat(RandomGenerator random) throws InterruptedException {
+    try {
+      failures = refresh() ? 0 : failures + 1;
+    } catch (RuntimeException e) {
+      LOG.error("internal error in the discovery client of {}; continuing", self, e);
+      failures++;
+    }
+    return failures == 0 ? schedule.untilHeartbeat(random) : schedule.untilRetry(failures, random);
   }
 
   /// Renews or creates the registration, then refreshes the peer list. Returns true if registered.
-  boolean refresh() throws InterruptedException {
+  private boolean refresh() throws InterruptedException {
     var isListed = mayBeListed && heartbeat();
     if (!isListed) {
       mayBeListed = true; // the request may succeed even if this thread is interrupted

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 
 /// HTTP registry through which nodes find their peers. Registrations are not persisted, so nodes
 /// register again after a server restart. The server never connects to a node. Thread-safe.
-public final class DiscoveryServer implements AutoCloseable {
+public final class DiscoveryServer implements DiscoveryService {
   public static final Duration DEFAULT_TTL = Duration.ofSeconds(5);
 
   /// The minimum TTL. With a shorter TTL, a live node could expire during a brief thread stall.
@@ -76,6 +76,7 @@ public final class DiscoveryServer implements AutoCloseable {
   }
 
   /// Returns the server's URL, with a loopback host if the server listens on all interfaces.
+  @Override
   public URI url() {
     return http.url();
   }

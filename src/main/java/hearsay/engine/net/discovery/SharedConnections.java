@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// HTTP client shared by all discovery clients in the process, to bound the number of connections.
-final class SharedConnections {
+final class SharedConnections implements Connections {
   private static final int MAX_CONCURRENT_CALLS = 32;
 
   /// The maximum number of concurrent peer list requests. These requests are expensive and have
@@ -41,16 +41,19 @@ final class SharedConnections {
         Optional.ofNullable(identity), same -> new SharedConnections(identity));
   }
 
-  ListingCache listings() {
+  @Override
+  public ListingCache listings() {
     return listings;
   }
 
   /// Waits for a free connection, then sends the call. The call's timeout limits the wait.
-  CallResult send(Call call) throws InterruptedException {
+  @Override
+  public CallResult send(Call call) throws InterruptedException {
     return send(call, callPermits);
   }
 
-  CallResult sendForList(Call call) throws InterruptedException {
+  @Override
+  public CallResult sendForList(Call call) throws InterruptedException {
     return send(call, listPermits);
   }
 

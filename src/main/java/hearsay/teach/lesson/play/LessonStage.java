@@ -3,7 +3,6 @@ package hearsay.teach.lesson.play;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.Journal;
@@ -47,11 +46,7 @@ public final class LessonStage implements LessonCluster, AutoCloseable {
   public static LessonStage headless(Lesson lesson, ClusterFactory engine, long hopNanos, long seed)
       throws IOException {
     var setup = lesson.setup().withHopNanos(hopNanos).withSeed(lesson.clusterSeed(seed));
-    var cluster =
-        engine.start(
-            lesson.hasExternalNodes()
-                ? setup.withDiscovery(new DiscoveryChoice.Embedded(0))
-                : setup);
+    var cluster = engine.start(lesson.hasExternalNodes() ? setup.withSomeDiscovery() : setup);
     return new LessonStage(RunController.headless(cluster), false, () -> {});
   }
 

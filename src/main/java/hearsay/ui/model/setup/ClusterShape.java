@@ -262,13 +262,9 @@ public final class ClusterShape {
     if (wanted > names.size()) {
       sides.take(new Step.Join(wanted - names.size()));
       var joined = cluster.nodes().subList(names.size(), wanted);
-      var words = TEXTS.get("nodes.joined", joined.size(), joined.getFirst());
       var now = cluster.journal().latest();
-      var server = now.environment().discovery();
-      return withEffects(
-          server == null || server.isRunning() ? words : TEXTS.get("nodes.introduced", words),
-          before,
-          now);
+      var key = joined.stream().anyMatch(now::awaitsPeers) ? "nodes.alone" : "nodes.joined";
+      return withEffects(TEXTS.get(key, joined.size(), joined.getFirst()), before, now);
     }
     if (wanted < names.size()) {
       var removed = names.subList(wanted, names.size()).reversed();

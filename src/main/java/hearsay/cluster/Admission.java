@@ -1,0 +1,207 @@
+package hearsay.cluster;
+
+import hearsay.base.concurrent.Scheduler;
+import hearsay.cluster.clock.ClusterClock;
+import hearsay.cluster.member.Discovery;
+import hearsay.cluster.member.Member;
+import hearsay.cluster.member.Members;
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.CommandLock;
+import hearsay.cluster.settings.CommandRefusal;
+import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.engine.crdt.Feature;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// The commands that involve the discovery server. A node that is added to a cluster with a server
+/// is a newcomer, which gets its links only once it has registered and received its peer list.
+///
+/// A command returns when its newcomers have their links or have been refused, so the next step
+/// does not depend on timing. Thread-safe. Callers must not hold the `CommandLock`, which is free
+/// while a command waits.
+final class Admission {
+  /// How long a command waits for the server. After that, newcomers join in the background.
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  /// The most that a request or its answer is delayed, so that no press waits long for a command.
+  private static final long MAX_HOP_NANOS = 2_000_000_000L;
+
+  private final ClusterSettings settings;
+  private final Scheduler scheduler;
+  private final ClusterClock clock;
+  private final Members members;
+  private final CommandLock commands;
+  private final Discovery discovery;
+  private final MembershipChanges membership;
+  private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
+  private final AtomicInteger commandsInProgress = new AtomicInteger();
+
+  Admission(
+      ClusterSettings settings,
+      NodeWaits waits,
+      CommandLock commands,
+      Discovery discovery,
+      MembershipChanges membership) {
+    this.settings = settings;
+    this.scheduler = settings.host().scheduler();
+    this.clock = waits.clock();
+    this.members = waits.members();
+    this.commands = commands;
+    this.discovery = discovery;
+    this.membership = membership;
+  }
+
+  /// Sets up discovery on a background thread, because loading the HTTP classes is slow.
+  void openInBackground(boolean isStopped) {
+    if (settings.discovery() instanceof DiscoveryChoice.None) {
+      opened.complete(true);
+      return;
+    }
+    scheduler.spawn(
+        () -> {
+          try {
+            open(settings.discovery(), isStopped);
+          } finally {
+            opened.complete(true);
+          }
+        });
+  }
+
+  private void open(DiscoveryChoice choice, boolean isStopped) {
+    var found = discovery.find(choice);
+    commands.run(
+        () -> {
+          if (commands.isClosed()) {
+            found.close();
+            return;
+          }
+          discovery.open(found);
+          if (isStopped) {
+            discovery.stop();
+          }
+          join(members.names());
+        });
+  }
+
+  /// Waits until the server, if there is one, has answered or refused every running node.
+  void awaitRegistrations() {
+    scheduler.await(opened, LIMIT);
+    register(members.names());
+  }
+
+  List<String> add(int count) throws IOException {
+    scheduler.await(opened, LIMIT);
+    return introducing(() -> membership.add(count), /* isAfterRestart= */ false);
+  }
+
+  void restart(String node) throws IOException {
+    CommandLock.Change<String> restart =
+        () -> {
+          membership.restart(members.get(node));
+          return node;
+        };
+    if (members.newcomers().contains(node)) {
+      scheduler.await(opened, LIMIT);
+      introducing(restart, /* isAfterRestart= */ false);
+    } else {
+      commands.change(restart);
+    }
+  }
+
+  void stopServer() {
+    requireOwnServer();
+    commands.run(discovery::stop);
+  }
+
+  void startServer() throws IOException {
+    requireOwnServer();
+    if (!discovery.isServing()) {
+      introducing(discovery::start, /* isAfterRestart= */ true);
+    }
+  }
+
+  /// A cluster that began without a server, such as the second of a comparison, gets one here.
+  private void requireOwnServer() {
+    Feature.DISCOVERY.require(settings.rule());
+    if (settings.discovery() instanceof DiscoveryChoice.External(var url)) {
+      throw CommandRefusal.because("refused.discovery.external", url.toString());
+    }
+    scheduler.await(opened, LIMIT);
+    if (opened.isDone() && !commands.call(discovery::exists)) {
+      open(new DiscoveryChoice.Embedded(0), /* isStopped= */ false);
+      register(members.names());
+    }
+  }
+
+  /// Makes a change, and then lets the newcomers ask for their peers.
+  ///
+  /// @param isAfterRestart whether the other nodes must first get back on the server's list
+  private <T> T introducing(CommandLock.Change<T> change, boolean isAfterRestart)
+      throws IOException {
+    commandsInProgress.incrementAndGet();
+    try {
+      var result = commands.change(change);
+      if (isAfterRestart || !members.newcomers().isEmpty()) {
+        travel();
+        register(isAfterRestart ? members.linkable() : List.of());
+        register(members.newcomers());
+        if (hasAdmissible()) {
+          travel();
+          admit();
+        }
+      }
+      return result;
+    } finally {
+      commandsInProgress.decrementAndGet();
+    }
+  }
+
+  /// Gives a request or an answer the delay of a message, while messages move by themselves.
+  private void travel() {
+    if (!members.isManual() && !clock.isPaused()) {
+      scheduler.sleep(Duration.ofNanos(Math.min(clock.pace().hopNanos(), MAX_HOP_NANOS)));
+    }
+  }
+
+  private void register(List<String> nodes) {
+    commands.runIfOpen(() -> join(nodes));
+    scheduler.await(() -> nodes.stream().noneMatch(discovery::expectsList), LIMIT);
+  }
+
+  private void join(List<String> nodes) {
+    nodes.stream()
+        .flatMap(node -> members.find(node).stream())
+        .filter(Member::isRunning)
+        .forEach(discovery::join);
+  }
+
+  /// Admits the newcomers that no command is waiting for, such as those of an external server that
+  /// has come back. Call it periodically.
+  void admitLate(RoundDriver rounds) {
+    if (!members.newcomers().isEmpty() && opened.isDone()) {
+      commands.runIfOpen(
+          () -> join(commandsInProgress.get() == 0 ? members.newcomers() : List.of()));
+      if (hasAdmissible() && commandsInProgress.get() == 0) {
+        rounds.betweenRounds(this::admit);
+      }
+    }
+  }
+
+  private boolean hasAdmissible() {
+    return !commands.call(this::admissible).isEmpty();
+  }
+
+  private void admit() {
+    commands.runIfOpen(() -> membership.admit(admissible()));
+  }
+
+  /// A run that continues has no server if no port was free, and then nobody waits for one.
+  private List<String> admissible() {
+    return members.newcomers().stream()
+        .filter(node -> discovery.hasList(node) || !discovery.exists())
+        .toList();
+  }
+}
