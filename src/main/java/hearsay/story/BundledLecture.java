@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
 
-/// The lectures that come with Hearsay, in teaching order. They are in English only.
+/// The lectures that come with Hearsay. They are in English only.
 public enum BundledLecture {
   REPLICAS("Replicas, CRDTs and CAP"),
   GOSSIP("Gossip"),
-  TIME("Time and order");
+  TIME("Time and order"),
+  INSIDE("Inside a node");
 
   private final String title;
 

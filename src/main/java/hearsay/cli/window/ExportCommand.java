@@ -359,7 +359,13 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
                 Labelling.of(labels == null ? EventLabels.NONE : labels, isBlank)),
             isPlain ? null : storyTitle.isEmpty() ? baseName() : storyTitle,
             isStory() || isRecordedStory(session));
-    var drawn = view == Cue.Stage.DIAGRAM ? PictureExport.View.DIAGRAM : PictureExport.View.GRAPH;
+    var drawn =
+        switch (view) {
+          case DIAGRAM -> PictureExport.View.DIAGRAM;
+          case INSIDE -> PictureExport.View.INSIDE;
+          case GRAPH, BOTH -> PictureExport.View.GRAPH;
+          case null -> PictureExport.View.GRAPH;
+        };
     var note = PictureExport.write(session, format.picture(), drawn, options, target, part -> {});
     if (!note.isEmpty()) {
       note(note);

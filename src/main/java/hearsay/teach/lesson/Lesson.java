@@ -133,7 +133,9 @@ public record Lesson(
     SPACE_TIME,
     /// The graph with the messages that change nothing, which are otherwise hidden once a side is
     /// up to date.
-    ALL_MESSAGES
+    ALL_MESSAGES,
+    /// The graph with opened cards, the bytes of a message and the discovery server.
+    INSIDE
   }
 
   /// The optional revision material shown on a lesson's summary page.

@@ -120,14 +120,14 @@ final class AnimationExport {
 
   private byte[] render(PictureExport.Format format, DoubleConsumer progress) throws IOException {
     return switch (view) {
-      case GRAPH -> renderGraph(format, progress);
+      case GRAPH, INSIDE -> renderGraph(format, progress);
       case DIAGRAM -> renderDiagram(format, progress);
     };
   }
 
   private byte[] renderGraph(PictureExport.Format format, DoubleConsumer progress)
       throws IOException {
-    var graph = FxThread.get(() -> new OffscreenGraph(session, options));
+    var graph = FxThread.get(() -> new OffscreenGraph(session, view, options));
     // A rehearsal without the graph is quick, and finds the longest words and the frame count.
     var words = new ArrayList<PictureFrame.Words>();
     play(graph, _ -> words.add(FxThread.get(graph::words)));

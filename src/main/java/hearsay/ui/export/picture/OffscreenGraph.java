@@ -10,6 +10,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.util.Collection;
 import java.util.List;
@@ -29,12 +30,15 @@ final class OffscreenGraph {
   private @Nullable GraphView view;
   private long nowNanos;
 
-  OffscreenGraph(Session session, PictureExport.Options options) {
+  OffscreenGraph(Session session, PictureExport.View shown, PictureExport.Options options) {
     this.options = options;
     model = new LabViewModel(ClusterSettings.of(1), LabSettings.DEFAULT);
     model.sessions().show(session, "");
     model.appearance().levelProperty().set(DetailLevel.EXPLORE);
     model.appearance().darkProperty().set(options.isDark());
+    if (shown == PictureExport.View.INSIDE) {
+      model.appearance().stageProperty().set(StageView.INSIDE);
+    }
     var title = options.title();
     caption = title == null ? null : new PictureCaption(title, session.journal());
     frame = new PictureFrame(caption, options.isDark());
@@ -47,8 +51,8 @@ final class OffscreenGraph {
   }
 
   /// Returns the picture of one moment; see [#seek].
-  static Scene still(Session session, PictureExport.Options options) {
-    var graph = new OffscreenGraph(session, options);
+  static Scene still(Session session, PictureExport.View shown, PictureExport.Options options) {
+    var graph = new OffscreenGraph(session, shown, options);
     graph.seek(options.at(), options.atMillis());
     graph.open(List.of(graph.words()));
     graph.seek(options.at(), options.atMillis());

@@ -43,7 +43,9 @@ public final class PictureExport {
 
   public enum View {
     GRAPH,
-    DIAGRAM
+    DIAGRAM,
+    /// The graph with opened cards.
+    INSIDE
   }
 
   /// The limits on image width and height, in pixels. Smaller images are illegible, and JavaFX
@@ -139,7 +141,8 @@ public final class PictureExport {
                         () -> image(scene(session, view, kept.options(), notes), options.scale())));
             case GIF, APNG -> AnimationExport.of(session, format, view, kept.options(), progress);
           };
-      if (view == View.GRAPH && FxThread.get(() -> abbreviatesNames(session, kept.options()))) {
+      if (view != View.DIAGRAM
+          && FxThread.get(() -> abbreviatesNames(session, view, kept.options()))) {
         notes.add(TEXTS.get("names.shortened"));
       }
       AtomicFile.write(out, file -> file.write(bytes));
@@ -152,11 +155,11 @@ public final class PictureExport {
   }
 
   /// Whether the cards are too small for one of the names that a story gave to the nodes.
-  private static boolean abbreviatesNames(Session session, Options options) {
+  private static boolean abbreviatesNames(Session session, View view, Options options) {
     if (session.journal().latest().environment().names() == null) {
       return false;
     }
-    var root = OffscreenGraph.still(session, options).getRoot();
+    var root = OffscreenGraph.still(session, view, options).getRoot();
     var shown =
         Stream.of(".name", ".disc-name")
             .flatMap(selector -> root.lookupAll(selector).stream())
@@ -182,7 +185,7 @@ public final class PictureExport {
 
   private static Scene scene(Session session, View view, Options options, List<String> notes) {
     return switch (view) {
-      case GRAPH -> OffscreenGraph.still(session, options);
+      case GRAPH, INSIDE -> OffscreenGraph.still(session, view, options);
       case DIAGRAM -> {
         var diagram = new OffscreenDiagram(session, options, List.of(options.at()));
         notes.add(diagram.warning());

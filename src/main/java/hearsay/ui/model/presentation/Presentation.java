@@ -196,7 +196,9 @@ public record Presentation(
                 ? List.of(StageView.DIAGRAM)
                 : concealed.contains(SETUP)
                     ? List.of(StageView.GRAPH)
-                    : List.of(StageView.GRAPH, StageView.BOTH);
+                    : figure.get() == Figure.INSIDE
+                        ? List.of(StageView.INSIDE)
+                        : List.of(StageView.GRAPH, StageView.BOTH);
     var stage =
         new StageLimits(
             views,

@@ -20,6 +20,7 @@ import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
 import hearsay.ui.spacetime.SpaceTimeView;
@@ -70,12 +71,10 @@ record ExportMenu(
     var diagram = stage.hasDiagram() ? visibleRange() : null;
     var labels = diagram == null ? Labelling.NONE : diagram.options().labels();
     var options =
-        stage.hasDiagram()
-            ? new PageOptions(
-                stage.hasGraph() ? Cue.Stage.BOTH : Cue.Stage.DIAGRAM,
-                labels.kind(),
-                labels.isBlank())
-            : PageOptions.DEFAULT;
+        stage == StageView.GRAPH
+            ? PageOptions.DEFAULT
+            : new PageOptions(
+                stage.toCue(), diagram == null ? null : labels.kind(), labels.isBlank());
     var page = new WindowPage(stories, sessions);
     files.chooseExportFile(owner, page.fileName(), file -> page.export(session, options, file));
   }
@@ -89,7 +88,7 @@ record ExportMenu(
               timeline.beginProperty().get(),
               timeline.positionProperty().get(),
               DisplayOptions.DEFAULT);
-      var views = List.of(View.GRAPH, View.DIAGRAM);
+      var views = List.of(graphView(), View.DIAGRAM);
       for (var view : appearance.stageProperty().get().hasGraph() ? views : views.reversed()) {
         var seen = view == View.DIAGRAM ? visibleRange() : null;
         for (var format : List.of(Format.PNG, Format.SVG)) {
@@ -100,6 +99,10 @@ record ExportMenu(
     }
     formats.add(screenshot());
     return formats;
+  }
+
+  private View graphView() {
+    return appearance.stageProperty().get() == StageView.INSIDE ? View.INSIDE : View.GRAPH;
   }
 
   private FileFormat screenshot() {
@@ -144,7 +147,7 @@ record ExportMenu(
   private List<FileFormat> animationsFrom(long from, String label) {
     var range = new VisibleRange(from, timeline.positionProperty().get(), DisplayOptions.DEFAULT);
     return Stream.of(Format.GIF, Format.APNG)
-        .map(format -> drawing(label + " (" + format + ")", format, View.GRAPH, range))
+        .map(format -> drawing(label + " (" + format + ")", format, graphView(), range))
         .toList();
   }
 
@@ -196,9 +199,9 @@ record ExportMenu(
     var session = sessionForExport();
     var options =
         new Options(
-            view == View.GRAPH ? WIDTH : 0,
-            view == View.GRAPH ? HEIGHT : 0,
-            view == View.GRAPH ? 1 : DIAGRAM_SCALE,
+            view == View.DIAGRAM ? 0 : WIDTH,
+            view == View.DIAGRAM ? 0 : HEIGHT,
+            view == View.DIAGRAM ? DIAGRAM_SCALE : 1,
             isDark,
             shown,
             moments.wallMillis(),
