@@ -760,7 +760,8 @@ public final class LabViewModel implements AutoCloseable {
             .filter(_ -> updater != null)
             .flatMap(lesson -> lesson.harmIn(showing.snapshot()))
             .map(lessons::text),
-        shownCluster().filter(Engine::hasTcpServers).isPresent());
+        shownCluster().filter(Engine::hasTcpServers).isPresent(),
+        appearance.stageProperty().get() == StageView.INSIDE);
   }
 
   private void hideSolution() {

@@ -8,14 +8,12 @@ import hearsay.ui.model.narration.Status;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.LabelledEvent;
-import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -48,7 +46,7 @@ final class PageCaptions {
   /// @param isRead whether the class has had the time to read about the last deliveries
   Status follow(
       ClusterSnapshot now,
-      Set<Concealed> concealed,
+      PagePress press,
       Optional<LabelledEvent> event,
       boolean isRead,
       long millis) {
@@ -66,7 +64,8 @@ final class PageCaptions {
       changedMillis = millis;
     }
     fresh.clear();
-    var audience = new Audience(/* isFree= */ false, concealed, Optional.empty());
+    var audience =
+        new Audience(/* isFree= */ false, press.concealed(), Optional.empty()).at(press.stage());
     return follower.onFrame(moment, audience, ShownMessages.ALL, event);
   }
 

@@ -265,8 +265,7 @@ final class PageData {
     time.sample(shown.atNanos());
     entries.advanceTo(shown);
     var status =
-        captions.follow(
-            shown, press.concealed(), diagram.sample(shown, press, millis), isAtRest, millis);
+        captions.follow(shown, press, diagram.sample(shown, press, millis), isAtRest, millis);
     if (press.words().isEmpty()) {
       captions.show(status, millis, pressMillis);
     }
