@@ -9,7 +9,7 @@ import java.util.Set;
 /// @param label the node's name, with a suffix for a later incarnation: n2, n2′, n2″
 /// @param colour the index of the node's colour; see [Replicas#colour]
 public record Entry(ActorId actor, String label, int colour, long increments, long decrements) {
-  Description.Cell cell() {
+  public Description.Cell cell() {
     var minus = decrements == 0 ? "" : NumberText.of(BigInteger.valueOf(-decrements));
     var updates = (double) increments + decrements;
     return new Description.Cell(

@@ -104,11 +104,15 @@ public record NodeSnapshot(
 
   /// Returns a copy whose state is rebuilt from the retained log records.
   NodeSnapshot withDurableState() {
-    var draft = new NodeDraft(this);
-    draft.state =
+    return withState(
         logTail.stream()
             .map(record -> PnOperations.of(record.changed()))
-            .reduce(PnCounter.empty(), PnCounter::merge);
+            .reduce(PnCounter.empty(), PnCounter::merge));
+  }
+
+  public NodeSnapshot withState(ReplicaState other) {
+    var draft = new NodeDraft(this);
+    draft.state = other;
     return draft.snapshot();
   }
 

@@ -1,6 +1,7 @@
 package hearsay.ui.graph;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
@@ -12,6 +13,7 @@ import hearsay.ui.graph.card.CardPane;
 import hearsay.ui.graph.card.CardPopover;
 import hearsay.ui.graph.card.NameTags;
 import hearsay.ui.graph.card.NodeCard;
+import hearsay.ui.graph.card.OpenedCards;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.layout.Camera;
 import hearsay.ui.graph.link.LinkMenu;
@@ -28,12 +30,14 @@ import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.collections.MapChangeListener;
 import javafx.scene.Node;
+import org.jspecify.annotations.Nullable;
 
 /// The nodes of the graph: their cards, name tags, popover and marks for lesson answers. JavaFX
 /// thread only.
@@ -46,6 +50,7 @@ final class CardLayer {
   final AnswerPane answers;
   final NameTags tags;
 
+  private @Nullable OpenedCards opened;
   private final Shades shades = new Shades();
   private Lag lag = Lag.NONE;
   private ClusterSnapshot lagOrigin = ClusterSnapshot.EMPTY;
@@ -154,15 +159,51 @@ final class CardLayer {
 
   /// Styles the cards that have changed during a layout pass, which comes after the CSS pass.
   void styleChanges() {
-    Stream.concat(cards.getChildren().stream(), popover.getChildren().stream())
-        .filter(child -> child instanceof NodeCard card && card.isNeedsLayout())
-        .forEach(Node::applyCss);
+    allCards().filter(NodeCard::isNeedsLayout).forEach(Node::applyCss);
+  }
+
+  /// Moves the timers and replays of opened cards on, and returns whether [#show] is due.
+  boolean onFrame(ShownMoment now) {
+    return opened != null && opened.onFrame(now);
+  }
+
+  /// Whether an opened card is replaying its log.
+  boolean isReplaying() {
+    return opened != null && opened.isReplaying();
+  }
+
+  private Map<String, List<ReplicaState>> open(CardPlan plan, ShownMoment now) {
+    var all = plan.boxes().keySet();
+    var names = plan.metrics().isOpened() ? all : popover.docked(all);
+    if (names.isEmpty()) {
+      opened = null;
+      return Map.of();
+    }
+    opened = opened == null ? new OpenedCards(model) : opened;
+    return opened.open(names, now);
+  }
+
+  private Stream<NodeCard> allCards() {
+    return Stream.concat(cards.getChildren().stream(), popover.getChildren().stream())
+        .filter(NodeCard.class::isInstance)
+        .map(NodeCard.class::cast);
   }
 
   /// Updates the cards, and returns whether they are shown as converged.
   boolean show(ShownMoment now, ShownSides sides, CardPlan plan, Highlights highlights) {
     var groups = now.snapshot().external().addToGroups(now.snapshot().groups());
     var journal = model.timeline().journal();
+    var marks =
+        model.presentation().hides(Concealed.STATE)
+            ? CardMarks.STATE_HIDDEN
+            : CardMarks.of(
+                    journal,
+                    now.snapshot(),
+                    now.timerNanos(),
+                    new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
+                .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
+                .withShades(shades.at(journal, now.snapshot()))
+                .withLag(lag(sides, Concealed.PROGRESS));
     var uiState =
         new CardModels.UiState(
             model.operations().armedProperty().getValue(),
@@ -170,16 +211,7 @@ final class CardLayer {
             model.selection().selectedNodeProperty().get(),
             model.appearance().levelProperty().get() != DetailLevel.LECTURE,
             !model.gate().canAct(),
-            model.presentation().hides(Concealed.STATE)
-                ? CardMarks.STATE_HIDDEN
-                : CardMarks.of(
-                        journal,
-                        now.snapshot(),
-                        now.timerNanos(),
-                        new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
-                    .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
-                    .withShades(shades.at(journal, now.snapshot()))
-                    .withLag(lag(sides, Concealed.PROGRESS)),
+            marks.withReplays(open(plan, now)),
             badges());
     var models =
         CardModels.of(
@@ -192,6 +224,10 @@ final class CardLayer {
     answers.show(plan);
     tags.show(plan);
     popover.show(models, plan, TextSize.of(model.appearance()).preferred());
+    var lowerParts = opened;
+    if (lowerParts != null) {
+      allCards().forEach(card -> lowerParts.fill(card, now));
+    }
     return isAgreed;
   }
 }

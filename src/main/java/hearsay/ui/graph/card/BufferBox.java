@@ -41,7 +41,7 @@ final class BufferBox extends Pane {
     var lines = card.bufferLines();
     resizeRelocate(
         Math.rint(MARGIN * em),
-        Math.rint(card.height() - card.bufferHeight() - PADDING * em),
+        Math.rint(card.faceHeight() - card.bufferHeight() - PADDING * em),
         width,
         (lines + 1) * line);
     Styles.toggle(this, "occupied", !content.rows(Kind.BUFFERED).isEmpty());

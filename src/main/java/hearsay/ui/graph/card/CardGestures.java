@@ -86,7 +86,7 @@ public final class CardGestures {
       var at = card.localToParent(event.getX(), event.getY());
       // Keep the card in view, so that it can be dragged again.
       var middleX = at.getX() - from.x() + card.getWidth() / 2;
-      var middleY = at.getY() - from.y() + card.getHeight() / 2;
+      var middleY = at.getY() - from.y() + card.wholeHeight() / 2;
       var x = Math.clamp(middleX, 0, seen.getWidth()) - within.x();
       var y = Math.clamp(middleY, 0, seen.getHeight()) - within.y();
       onDragged.accept(

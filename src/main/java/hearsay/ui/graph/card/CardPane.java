@@ -161,7 +161,7 @@ public final class CardPane extends Pane {
       if (shown != null) {
         var box = plan.box(card.name());
         card.show(shown, plan.metrics(card.name()));
-        card.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+        card.place(box);
       }
     }
     paint(discs);

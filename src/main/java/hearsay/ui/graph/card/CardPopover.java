@@ -13,6 +13,7 @@ import hearsay.ui.model.selection.SelectionState;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
@@ -108,15 +109,22 @@ public final class CardPopover extends Pane {
   }
 
   private void showDocked(Map<String, CardModel> models, Dock place) {
-    var selected = selectionState.selectedNodeProperty().get();
-    var node =
-        models.containsKey(selected) ? selected : Collections.min(models.keySet(), NodeNames.ORDER);
+    var node = chosen(models.keySet());
     if (!node.equals(node())) {
       open(node);
     }
     var opened = Objects.requireNonNull(card);
     opened.show(Objects.requireNonNull(models.get(node)), place.metrics());
-    var box = place.box();
-    opened.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+    opened.place(place.box());
+  }
+
+  /// Returns which of the cards the next [#show] puts in the dock: one, or none without a dock.
+  public Set<String> docked(Set<String> cards) {
+    return dock == null || cards.isEmpty() ? Set.of() : Set.of(chosen(cards));
+  }
+
+  private String chosen(Set<String> cards) {
+    var selected = selectionState.selectedNodeProperty().get();
+    return cards.contains(selected) ? selected : Collections.min(cards, NodeNames.ORDER);
   }
 }

@@ -132,7 +132,7 @@ final class CartFace implements CardFace {
             ? (hasSiblings ? Spacing.SMALL_WITH_SIBLINGS : Spacing.SMALL)
             : content.has(Kind.SEEN) ? Spacing.WITH_DOTS : Spacing.FULL;
     var em = metrics.em();
-    var inner = new Box(0, 0, metrics.width(), metrics.height()).grown(-spacing.margin() * em);
+    var inner = new Box(0, 0, metrics.width(), metrics.faceHeight()).grown(-spacing.margin() * em);
     var gap = spacing.gap() * em;
     var head = new Box(inner.x(), inner.y(), inner.width(), spacing.header() * em).snapped();
     var footHeight = spacing.foot() * em;

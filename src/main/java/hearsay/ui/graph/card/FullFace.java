@@ -49,12 +49,15 @@ final class FullFace implements CardFace {
   private final HBox body = Styles.styled(new HBox(), "body");
 
   private @Nullable Lifecycle arranged;
+  private @Nullable MemoryParts memory;
+  private final String node;
   private final Button restart = new Button(TEXTS.get("restart"));
   private final Button read = new Button(REQUESTS.get("read"));
   private final NodeCommands nodes;
 
   FullFace(OperationCommands operations, NodeCommands nodes, String node, String title) {
     this.nodes = nodes;
+    this.node = node;
     port = new PortLabel(node);
     menu = new CardMenuButton(node, title);
     entries = new StateRow(node);
@@ -89,6 +92,7 @@ final class FullFace implements CardFace {
       return;
     }
     arranged = lifecycle;
+    memory = null;
     var isDown = lifecycle == Lifecycle.CRASHED || lifecycle == Lifecycle.FAILED;
     HBox.setHgrow(value, isDown ? Priority.NEVER : Priority.ALWAYS);
     value.setMinWidth(isDown || lifecycle == Lifecycle.FOREIGN ? Region.USE_PREF_SIZE : 0);
@@ -128,6 +132,10 @@ final class FullFace implements CardFace {
   @Override
   public void show(CardModel model, CardMetrics metrics) {
     arrange(model.lifecycle());
+    if (metrics.isOpened() && model.lifecycle() == Lifecycle.RUNNING) {
+      memory = memory == null ? new MemoryParts(node, header, version, body, value) : memory;
+      memory.show(model);
+    }
     // Only the names of external nodes are set in the smaller font.
     var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
     var beside = model.isDown() ? model.statusText() : model.isExternal() ? "" : model.version();

@@ -52,6 +52,9 @@ public final class NodeCard extends Region {
 
   private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
 
+  /// Only opened cards load this style sheet, so that it costs the others nothing.
+  private static final String OPENED_SHEET = "/hearsay/assets/styles/opened.css";
+
   // The font sizes of the labels on the edges, in em.
   private static final double LOUD_FONT = 1.25;
   private static final double QUIET_FONT = 0.85;
@@ -70,6 +73,7 @@ public final class NodeCard extends Region {
   private final EdgeLabel highlightBadge;
   private @Nullable CardFace face;
   private @Nullable BufferBox buffer;
+  private @Nullable OpenedPart opened;
   private @Nullable CardModel shown;
   private @Nullable CardMetrics metrics;
 
@@ -118,7 +122,8 @@ public final class NodeCard extends Region {
 
   void show(CardModel model, CardMetrics size) {
     pseudoClassStateChanged(RESTART_LOCKED, model.isDown() && nodes.isLocked(Control.CRASH));
-    var next = size.size() == CardSize.DOT ? model.withoutRounds() : model;
+    var closed = size.size() == CardSize.DOT ? model.withoutRounds() : model;
+    var next = size.isOpened() ? model.opened() : closed;
     var language = Language.current();
     var isSameLanguage = language.equals(locale);
     if (isSameLanguage && next.equals(shown) && size.equals(metrics)) {
@@ -133,9 +138,11 @@ public final class NodeCard extends Region {
         || (shown != null && !shown.title().equals(next.title()))
         || current == null
         || metrics == null
-        || metrics.size() != size.size()) {
-      current = faceOf(size.size(), next.title(), next.content().cart() != null);
-      replaceFace(current);
+        || metrics.size() != size.size()
+        || metrics.isOpened() != size.isOpened()
+        || (shown != null && shown.isEmptied() != next.isEmptied())) {
+      current = faceOf(size, next);
+      replaceFace(current, size);
     }
     var shade = next.shade();
     if (!size.equals(metrics) || shown == null || !Objects.equals(shade, shown.shade())) {
@@ -164,11 +171,43 @@ public final class NodeCard extends Region {
         : super.queryAccessibleAttribute(attribute, parameters);
   }
 
-  private CardFace faceOf(CardSize size, String title, boolean isCart) {
+  @Nullable CardModel model() {
+    return shown;
+  }
+
+  @Nullable CardMetrics metrics() {
+    return metrics;
+  }
+
+  /// Returns the lower part of an opened card. It lasts as long as the face.
+  OpenedPart openedPart(Supplier<OpenedPart> factory) {
+    if (opened == null) {
+      opened = factory.get();
+      getChildren().add(1, opened);
+    }
+    return opened;
+  }
+
+  /// Puts the card in a box. The disk of an opened card reaches below the card's own bounds.
+  void place(Box box) {
+    var disk = metrics == null ? 0 : metrics.height() - metrics.memoryHeight();
+    resizeRelocate(box.x(), box.y(), box.width(), box.height() - disk);
+  }
+
+  /// The height of the card with its disk.
+  double wholeHeight() {
+    return getHeight() + (metrics == null ? 0 : metrics.height() - metrics.memoryHeight());
+  }
+
+  private CardFace faceOf(CardMetrics size, CardModel model) {
     if (name.equals(CollapsedNodes.NAME)) {
       return new CollapsedFace();
+    } else if (model.isEmptied()) {
+      return new EmptiedFace(nodes, name, model.title());
     }
-    return switch (size) {
+    var title = model.title();
+    var isCart = model.content().cart() != null;
+    return switch (size.size()) {
       case FULL ->
           isCart
               ? new CartFace(operations, nodes, name, title)
@@ -181,9 +220,17 @@ public final class NodeCard extends Region {
     };
   }
 
-  private void replaceFace(CardFace next) {
+  private void replaceFace(CardFace next, CardMetrics size) {
     if (face != null) {
       getChildren().remove(face.node());
+    }
+    if (opened != null) {
+      getChildren().remove(opened);
+      opened = null;
+    }
+    if (size.isOpened() && getStylesheets().isEmpty()) {
+      getStylesheets()
+          .add(Objects.requireNonNull(NodeCard.class.getResource(OPENED_SHEET)).toExternalForm());
     }
     face = next;
     getChildren().addFirst(next.node());
@@ -298,15 +345,17 @@ public final class NodeCard extends Region {
     }
     var em = metrics.em();
     var below = buffer == null ? 0 : Math.rint(metrics.bufferHeight());
-    face.node().resizeRelocate(0, 0, getWidth(), getHeight() - below);
+    var bottom = wholeHeight();
+    var height = shown.isEmptied() ? getHeight() : bottom - metrics.openedHeight() - below;
+    face.node().resizeRelocate(0, 0, getWidth(), height);
     badge.center(getWidth(), 0, 0.72);
-    line.center(getWidth(), getHeight(), 0.2);
+    line.center(getWidth(), bottom, 0.2);
     if (line.isVisible()) {
       layOutTimer(shown.timeLeft(), em);
     }
     var edge = 0.28 * em;
     highlight.resizeRelocate(-edge, -edge, getWidth() + 2 * edge, getHeight() + 2 * edge);
-    highlightBadge.center(getWidth(), getHeight(), 0.2);
+    highlightBadge.center(getWidth(), bottom, 0.2);
   }
 
   /// Places the bar of a waiting request just below its line.

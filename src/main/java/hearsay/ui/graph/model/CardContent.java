@@ -119,6 +119,11 @@ public record CardContent(
         .collect(Collectors.joining(", "));
   }
 
+  /// Returns a copy without rows. The cart stays, because it tells the type of the card.
+  CardContent emptied() {
+    return new CardContent(List.of(), cart, correction, 0, 0);
+  }
+
   /// Returns a copy without progress, marked items, correction, and what the buffer needs.
   CardContent withoutConclusions() {
     var plain =

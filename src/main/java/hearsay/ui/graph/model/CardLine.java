@@ -8,6 +8,8 @@ import hearsay.ui.model.narration.Badge;
 
 /// The status line at the bottom of a card.
 record CardLine(String text, LineKind kind) {
+  static final CardLine NONE = new CardLine("", LineKind.EVENT);
+
   private static final Texts REQUESTS = Texts.of(CardLine.class, "requests");
 
   /// Describes the progress or outcome of a read or a quorum write.

@@ -6,6 +6,7 @@ import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Lag;
 import java.util.HashMap;
 import java.util.List;
@@ -22,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 /// @param clockMillis the time on a correct clock; empty if cards show no running clock
 /// @param lag the nodes to show as behind; [Lag#NONE] also hides their [GossipRole]s and shades
 /// @param shades see [Shades#at]
+/// @param replays see [#withReplays]
 public record CardMarks(
     Map<String, ReplicaState> earlierStates,
     Set<String> pointedAt,
     boolean isStateHidden,
     OptionalLong clockMillis,
     Lag lag,
-    Map<String, Shade> shades) {
+    Map<String, Shade> shades,
+    Map<String, List<ReplicaState>> replays) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
 
@@ -40,7 +43,14 @@ public record CardMarks(
 
   public CardMarks(
       Map<String, ReplicaState> earlierStates, Set<String> pointedAt, boolean isStateHidden) {
-    this(earlierStates, pointedAt, isStateHidden, OptionalLong.empty(), Lag.NONE, Map.of());
+    this(
+        earlierStates,
+        pointedAt,
+        isStateHidden,
+        OptionalLong.empty(),
+        Lag.NONE,
+        Map.of(),
+        Map.of());
   }
 
   /// Whether cards show how far updates have spread, which a lesson may hide.
@@ -50,15 +60,40 @@ public record CardMarks(
 
   public CardMarks withClock(long millis) {
     return new CardMarks(
-        earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), lag, shades);
+        earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), lag, shades, replays);
   }
 
   public CardMarks withLag(Lag shown) {
-    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, shown, shades);
+    return new CardMarks(
+        earlierStates, pointedAt, isStateHidden, clockMillis, shown, shades, replays);
   }
 
   public CardMarks withShades(Map<String, Shade> shown) {
-    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, lag, shown);
+    return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, lag, shown, replays);
+  }
+
+  /// Returns marks with which a node that is replaying its log shows the state reached so far.
+  ///
+  /// @param replayed the states that each replay has passed; empty for a node without one
+  public CardMarks withReplays(Map<String, List<ReplicaState>> replayed) {
+    var earlier = new HashMap<>(earlierStates);
+    replayed.forEach(
+        (node, states) -> {
+          if (!states.isEmpty()) {
+            earlier.put(node, states.get(Math.max(0, states.size() - 2)));
+          }
+        });
+    return new CardMarks(earlier, pointedAt, isStateHidden, clockMillis, lag, shades, replayed);
+  }
+
+  boolean isReplaying(String node) {
+    return !replays.getOrDefault(node, List.of()).isEmpty();
+  }
+
+  /// Returns the node with the state that its card shows.
+  NodeSnapshot shown(NodeSnapshot node) {
+    var states = replays.getOrDefault(node.name(), List.of());
+    return states.isEmpty() ? node : node.withState(states.getLast());
   }
 
   @Nullable Shade shade(String node) {

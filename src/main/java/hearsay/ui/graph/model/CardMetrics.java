@@ -27,7 +27,10 @@ public record CardMetrics(
   public static final double BUFFER_LINE_EMS = 1.5;
 
   /// The height that opening adds to a card, in em.
-  private static final double OPENED_EMS = 6;
+  public static final double OPENED_EMS = 7;
+
+  /// The part of that height which lies below the memory's box, in em.
+  public static final double DISK_EMS = 4.1;
 
   public CardMetrics(CardSize size, double em, CardFit fit, double width, double height) {
     this(size, em, fit, width, height, false);
@@ -90,6 +93,16 @@ public record CardMetrics(
   /// The part of the height that lies below the face and the buffer; 0 unless the card is opened.
   public double openedHeight() {
     return isOpened ? Math.rint(OPENED_EMS * em) : 0;
+  }
+
+  /// The height of the face and the buffer.
+  public double faceHeight() {
+    return height - openedHeight();
+  }
+
+  /// The height of the card's own box. The disk's box of an opened card stands below it.
+  public double memoryHeight() {
+    return height - Math.rint(openedHeight() * DISK_EMS / OPENED_EMS);
   }
 
   public int bufferLines() {

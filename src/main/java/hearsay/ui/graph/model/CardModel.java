@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
-/// @param value the number, or the items of a cart
+/// @param value the number, or the items of a cart; empty if the card [#isEmptied]
 /// @param version for example "v5"; empty if it plays no part, or if the state is unknown
 /// @param isStateKnown false for a node of a trace, and for an external one that has sent no state
 /// @param port the TCP port on which the node listens; 0 if it is down or external
@@ -75,6 +75,7 @@ public record CardModel(
     /// An update or a merge. The highlighted entries show it, so the text is only spoken.
     CHANGE,
     EVENT,
+    /// The time until the next round, or that the node has no peers for one.
     ROUND,
     REFUSAL,
     WAITING,
@@ -92,16 +93,22 @@ public record CardModel(
   /// Returns a copy without the anti-entropy countdown, so that a change of the countdown alone
   /// does not trigger a layout pass.
   public CardModel withoutRounds() {
-    return lineKind == LineKind.ROUND ? copy(new CardLine("", LineKind.EVENT), Set.of()) : this;
+    return lineKind == LineKind.ROUND ? copy(CardLine.NONE, Set.of(), false) : this;
+  }
+
+  /// Returns the upper part of an opened card, which shows the node's memory. The lower part tells
+  /// of rounds, and of what a restart will recover.
+  public CardModel opened() {
+    return isDown() && isStateKnown ? copy(CardLine.NONE, Set.of(), true) : withoutRounds();
   }
 
   /// Returns this card without what is concealed. During a question, it still shows that its node
   /// is behind, but not by how many updates.
   public CardModel without(Set<Concealed> concealed) {
-    return concealed.isEmpty() ? this : copy(new CardLine(line, lineKind), concealed);
+    return concealed.isEmpty() ? this : copy(new CardLine(line, lineKind), concealed, false);
   }
 
-  private CardModel copy(CardLine newLine, Set<Concealed> concealed) {
+  private CardModel copy(CardLine newLine, Set<Concealed> concealed, boolean empties) {
     boolean hasConclusions = !concealed.contains(Concealed.CONCLUSIONS);
     boolean showsTie = hasConclusions && !concealed.contains(Concealed.STATUS);
     boolean hidesLine = !showsTie && !line.isEmpty() && line.equals(tie.correction());
@@ -109,15 +116,16 @@ public record CardModel(
         hasConclusions
             ? lifecycle == NodeSnapshot.Lifecycle.CRASHED && concealed.contains(Concealed.FUTURE)
             : isDown();
+    var shownContent = hasConclusions ? content : content.withoutConclusions();
     return new CardModel(
         name,
         title,
         titles,
-        value,
-        version,
+        empties ? "" : value,
+        empties ? "" : version,
         isStateKnown,
         port,
-        hasConclusions ? content : content.withoutConclusions(),
+        empties ? shownContent.emptied() : shownContent,
         hasConclusions || !concealed.contains(Concealed.PROGRESS) ? slices : List.of(),
         hasConclusions || !isBehind() ? behindText : STATE.get("behind"),
         role,
@@ -126,7 +134,7 @@ public record CardModel(
         hidesLine ? "" : newLine.text(),
         hidesLine ? LineKind.EVENT : newLine.kind(),
         timeLeft,
-        hidesRecovery ? "" : recoveryText,
+        hidesRecovery || empties ? "" : recoveryText,
         group,
         spokenSide,
         lifecycle,
@@ -148,6 +156,16 @@ public record CardModel(
   public boolean isDown() {
     return lifecycle == NodeSnapshot.Lifecycle.CRASHED
         || lifecycle == NodeSnapshot.Lifecycle.FAILED;
+  }
+
+  /// Whether this is the opened card of a node that is down, which shows no state.
+  public boolean isEmptied() {
+    return isDown() && isStateKnown && value.isEmpty();
+  }
+
+  /// The text in place of the state on a card that [#isEmptied]; else empty.
+  public String emptiedText() {
+    return isEmptied() ? STATE.get("emptied") : "";
   }
 
   boolean isCollapsed() {
@@ -262,6 +280,13 @@ public record CardModel(
   public String accessibleText() {
     if (isCollapsed()) {
       return TEXTS.get("spoken.crowd", value, line);
+    }
+    if (isEmptied()) {
+      return NodeNames.printable(title)
+          + ": "
+          + Stream.of(statusText(), emptiedText(), harmText(), highlight.text())
+              .filter(part -> !part.isEmpty())
+              .collect(Collectors.joining(", "));
     }
     var text =
         Stream.of(

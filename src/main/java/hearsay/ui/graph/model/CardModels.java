@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -88,27 +89,33 @@ public final class CardModels {
       long clusterNanos) {
     var apart = collapsed.others(snapshot);
     var sides = sides(snapshot, groups);
-    var isHidden = uiState.marks().isStateHidden();
+    var marks = uiState.marks();
+    var isHidden = marks.isStateHidden();
     var pies = isHidden ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
     var unconfirmed = isHidden ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
     var rounds = rounds(snapshot);
     var models = HashMap.<String, CardModel>newHashMap(apart.size());
     // In a large cluster, most nodes share a value, so each number is formatted once.
     var numbers = new HashMap<BigInteger, String>();
+    Function<BigInteger, String> format = it -> numbers.computeIfAbsent(it, NumberText::of);
     if (!collapsed.members().isEmpty()) {
-      models.put(
-          CollapsedNodes.NAME,
-          collapsed.model(uiState.selected().equals(CollapsedNodes.NAME), uiState.isReadOnly()));
+      var isSelected = uiState.selected().equals(CollapsedNodes.NAME);
+      models.put(CollapsedNodes.NAME, collapsed.model(isSelected, uiState.isReadOnly()));
     }
     var replicas = Replicas.of(snapshot);
     var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
     var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
     var hasRoles = uiState.marks().showsSpread() && GossipRole.areShown(snapshot);
     var tie = VersionTie.of(snapshot);
-    for (var node : apart) {
-      var tieMark = tie.map(it -> TieMark.of(it, node)).orElse(TieMark.NONE);
+    var hasVersions = contents.hasVersions() && snapshot.rule().type().isCounter();
+    for (var actual : apart) {
+      var node = marks.shown(actual);
+      var isReplaying = marks.isReplaying(node.name());
+      var tieMark =
+          tie.filter(_ -> !isReplaying).map(it -> TieMark.of(it, node)).orElse(TieMark.NONE);
       var line = line(snapshot, node, uiState, rounds, clusterNanos);
-      line = withCorrection(withStateNote(line, node, replicas, uiState.marks()), tieMark);
+      line = withCorrection(withStateNote(line, node, replicas, marks), tieMark);
+      line = isReplaying ? CardLine.NONE : line;
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
@@ -118,15 +125,13 @@ public final class CardModels {
               node.name(),
               title(snapshot, node.name()),
               titles,
-              Description.value(node, number -> numbers.computeIfAbsent(number, NumberText::of)),
-              isStateKnown && contents.hasVersions() && snapshot.rule().type().isCounter()
-                  ? "v" + numbers.computeIfAbsent(node.shownVersion(), NumberText::of)
-                  : "",
+              Description.value(node, format),
+              isStateKnown && hasVersions ? "v" + format.apply(node.shownVersion()) : "",
               isStateKnown,
               port(node),
               contents.of(node, slices),
               slices,
-              contents.behindText(node),
+              isReplaying ? "" : contents.behindText(node),
               hasRoles ? GossipRole.of(node, snapshot.rounds()) : GossipRole.NONE,
               uiState.marks().shade(node.name()),
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
@@ -250,6 +255,9 @@ public final class CardModels {
     }
     if (snapshot.external().isUnreachable(node)) {
       return new CardLine(TEXTS.get("unheard"), CardModel.LineKind.EVENT);
+    }
+    if (snapshot.awaitsPeers(node.name()) && node.isRunning()) {
+      return new CardLine(STATE.get("peers.awaited"), CardModel.LineKind.ROUND);
     }
     var sinceNanos = realNanos(snapshot, clusterNanos - node.activityAtNanos());
     var isRecent = !node.activity().isEmpty() && sinceNanos < eventNanos(snapshot);

@@ -1,0 +1,56 @@
+package hearsay.ui.graph.card;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.model.CardModel;
+import hearsay.ui.graph.style.Styles;
+import hearsay.ui.model.command.NodeCommands;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// The opened card of a node that is down, whatever its data type. It has no state to show.
+final class EmptiedFace implements CardFace {
+  private static final Texts TEXTS = Texts.of(EmptiedFace.class);
+
+  private static final int NAME_CHARACTERS = 6;
+
+  private final VBox box = Styles.styled(new VBox(), "face");
+  private final NameChip name = new NameChip();
+  private final Label state = Styles.styled(new Label(), "node-state");
+  private final Label emptied = Styles.styled(new Label(), "emptied");
+  private final Button restart = new Button(TEXTS.get("restart"));
+
+  EmptiedFace(NodeCommands nodes, String node, String title) {
+    name.setId("name-" + node);
+    name.setMinWidth(Region.USE_PREF_SIZE);
+    emptied.setId("emptied-" + node);
+    emptied.setWrapText(true);
+    restart.getStyleClass().setAll("restart");
+    restart.setId("restart-" + node);
+    restart.setOnAction(_ -> nodes.restart(node));
+    var header = new HBox(name, state, new PortLabel(node), new CardMenuButton(node, title));
+    header.setAlignment(Pos.CENTER_LEFT);
+    var body = Styles.styled(new VBox(emptied, restart), "emptied-body");
+    VBox.setVgrow(body, Priority.ALWAYS);
+    box.getChildren().addAll(Styles.styled(header, "header"), body);
+  }
+
+  @Override
+  public Node node() {
+    return box;
+  }
+
+  @Override
+  public void show(CardModel model, CardMetrics metrics) {
+    name.show(model, metrics, NAME_CHARACTERS);
+    state.setText(model.statusText());
+    emptied.setText(model.emptiedText());
+    restart.setDisable(model.isReadOnly());
+  }
+}

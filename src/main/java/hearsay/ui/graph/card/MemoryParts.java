@@ -1,0 +1,49 @@
+package hearsay.ui.graph.card;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.description.Description.Kind;
+import hearsay.ui.control.Visibility;
+import hearsay.ui.graph.model.CardModel;
+import hearsay.ui.graph.style.Styles;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/// What opening changes in a running node's [FullFace]. The header says "memory" in place of the
+/// version. A version that is part of the state stands beside the value, and both are named.
+final class MemoryParts {
+  private static final Texts TEXTS = Texts.of(MemoryParts.class, "node");
+
+  private final ValueLabel version;
+  private final Label counterName = Styles.styled(new Label(TEXTS.get("counter")), "number-name");
+  private final VBox versionColumn;
+  private final HBox numbers = new HBox();
+
+  /// Rearranges a face that has `smallVersion` in its header and `value` in its body.
+  MemoryParts(String node, HBox header, Label smallVersion, HBox body, ValueLabel value) {
+    var inHeader = header.getChildren();
+    inHeader.set(
+        inHeader.indexOf(smallVersion), Styles.styled(new Label(TEXTS.get("memory")), "memory"));
+    version = new ValueLabel(node);
+    version.setId("version-" + node);
+    body.getChildren().set(body.getChildren().indexOf(value), numbers);
+    versionColumn = column(version, Styles.styled(new Label(TEXTS.get("version")), "number-name"));
+    numbers.getChildren().addAll(column(value, counterName), versionColumn);
+    HBox.setHgrow(numbers, Priority.ALWAYS);
+  }
+
+  private static VBox column(ValueLabel number, Label name) {
+    var column = Styles.styled(new VBox(number, name), "number");
+    HBox.setHgrow(column, Priority.ALWAYS);
+    return column;
+  }
+
+  void show(CardModel model) {
+    boolean isPair = !model.version().isEmpty() && model.content().has(Kind.VERSION);
+    version.show(isPair ? model.version().substring(1) : "");
+    Visibility.set(versionColumn, isPair);
+    Visibility.set(counterName, isPair);
+    Styles.toggle(numbers, "pair", isPair);
+  }
+}

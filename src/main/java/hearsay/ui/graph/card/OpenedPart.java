@@ -1,0 +1,95 @@
+package hearsay.ui.graph.card;
+
+import hearsay.base.text.Texts;
+import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.Tooltips;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.PixelLayer;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.inside.NodePainter;
+import hearsay.ui.graph.inside.NodePanel;
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.style.Styles;
+import java.util.List;
+import javafx.scene.AccessibleRole;
+import javafx.scene.control.Button;
+import javafx.scene.layout.Region;
+import org.jspecify.annotations.Nullable;
+
+/// The lower part of an opened card: a [NodePanel] and its buttons. JavaFX thread only.
+final class OpenedPart extends Region {
+  private static final Texts TEXTS = Texts.of(OpenedPart.class, "node");
+  private static final Texts CARD = Texts.of(OpenedPart.class);
+
+  /// The font size of a button, as a fraction of its height.
+  private static final double BUTTON_FONT = 0.66;
+
+  private final PixelLayer pixels = new PixelLayer();
+  private final Region words = new Region();
+  private final Button crash = Styles.styled(new Button(), "opened-button");
+  private final Button addLogs = Styles.styled(new Button(), "opened-button");
+  private @Nullable NodePanel panel;
+  private Palette palette = Palette.of(false);
+
+  /// Whether a button is there, and whether it can be pressed.
+  enum Offer {
+    ABSENT,
+    DISABLED,
+    ENABLED
+  }
+
+  OpenedPart(String node, String title, Runnable onCrash, Runnable onAddLogs) {
+    setManaged(false);
+    words.setId("inside-" + node);
+    words.setAccessibleRole(AccessibleRole.TEXT);
+    crash.setId("crash-" + node);
+    crash.setOnAction(_ -> onCrash.run());
+    LocalizedBindings.bind(crash.textProperty(), () -> TEXTS.get("crash"));
+    LocalizedBindings.bind(crash.accessibleTextProperty(), () -> CARD.get("menu.crash", title));
+    Tooltips.describe(crash, () -> TEXTS.get("crash.tip", title));
+    addLogs.setId("add-logs-" + node);
+    addLogs.setOnAction(_ -> onAddLogs.run());
+    LocalizedBindings.bind(addLogs.textProperty(), () -> TEXTS.get("offer"));
+    Tooltips.describe(addLogs, () -> TEXTS.get("offer.tip"));
+    for (var child : List.of(words, crash, addLogs)) {
+      child.setManaged(false);
+      child.getStyleClass().remove("button");
+    }
+    getChildren().addAll(pixels, words, crash, addLogs);
+  }
+
+  @Nullable NodePanel panel() {
+    return panel;
+  }
+
+  void place(CardMetrics metrics, Palette colours, Offer crashes, Offer addsLogs) {
+    palette = colours;
+    var box = new Box(0, 0, Math.rint(metrics.width()), metrics.openedHeight());
+    resizeRelocate(0, Math.rint(metrics.faceHeight()), box.width(), box.height());
+    var window = getScene() == null ? null : getScene().getWindow();
+    pixels.fit(box.width(), box.height(), window == null ? 1 : window.getOutputScaleX());
+    words.resize(box.width(), box.height());
+    place(crash, NodePainter.crashButton(box), crashes);
+    place(addLogs, NodePainter.logButton(box), addsLogs);
+  }
+
+  private static void place(Button button, Box box, Offer offer) {
+    button.setVisible(offer != Offer.ABSENT);
+    button.setDisable(offer != Offer.ENABLED);
+    double fitting = 0.86 * box.width() / FittedText.ems(button.getText(), true);
+    button.setStyle(Styles.fontSize(Math.floor(Math.min(BUTTON_FONT * box.height(), fitting))));
+    button.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+  }
+
+  /// Paints a panel. This needs neither a CSS pass nor a layout pass.
+  void show(NodePanel next) {
+    if (!next.equals(panel)) {
+      words.setAccessibleText(next.text());
+    }
+    panel = next;
+    var box = new Box(0, 0, getWidth(), getHeight());
+    var colours = palette;
+    pixels.drawBase(List.of(next, colours), surface -> next.paint(surface, box, colours));
+    pixels.draw(_ -> {});
+  }
+}

@@ -1,0 +1,225 @@
+package hearsay.ui.graph.inside;
+
+import hearsay.base.text.Texts;
+import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.node.peer.PeerState;
+import hearsay.journal.Journal;
+import hearsay.journal.description.Replicas;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.event.StoredText;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.ui.graph.inside.NodeDisk.Tone;
+import hearsay.ui.graph.model.CardMarks;
+import hearsay.ui.model.presentation.Concealed;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the lower parts of opened cards. Keep one instance, because it remembers what it has read
+/// of a journal; its results do not depend on that. Not thread-safe, and needs no JavaFX.
+///
+/// For the upper part, pass [#replayed] to [CardMarks#withReplays], and use `CardModel.opened`.
+public final class NodePanels {
+  private static final Texts TEXTS = Texts.of(NodePanels.class, "node");
+
+  /// The most peers that a panel names.
+  private static final int MAX_PEERS = 6;
+
+  /// The size of a file beyond which its card stops telling of the restart that began it.
+  private static final int MAX_RECORDS_AFTER_REPLAY = 4;
+
+  private @Nullable LogHistory history;
+
+  /// The time shown.
+  ///
+  /// @param clusterNanos empty for a still panel, whose timer has no phase and whose newest record
+  ///   is not marked
+  /// @param replayNanos for how long the viewer has seen the node's latest restart, or [#OVER]
+  public record Time(OptionalLong clusterNanos, long replayNanos) {
+    public static final long OVER = Long.MAX_VALUE;
+    public static final Time AT_REST = new Time(OptionalLong.empty(), OVER);
+  }
+
+  /// Returns the panel of a node of `now`, which is a snapshot of `journal`.
+  public NodePanel of(
+      Journal journal, ClusterSnapshot now, String name, Time time, Set<Concealed> concealed) {
+    var node = now.node(name).orElseThrow();
+    if (node.isExternal() || node.isTraced()) {
+      return new NodePanel(List.of(), 0, "", NodeTimer.NONE, null);
+    }
+    var replay = replay(journal, now, name, time);
+    if (replay.isPresent()) {
+      var disk = replaying(replay.get(), now, time, concealed);
+      return new NodePanel(List.of(), 0, TEXTS.get("replaying"), NodeTimer.NONE, disk);
+    }
+    var disk =
+        now.environment().isLogged()
+            ? log(history(journal), now, node, time, concealed)
+            : withoutLog(now, node, concealed);
+    var peers = node.isRunning() ? peers(now, name) : List.<String>of();
+    var none = now.awaitsPeers(name) ? TEXTS.get("peers.awaited") : TEXTS.get("peers.none");
+    return new NodePanel(
+        peers.stream().limit(MAX_PEERS).map(peer -> peer(now, node, peer)).toList(),
+        Math.max(0, peers.size() - MAX_PEERS),
+        peers.isEmpty() && node.isRunning() ? none : "",
+        NodeTimer.of(now, node, !peers.isEmpty(), time.clusterNanos()),
+        disk);
+  }
+
+  /// Returns a panel with its timer at a later time, which is much cheaper than a new panel.
+  public static NodePanel at(NodePanel panel, ClusterSnapshot now, String name, long clusterNanos) {
+    return now.node(name)
+        .filter(_ -> panel.timer().isRunning())
+        .map(node -> NodeTimer.of(now, node, true, OptionalLong.of(clusterNanos)))
+        .map(it -> new NodePanel(panel.peers(), panel.morePeers(), "", it, panel.disk()))
+        .orElse(panel);
+  }
+
+  /// Returns the states that a replay has given a node so far, of which its card shows the last.
+  /// The list is empty unless the node is replaying its log.
+  public List<ReplicaState> replayed(Journal journal, ClusterSnapshot now, String name, Time time) {
+    return replay(journal, now, name, time)
+        .map(it -> List.<ReplicaState>copyOf(it.states().subList(0, step(it, time) + 1)))
+        .orElse(List.of());
+  }
+
+  /// Returns the values of [Time#replayNanos] at which the replay of a node's latest restart
+  /// changes its card, from 0 to the end of the replay. It is empty if there is no replay to show.
+  public List<Long> replayTimes(Journal journal, ClusterSnapshot now, String name) {
+    return replay(journal, now, name, new Time(OptionalLong.empty(), 0))
+        .map(LogReplay::changeNanos)
+        .orElse(List.of());
+  }
+
+  /// Returns the file of a node that has a log.
+  public LogFile file(Journal journal, ClusterSnapshot now, String name) {
+    return history(journal).file(now, now.node(name).orElseThrow());
+  }
+
+  private LogHistory history(Journal journal) {
+    if (history == null || !history.isOf(journal)) {
+      history = new LogHistory(journal);
+    }
+    return history;
+  }
+
+  private Optional<LogReplay> replay(Journal journal, ClusterSnapshot now, String name, Time time) {
+    return now.node(name)
+        .filter(node -> node.isRunning() && time.replayNanos() != Time.OVER)
+        .filter(_ -> now.environment().isLogged())
+        .flatMap(_ -> history(journal).replay(now, name))
+        .filter(replay -> step(replay, time) >= 0);
+  }
+
+  private static int step(LogReplay replay, Time time) {
+    return replay.stepAt(time.replayNanos());
+  }
+
+  private static List<String> peers(ClusterSnapshot now, String node) {
+    return now.awaitsPeers(node)
+        ? List.of()
+        : NodeNames.sorted(
+            now.nodes().keySet().stream()
+                .filter(peer -> !peer.equals(node) && now.link(new Link(node, peer)).isPresent())
+                .filter(peer -> !now.awaitsPeers(peer))
+                .toList());
+  }
+
+  private static NodePanel.Peer peer(ClusterSnapshot now, NodeSnapshot node, String peer) {
+    boolean isReachable =
+        node.peers().getOrDefault(peer, PeerState.ACTIVE) == PeerState.ACTIVE
+            && now.link(new Link(node.name(), peer)).filter(LinkSnapshot::isPassable).isPresent()
+            && now.node(peer).filter(it -> !it.isDown() && !now.isGone(it)).isPresent();
+    var name = now.displayName(peer);
+    return new NodePanel.Peer(
+        NodeNames.printable(now.names().name(name)), Replicas.colour(name), isReachable);
+  }
+
+  private static NodeDisk replaying(
+      LogReplay replay, ClusterSnapshot now, Time time, Set<Concealed> concealed) {
+    var file = replay.file();
+    int step = step(replay, time);
+    var status = TEXTS.get("log.replaying", file.older() + step + 1, file.size());
+    return disk(status, Tone.REPLAYING, file, step, "", now, concealed);
+  }
+
+  private static NodeDisk log(
+      LogHistory logs,
+      ClusterSnapshot now,
+      NodeSnapshot node,
+      Time time,
+      Set<Concealed> concealed) {
+    if (node.isLogDamaged()) { // the journal does not tell which records are left
+      return NodeDisk.withoutCells("", Tone.WARNING, StoredText.translate(node.activity()));
+    }
+    var file = logs.file(now, node);
+    int marked = node.isRunning() && isNew(file, now, time) ? file.latest().size() - 1 : -1;
+    var found =
+        logs.found(now, node.name())
+            .filter(_ -> node.isRunning() && file.size() <= MAX_RECORDS_AFTER_REPLAY);
+    boolean isDamaged = found.filter(NodePanels::isDamaged).isPresent();
+    var status =
+        found
+            .map(it -> TEXTS.get(isDamaged ? "log.damaged" : "log.replayed", it.records()))
+            .orElseGet(() -> TEXTS.get("log.size", file.size()));
+    boolean isSummary = file.size() == 1 && found.filter(it -> it.records() > 1).isPresent();
+    var note = isSummary ? TEXTS.get("log.summary") : "";
+    return disk(status, isDamaged ? Tone.WARNING : Tone.PLAIN, file, marked, note, now, concealed);
+  }
+
+  /// A log that was not deleted has at least its snapshot.
+  private static boolean isDamaged(JournalEvent.LogRecovered found) {
+    return !found.dropped().isEmpty() || found.records() == 0;
+  }
+
+  private static boolean isNew(LogFile file, ClusterSnapshot now, Time time) {
+    return time.clusterNanos().isPresent()
+        && !file.latest().isEmpty()
+        && !file.latest().getLast().isSnapshot()
+        && time.clusterNanos().getAsLong() - file.latest().getLast().atNanos()
+            <= CardMarks.HIGHLIGHT_NANOS * now.clockRate();
+  }
+
+  private static NodeDisk disk(
+      String status,
+      Tone tone,
+      LogFile file,
+      int marked,
+      String note,
+      ClusterSnapshot now,
+      Set<Concealed> concealed) {
+    if (concealed.contains(Concealed.STATE)) {
+      return NodeDisk.withoutCells("", Tone.PLAIN);
+    }
+    var replicas = Replicas.of(now);
+    var cells = file.latest().stream().map(it -> NodeDisk.Cell.of(it, replicas)).toList();
+    return new NodeDisk(status, tone, file.older(), cells, marked, note.lines().toList());
+  }
+
+  private static NodeDisk withoutLog(
+      ClusterSnapshot now, NodeSnapshot node, Set<Concealed> concealed) {
+    if (concealed.contains(Concealed.STATE)) {
+      return NodeDisk.withoutCells("", Tone.PLAIN);
+    }
+    var status = TEXTS.get("log.none");
+    if (concealed.contains(Concealed.CONCLUSIONS) || concealed.contains(Concealed.PROGRESS)) {
+      return NodeDisk.withoutCells(status, Tone.PLAIN);
+    } else if (node.isDown()) {
+      return NodeDisk.withoutCells(status, Tone.PLAIN, TEXTS.get("cost.paid"));
+    }
+    var alone = now.heldOnlyBy(Set.of(node.name()));
+    long count = alone.increments() + alone.decrements();
+    var name = now.names().name(node.name());
+    return count == 0
+        ? NodeDisk.withoutCells(
+            status, Tone.PLAIN, TEXTS.get("cost.none"), TEXTS.get("cost.none.why", name))
+        : NodeDisk.withoutCells(
+            status, Tone.WARNING, TEXTS.get("cost", count), TEXTS.get("cost.why", name));
+  }
+}
