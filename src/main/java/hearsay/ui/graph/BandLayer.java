@@ -2,10 +2,12 @@ package hearsay.ui.graph;
 
 import hearsay.base.text.Language;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.discovery.Registrations;
 import hearsay.ui.graph.discovery.ServerButton;
 import hearsay.ui.graph.discovery.ServerList;
 import hearsay.ui.graph.geometry.Box;
@@ -13,6 +15,7 @@ import hearsay.ui.graph.inside.Band;
 import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.inside.ShownBytes;
 import hearsay.ui.graph.link.GesturePane;
+import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
@@ -65,6 +68,12 @@ final class BandLayer {
 
   private static void place(Region region, Box box) {
     region.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+  }
+
+  Registrations registrations(ClusterSnapshot now, CardPlan plan, TextSize text) {
+    return band == null
+        ? Registrations.NONE
+        : Registrations.of(now, plan, band.server(), text.notes());
   }
 
   /// Repaints the panels if they have changed.

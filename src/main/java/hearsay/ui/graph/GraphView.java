@@ -9,6 +9,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.RecoveryPacer.Pace;
+import hearsay.ui.graph.discovery.Registrations;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -216,7 +217,9 @@ public final class GraphView extends Region {
 
   /// Whether the cards are moving, or will move in a moment if the user does nothing.
   public boolean areCardsMoving() {
-    return places.areMoving() || (recovery.isLingering() && !pointer.isClickingOnCard());
+    return places.areMoving()
+        || nodes.isReplaying()
+        || (recovery.isLingering() && !pointer.isClickingOnCard());
   }
 
   /// Sets the items of the background's context menu. They are requested each time it opens.
@@ -241,6 +244,7 @@ public final class GraphView extends Region {
     now = showing;
     pseudoClassStateChanged(UPDATES_LOCKED, model.operations().isLocked());
     messages.addEffects(showing);
+    var areCardsDue = nodes.onFrame(showing);
     var isReleased = merge.isVacant() && !pointer.isClicking();
     var isRearranged = followRecovery();
     // The digests that open a heal bring no news, so they would move at the idle rate.
@@ -273,7 +277,9 @@ public final class GraphView extends Region {
       drawLinks();
     } else if (!isStale
         && (before.rounds().calls() != next.rounds().calls()
-            || before.rounds().curves() != next.rounds().curves())) {
+            || before.rounds().curves() != next.rounds().curves()
+            || (band != null
+                && before.environment().discovery() != next.environment().discovery()))) {
       paintLinks();
     }
     // Countdowns and highlights on cards expire; discs change only with their node.
@@ -281,6 +287,7 @@ public final class GraphView extends Region {
         isLater && (plan.metrics().size() != CardSize.DOT || !nodes.popover.node().isEmpty());
     if (isStale
         || isCounting
+        || areCardsDue
         || before.operations().broadcasts() != next.operations().broadcasts()
         || highlights != Highlights.NONE
         || before.nodes() != next.nodes()
@@ -427,7 +434,11 @@ public final class GraphView extends Region {
   private void paintLinks() {
     islands.show(links.sides(), palette());
     links.draw(
-        now, palette(), model.appearance().projectorProperty().get(), merge.picture(palette()));
+        now,
+        palette(),
+        model.appearance().projectorProperty().get(),
+        merge.picture(palette()),
+        band == null ? Registrations.NONE : band.registrations(now.snapshot(), plan, textSize()));
   }
 
   private void previewUpdate() {

@@ -6,6 +6,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
+import hearsay.ui.graph.discovery.Registrations;
 import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.group.SidesPainter;
 import hearsay.ui.graph.group.SidesPicture;
@@ -19,8 +20,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The static layer behind the messages: the sides of a partition, links and the calls of a gossip
-/// round. JavaFX thread only.
+/// The static layer behind the messages: the sides of a partition, links, the calls of a gossip
+/// round, and a newcomer's line to the discovery server. JavaFX thread only.
 final class LinkLayer {
   private final PixelLayer pixels;
   private final BroadcastTreeDisplay treeDisplay;
@@ -97,18 +98,24 @@ final class LinkLayer {
   }
 
   /// Draws the links and calls if their appearance has changed.
-  void draw(ShownMoment now, Palette palette, boolean isProjector, MergeLayer.Picture merge) {
+  void draw(
+      ShownMoment now,
+      Palette palette,
+      boolean isProjector,
+      MergeLayer.Picture merge,
+      Registrations registrations) {
     var arrows = treeDisplay.calls(now.snapshot());
     var calls = new CallPainter(palette, plan, arrows, frame.marks().keySet());
     // Hundreds of wide links would hide the nodes.
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
     pixels.drawBase(
-        List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge),
+        List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge, registrations),
         surface -> {
           new SidesPainter(palette, sides).paint(surface);
           merge.paint(surface);
           painter.paintLines(surface, frame, now.snapshot().names());
+          registrations.paint(surface, palette);
           calls.paint(surface, now.snapshot().names());
           painter.paintMarks(surface, frame, plan.boxes().values());
         });

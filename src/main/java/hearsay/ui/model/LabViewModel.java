@@ -211,7 +211,7 @@ public final class LabViewModel implements AutoCloseable {
     rules = new RuleFiles(run, modes, choice, storyPlayer, captions, notices);
     setup = new ReadOnlyObjectWrapper<>(ShownSetup.of(choice));
     engine = new EngineChoice(run, otherSide, notices);
-    discovery = new DiscoveryControl(run, gate, captions, notices);
+    discovery = new DiscoveryControl(gate, captions, notices);
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
     sessions = new Sessions(timeline, run, modes, prompt, twin, shown, captions, notices, activity);

@@ -41,7 +41,6 @@ class DiscoveryInTheLabTest {
     lab.until(() -> lab.value("n3") == 1);
 
     lab.model().captionActions().run(lab.caption().action());
-    lab.until(() -> lab.caption().text().equals(LAB.text("discovery.started")));
     lab.until(() -> registered() == 3);
   }
 

@@ -2,35 +2,29 @@ package hearsay.ui.model.setup;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
-import hearsay.cluster.Engine;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
-import hearsay.run.RunController;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// View model for stopping and starting the discovery server. Application thread only.
 public final class DiscoveryControl {
   private static final Texts TEXTS = Texts.of(DiscoveryControl.class);
 
-  private final RunController run;
   private final CommandGate gate;
   private final Captions captions;
   private final Notices notices;
 
   private final ClassNetwork network;
-
-  /// Whether the user asked to stop or start the discovery server. If so, a caption is shown.
-  private boolean isUserRequested;
 
   /// The last note shown about the discovery status. It is stored so that a dismissed note does not
   /// reappear.
@@ -38,8 +32,7 @@ public final class DiscoveryControl {
 
   private @Nullable Notice unreachableNotice;
 
-  public DiscoveryControl(RunController run, CommandGate gate, Captions captions, Notices notices) {
-    this.run = run;
+  public DiscoveryControl(CommandGate gate, Captions captions, Notices notices) {
     this.gate = gate.requiring(Control.EVERYTHING);
     this.captions = captions;
     this.notices = notices;
@@ -56,54 +49,31 @@ public final class DiscoveryControl {
   }
 
   private void stopOrStart() {
-    var found = run.latest().environment().discovery();
+    var found = gate.latest().environment().discovery();
     if (found == null) {
       captions.showText(TEXTS.phrase("discovery.none"));
     } else if (!found.isEmbedded()) {
       captions.showText(TEXTS.phrase("discovery.elsewhere"));
     } else if (found.isRunning()) {
-      stopDiscovery();
+      gate.take(
+          new Step.CrashDiscovery(),
+          () -> captions.offer(TEXTS.phrase("discovery.stopped"), new Caption.StartDiscovery()));
     } else {
       startDiscovery();
     }
   }
 
   public void startDiscovery() {
-    if (discovery().filter(found -> found.isEmbedded() && !found.isRunning()).isPresent()) {
-      change(
-          TEXTS.get("discovery.starting"),
-          cluster -> {
-            cluster.asCluster().startDiscovery();
-            return cluster;
-          });
-    }
-  }
-
-  private void stopDiscovery() {
-    change(
-        TEXTS.get("discovery.stopping"),
-        cluster -> {
-          cluster.asCluster().stopDiscovery();
-          return cluster;
+    gate.press(
+        () -> {
+          var found = gate.latest().environment().discovery();
+          if (found != null && found.isEmbedded() && !found.isRunning()) {
+            gate.take(new Step.RestartDiscovery());
+          }
         });
   }
 
-  private void change(String words, CommandGate.Command<Engine> change) {
-    if (gate.isOpen()) {
-      isUserRequested = true;
-      gate.command(words, change, cluster -> {}, this::failed);
-    }
-  }
-
-  private void failed(String reason) {
-    isUserRequested = false;
-    notices.add(
-        new Notice(
-            TEXTS.phrase("discovery.failed", reason), TEXTS.phrase("again"), this::startDiscovery));
-  }
-
   public void clear() {
-    isUserRequested = false;
     lastNote = Detail.NONE;
     unreachableNotice = null;
   }
@@ -140,22 +110,12 @@ public final class DiscoveryControl {
   }
 
   private void onEvent(JournalEvent event) {
-    if (isUserRequested && event instanceof JournalEvent.DiscoveryStopped) {
-      isUserRequested = false;
-      captions.offer(TEXTS.phrase("discovery.stopped"), new Caption.StartDiscovery());
-    } else if (isUserRequested && event instanceof JournalEvent.DiscoveryStarted) {
-      isUserRequested = false;
-      captions.showText(TEXTS.phrase("discovery.started"));
-    } else if (event instanceof JournalEvent.Warned(var node, var text) && node.isEmpty()) {
+    if (event instanceof JournalEvent.Warned(var node, var text) && node.isEmpty()) {
       notices.add(Notice.info(StoredText.translate(text), TEXTS.phrase("discovery.warned.remedy")));
     }
   }
 
   public static String shortUrl(String url) {
     return url.replaceFirst("^https?://", "").replaceFirst("/$", "");
-  }
-
-  private Optional<DiscoverySnapshot> discovery() {
-    return Optional.ofNullable(run.latest().environment().discovery());
   }
 }

@@ -1,0 +1,92 @@
+package hearsay.ui.graph.discovery;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.TextWidth;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.style.LossSign;
+import java.util.List;
+
+/// The lines between the discovery server and the nodes that wait for their peer lists. Equal
+/// values draw the same picture.
+///
+/// @param em the font size of the label
+public record Registrations(List<Call> calls, Box server, double em) {
+  public static final Registrations NONE = new Registrations(List.of(), new Box(0, 0, 0, 0), 0);
+
+  private static final Texts TEXTS = Texts.of(Registrations.class);
+
+  /// The most lines. Only the newest node's has a label.
+  private static final int MAX_CALLS = 5;
+
+  enum Phase {
+    ASKING,
+    ANSWERED,
+    REFUSED
+  }
+
+  /// @param line from the node to the server
+  record Call(Segment line, Phase phase, String label) {}
+
+  /// @param server the place of the server's panel, above the cards
+  public static Registrations of(ClusterSnapshot now, CardPlan plan, Box server, double em) {
+    var calls =
+        now.awaitingPeers().reversed().stream()
+            .filter(node -> plan.find(node) != null)
+            .limit(MAX_CALLS)
+            .map(node -> call(now, node, plan.box(node), server))
+            .toList();
+    return calls.isEmpty() ? NONE : new Registrations(calls, server, em);
+  }
+
+  private static Call call(ClusterSnapshot now, String node, Box card, Box server) {
+    double inset = server.width() / 6;
+    double x = Math.clamp(card.center().x(), server.x() + inset, server.right() - inset);
+    var end = new Point(x, server.bottom());
+    var line = new Segment(card.exitToward(end), end);
+    var discovery = now.environment().discovery();
+    if (discovery == null || now.isDiscoveryDown()) {
+      return new Call(line, Phase.REFUSED, TEXTS.get("server.silent"));
+    }
+    return discovery.registeredNodes().contains(node)
+        ? new Call(line, Phase.ANSWERED, TEXTS.get("server.answer"))
+        : new Call(line, Phase.ASKING, "POST /register");
+  }
+
+  public void paint(Surface surface, Palette palette) {
+    for (var call : calls) {
+      var line = call.phase() == Phase.ANSWERED ? call.line().reversed() : call.line();
+      if (line.length() < 2 * em) {
+        continue;
+      }
+      var neck = line.at(1 - 0.8 * em / line.length());
+      var shaft = new Segment(line.start(), neck);
+      if (call.phase() == Phase.REFUSED) {
+        shaft.dashes(surface, 0.16 * em, 0.5 * em, 0.35 * em, palette.cut());
+        LossSign.paint(surface, palette, neck, 0.6 * em, 0);
+      } else {
+        shaft.draw(surface, 0.18 * em, palette.good());
+        double dx = line.end().x() - neck.x();
+        double dy = line.end().y() - neck.y();
+        surface.arrowhead(neck.x(), neck.y(), dx, dy, 0.5 * em, palette.good());
+      }
+    }
+    calls.stream().findFirst().ifPresent(call -> label(surface, palette, call));
+  }
+
+  private void label(Surface surface, Palette palette, Call call) {
+    var line = call.line();
+    var at = line.at(Math.max(0.4, 1 - 3 * em / Math.max(1, line.length())));
+    double half = TextWidth.of(call.label(), em) / 2 + 0.4 * em;
+    double x = Math.min(at.x(), server.right() - half);
+    int colour = call.phase() == Phase.REFUSED ? palette.cutText() : palette.good();
+    surface.box(x, at.y(), half, 0.75 * em, 0.3 * em, 0, colour);
+    surface.text(
+        call.label(), x, at.y() + 0.36 * em, Surface.Anchor.MIDDLE, em, true, palette.onNode());
+  }
+}
