@@ -129,23 +129,18 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
     }
     var area = new Box(0, 0, width, height);
     var free = new Box(0, top, width, Math.max(1, height - top));
+    if (usual.metrics().isOpened()) {
+      return OpenedLayout.rearranged(usual, this, free, CardForm.of(snapshot));
+    }
     var topology = snapshot.topology().toLowerCase(Locale.ROOT);
     var plans = new ArrayList<CardPlan>();
-    var isOpened = usual.metrics().isOpened();
-    var isStacked = height > width && !isOpened;
-    var form = CardForm.of(snapshot);
+    var isStacked = height > width;
     var shapes = new IslandShapes(seats, snapshot, isStacked);
     for (var islands : IslandFrames.candidates(this, free, isStacked)) {
-      CardPlan plan;
-      if (isOpened) {
-        plan = OpenedLayout.rearranged(usual, free, islands, form);
-      } else {
-        var parts =
-            islands.isEmpty() ? List.of(whole(usual, free, topology)) : shapes.parts(islands);
-        plan =
-            new CardLayout(area, parts, topology, text, form)
-                .plan(size -> CardMetrics.LARGEST.compare(size, usual.metrics()) >= 0, dragged);
-      }
+      var parts = islands.isEmpty() ? List.of(whole(usual, free, topology)) : shapes.parts(islands);
+      var plan =
+          new CardLayout(area, parts, topology, text, CardForm.of(snapshot))
+              .plan(size -> CardMetrics.LARGEST.compare(size, usual.metrics()) >= 0, dragged);
       plans.add(
           new CardPlan(plan.metrics(), plan.boxes(), usual.collapsed(), plan.metrics(), islands));
     }

@@ -30,7 +30,8 @@ final class IslandFrames {
         .toList();
   }
 
-  private static List<Island> divide(
+  /// Divides an area by the `weight` that each island gets for its number of cards.
+  static List<Island> divide(
       List<Seat> sides, int notes, Box area, boolean isStacked, IntUnaryOperator weight) {
     var count = sides.size();
     var inner = area.grown(-Math.min(MARGIN, Math.min(area.width(), area.height()) / 10));

@@ -7,9 +7,11 @@ import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.Island;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The layout of a few opened cards, as large as fits: a row with room above it for [Arcs], or two
@@ -43,61 +45,57 @@ final class OpenedLayout {
   private static final double ROW_GAP = 4;
 
   /// The height above a row: for the lowest arc with a message on each side, and for each further
-  /// one. Below a heading, the arcs move closer together instead of shrinking the cards.
+  /// one. Below a heading, the arcs move closer together, so that the cards hardly shrink.
   private static final double FIRST_ARC = 4.2;
 
+  private static final double FIRST_ARC_ON_ISLAND = 2;
   private static final double NEXT_ARC = 0.9;
-  private static final double FIRST_ARC_ON_ISLAND = 1.7;
 
   /// Some cards and the area that they share.
   private record Group(Box area, List<String> names) {}
 
+  private final List<Island> islands;
   private final List<Group> groups;
   private final CardForm form;
   private final int rows;
-  private final int count;
 
-  private OpenedLayout(List<Group> groups, CardForm form, int rows) {
-    this.groups = groups;
+  private OpenedLayout(Group all, Arrangement wanted, CardForm form, int rows) {
     this.form = form;
     this.rows = rows;
-    count = count(groups);
+    // An island's width follows the number of its columns and of the gaps between them.
+    islands =
+        IslandFrames.divide(
+            wanted.seats(), wanted.notes(), all.area(), false, cards -> 2 * Math.ceilDiv(cards, rows) - 1);
+    groups =
+        islands.isEmpty()
+            ? List.of(all)
+            : islands.stream().map(it -> new Group(it.body(), NodeNames.sorted(it.cards()))).toList();
   }
 
   /// Lays out at least one card within an area.
   static CardPlan plan(Box area, Collection<String> names, CardForm form) {
-    return plan(List.of(new Group(area, NodeNames.sorted(names))), form, MAX_EM);
+    return plan(new Group(area, NodeNames.sorted(names)), Arrangement.USUAL, form, MAX_EM);
   }
 
-  /// Lays out the cards of `usual` on the islands or, if there are none, within the area. The font
-  /// does not grow.
-  static CardPlan rearranged(CardPlan usual, Box area, List<Island> islands, CardForm form) {
-    var groups =
-        islands.isEmpty()
-            ? List.of(new Group(area, List.copyOf(usual.boxes().keySet())))
-            : islands.stream()
-                .map(it -> new Group(it.body(), NodeNames.sorted(it.cards())))
-                .toList();
-    return plan(groups, form, usual.metrics().em());
+  /// Lays out the cards of `usual` within an area, on islands if wanted. The font does not grow.
+  static CardPlan rearranged(CardPlan usual, Arrangement wanted, Box area, CardForm form) {
+    var all = new Group(area, List.copyOf(usual.boxes().keySet()));
+    return plan(all, wanted, form, usual.metrics().em());
+  }
+
+  private static CardPlan plan(Group all, Arrangement wanted, CardForm form, double maxEm) {
+    var one = new OpenedLayout(all, wanted, form, 1).largest(maxEm);
+    if (all.names().size() > MAX_IN_TWO_ROWS) {
+      return one;
+    }
+    var two = new OpenedLayout(all, wanted, form, 2).largest(maxEm);
+    return two.metrics().em() > TWO_ROWS_GAIN * one.metrics().em() ? two : one;
   }
 
   /// An opened card has no more detail to show, so it simply grows with the zoom.
   static CardMetrics zoomed(CardMetrics card, double zoom, CardForm form) {
     var em = Math.floor(2 * zoom * card.em()) / 2;
     return withWidth(card(em, card.fit(), form), card.width() * em / card.em());
-  }
-
-  private static CardPlan plan(List<Group> groups, CardForm form, double maxEm) {
-    var one = new OpenedLayout(groups, form, 1).largest(maxEm);
-    if (count(groups) > MAX_IN_TWO_ROWS) {
-      return one;
-    }
-    var two = new OpenedLayout(groups, form, 2).largest(maxEm);
-    return two.metrics().em() > TWO_ROWS_GAIN * one.metrics().em() ? two : one;
-  }
-
-  private static int count(List<Group> groups) {
-    return groups.stream().mapToInt(group -> group.names().size()).sum();
   }
 
   private CardPlan largest(double maxEm) {
@@ -112,7 +110,7 @@ final class OpenedLayout {
         boxes.put(group.names().get(i), place(group, i, card));
       }
     }
-    return new CardPlan(card, boxes);
+    return new CardPlan(card, boxes, new CollapsedNodes(Set.of()), card, islands);
   }
 
   private CardMetrics card(double em) {
@@ -131,23 +129,21 @@ final class OpenedLayout {
   }
 
   private boolean fits(CardMetrics card) {
-    var height = rows * card.height() + (above() + (rows - 1) * ROW_GAP + below()) * card.em();
+    var height = rows * card.height() + (above() + (rows - 1) * ROW_GAP + CardPlan.REQUEST_LABEL_EM) * card.em();
     return card.width() <= widest(rows == 1 ? MIN_GAP : COLUMN_GAP, card.em())
         && groups.stream().allMatch(group -> height <= group.area().height());
   }
 
+  /// The room above the cards, in em. The links between islands are cut, and get none of their own.
   private double above() {
-    var first = groups.size() > 1 ? FIRST_ARC_ON_ISLAND : FIRST_ARC;
-    return rows > 1 || count == 1 ? CardPlan.BADGE_HEIGHT_EM : first + NEXT_ARC * furtherArcs();
-  }
-
-  /// Three cards rarely need arcs between neighbours.
-  private int furtherArcs() {
-    return count <= 3 ? 0 : count - 2;
-  }
-
-  private static double below() {
-    return CardPlan.REQUEST_LABEL_EM;
+    int cards = groups.stream().mapToInt(group -> group.names().size()).max().orElseThrow();
+    if (rows > 1 || (cards == 1 && islands.isEmpty())) {
+      return CardPlan.BADGE_HEIGHT_EM;
+    }
+    // Up to three cards, or two on an island, usually have straight links between neighbours.
+    return islands.isEmpty()
+        ? FIRST_ARC + (cards <= 3 ? 0 : NEXT_ARC * (cards - 2))
+        : FIRST_ARC_ON_ISLAND + (cards <= 2 ? 0 : NEXT_ARC * (cards - 1));
   }
 
   /// The greatest width of a card that leaves a gap between all neighbours, in pixels.
@@ -183,7 +179,7 @@ final class OpenedLayout {
     var y =
         index / columns < rows - 1
             ? area.y() + above() * card.em()
-            : area.bottom() - below() * card.em() - card.height();
+            : area.bottom() - CardPlan.REQUEST_LABEL_EM * card.em() - card.height();
     return new Box(area.x() + MARGIN * card.em() + across * spare, y, card.width(), card.height());
   }
 }

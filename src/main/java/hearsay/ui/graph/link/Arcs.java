@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// The links of a row of opened cards, as nested arcs above it. The further apart two cards are,
 /// the higher their arc rises. Neighbours keep a straight link if it has room for messages.
 public final class Arcs {
   /// The length of a straight link on which a named message fits in each direction, in em.
-  public static final double STRAIGHT_EMS = 12;
+  public static final double STRAIGHT_EMS = 11;
 
   /// The room above the highest arc, for a message on it, in em.
   private static final double HEADROOM_EMS = 1.3;
@@ -30,7 +32,7 @@ public final class Arcs {
   private static final double LIFT = 2;
 
   /// The exponent that flattens an arc: 1 gives half an ellipse, and 0 three sides of a rectangle.
-  private static final double ROUNDNESS = 0.8;
+  private static final double ROUNDNESS = 0.7;
 
   private static final int LEGS = 24;
 
@@ -55,10 +57,17 @@ public final class Arcs {
   /// The shapes of the links between `pairs` of cards, within an area and below any headings.
   static Bends of(CardPlan plan, List<Link> pairs, Box area) {
     var ceiling = plan.islands().stream().mapToDouble(it -> it.body().y()).max().orElse(area.y());
-    return new Arcs(plan).bends(pairs, ceiling);
+    var arcs = new Arcs(plan);
+    var shapes = new HashMap<Link, Route>();
+    // The links within islands use the whole height, and do not share it with those between them.
+    pairs.stream()
+        .collect(Collectors.partitioningBy(it -> plan.islandOf(it.from()) == plan.islandOf(it.to())))
+        .values()
+        .forEach(some -> shapes.putAll(arcs.shapes(some, ceiling)));
+    return new Bends(shapes);
   }
 
-  private Bends bends(List<Link> pairs, double ceiling) {
+  private Map<Link, Route> shapes(List<Link> pairs, double ceiling) {
     var arcs = pairs.stream().filter(pair -> !isStraight(pair)).toList();
     var spans = arcs.stream().map(this::span).distinct().sorted().toList();
     var room = plan.box(row.getFirst()).y() - LIFT - ceiling;
@@ -75,7 +84,7 @@ public final class Arcs {
       points.add(to.center());
       shapes.put(pair, Bends.shape(from, Route.through(points), to));
     }
-    return new Bends(shapes);
+    return shapes;
   }
 
   private int span(Link pair) {
