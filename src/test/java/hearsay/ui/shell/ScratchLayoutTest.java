@@ -29,7 +29,11 @@ class ScratchLayoutTest {
             if (p.length > 3) System.out.println(p[0] + TypedStory.open(lab.viewModel(), p[3]));
           });
       Thread.sleep(p[0].contains("big") ? 15000 : 2500);
-      for (int i=0; p.length>3 && i<p[3].split(";").length-1; i++) { lab.robot().type(javafx.scene.input.KeyCode.PAGE_DOWN); Thread.sleep(300); lab.until(() -> !lab.viewModel().isBusy()); }
+      for (int i = 0; p.length > 3 && i < p[3].split(";").length - 1; i++) {
+        lab.robot().type(javafx.scene.input.KeyCode.PAGE_DOWN);
+        Thread.sleep(300);
+        lab.until(() -> !lab.viewModel().isBusy());
+      }
       lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.INSIDE));
       Thread.sleep(1000);
       var img = lab.onFx(() -> lab.stage().getScene().snapshot(null));

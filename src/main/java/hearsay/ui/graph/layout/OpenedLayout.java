@@ -65,11 +65,17 @@ final class OpenedLayout {
     // An island's width follows the number of its columns and of the gaps between them.
     islands =
         IslandFrames.divide(
-            wanted.seats(), wanted.notes(), all.area(), false, cards -> 2 * Math.ceilDiv(cards, rows) - 1);
+            wanted.seats(),
+            wanted.notes(),
+            all.area(),
+            false,
+            cards -> 2 * Math.ceilDiv(cards, rows) - 1);
     groups =
         islands.isEmpty()
             ? List.of(all)
-            : islands.stream().map(it -> new Group(it.body(), NodeNames.sorted(it.cards()))).toList();
+            : islands.stream()
+                .map(it -> new Group(it.body(), NodeNames.sorted(it.cards())))
+                .toList();
   }
 
   /// Lays out at least one card within an area.
@@ -95,15 +101,15 @@ final class OpenedLayout {
   /// An opened card has no more detail to show, so it simply grows with the zoom.
   static CardMetrics zoomed(CardMetrics card, double zoom, CardForm form) {
     var em = Math.floor(2 * zoom * card.em()) / 2;
-    return withWidth(card(em, card.fit(), form), card.width() * em / card.em());
+    return withWidth(card(em, form), card.width() * em / card.em());
   }
 
   private CardPlan largest(double maxEm) {
     var em = maxEm;
-    while (em > MIN_EM && !fits(card(em))) {
+    while (em > MIN_EM && !fits(card(em, form))) {
       em -= 0.5;
     }
-    var card = widened(card(em));
+    var card = widened(card(em, form));
     var boxes = new TreeMap<String, Box>(NodeNames.ORDER);
     for (var group : groups) {
       for (var i = 0; i < group.names().size(); i++) {
@@ -113,15 +119,10 @@ final class OpenedLayout {
     return new CardPlan(card, boxes, new CollapsedNodes(Set.of()), card, islands);
   }
 
-  private CardMetrics card(double em) {
-    return card(em, CardMetrics.canBeDense(em) ? CardFit.DENSE : CardFit.TIGHT, form);
-  }
-
-  private static CardMetrics card(double em, CardFit fit, CardForm form) {
-    var counter = fit == CardFit.DENSE ? CardMetrics.dense(em) : CardMetrics.tight(em);
+  private static CardMetrics card(double em, CardForm form) {
     var closed =
         switch (form) {
-          case COUNTER, CALLER -> counter;
+          case COUNTER, CALLER -> CardMetrics.dense(em);
           case BUFFER -> CardMetrics.dense(em).withBuffer();
           case CART -> CardMetrics.cart(em, CardFit.TIGHT);
         };
@@ -129,7 +130,9 @@ final class OpenedLayout {
   }
 
   private boolean fits(CardMetrics card) {
-    var height = rows * card.height() + (above() + (rows - 1) * ROW_GAP + CardPlan.REQUEST_LABEL_EM) * card.em();
+    var height =
+        rows * card.height()
+            + (above() + (rows - 1) * ROW_GAP + CardPlan.REQUEST_LABEL_EM) * card.em();
     return card.width() <= widest(rows == 1 ? MIN_GAP : COLUMN_GAP, card.em())
         && groups.stream().allMatch(group -> height <= group.area().height());
   }

@@ -61,7 +61,8 @@ public final class Arcs {
     var shapes = new HashMap<Link, Route>();
     // The links within islands use the whole height, and do not share it with those between them.
     pairs.stream()
-        .collect(Collectors.partitioningBy(it -> plan.islandOf(it.from()) == plan.islandOf(it.to())))
+        .collect(
+            Collectors.partitioningBy(it -> plan.islandOf(it.from()) == plan.islandOf(it.to())))
         .values()
         .forEach(some -> shapes.putAll(arcs.shapes(some, ceiling)));
     return new Bends(shapes);

@@ -65,7 +65,8 @@ class OpenedLayoutTest {
     var now = GraphWorld.of(topology, 5).snapshot();
     var plan = plan(now, WINDOW);
 
-    assertThat(plan.boxes().values()).isSortedAccordingTo(Comparator.comparingDouble(Box::x));
+    assertThat(List.copyOf(plan.boxes().values()))
+        .isSortedAccordingTo(Comparator.comparingDouble(Box::x));
     assertThat(plan.boxes().keySet()).containsExactly("n1", "n2", "n3", "n4", "n5");
     assertUsable(plan, now, WINDOW);
   }
@@ -73,7 +74,8 @@ class OpenedLayoutTest {
   @ParameterizedTest
   @MethodSource("areas")
   void cardsStandOnTheirIslandsAndLinksPassBelowTheHeadings(Box area) {
-    var splits = Stream.of("ab", "aab", "aba", "abc", "aabb", "abab", "aaab", "aabbb", "abaaa", "abcab");
+    var splits =
+        Stream.of("ab", "aab", "aba", "abc", "aabb", "abab", "aaab", "aabbb", "abaaa", "abcab");
     for (var split : splits.filter(it -> it.length() <= maxCards(area)).toList()) {
       var now = Splits.world(split).snapshot();
       var plan = plan(now, area);
@@ -127,7 +129,9 @@ class OpenedLayoutTest {
       assertThat(frame.marks().values())
           .singleElement()
           .matches(mark -> WINDOW.contains(mark) && mark.overlapArea(plan.boxes().values()) == 0)
-          .satisfies(mark -> assertThat(LinkHits.at(frame, mark.center()).map(LinkLine::pair)).contains(pair));
+          .satisfies(
+              mark ->
+                  assertThat(LinkHits.at(frame, mark.center()).map(LinkLine::pair)).contains(pair));
     }
   }
 
@@ -150,13 +154,16 @@ class OpenedLayoutTest {
 
     assertThat(plan.metrics().isOpened()).isTrue();
     assertThat(Clearance.areApart(cards, 4)).as(what).isTrue();
-    assertThat(Stream.concat(cards.stream(), plan.badges().stream())).as(what).allMatch(area.grown(1e-6)::contains);
+    assertThat(Stream.concat(cards.stream(), plan.badges().stream()))
+        .as(what)
+        .allMatch(area.grown(1e-6)::contains);
     assertThat(plan.requestLabels()).as(what).allMatch(it -> it.bottom() <= area.bottom() + 1e-6);
     for (var line : frame.lines()) {
       assertThat(line.route().points()).as(what).allMatch(area::contains);
       assertThat(plan.boxes().keySet())
           .as("%s passes behind a card: %s", line.pair(), what)
-          .allMatch(card -> ends(line.pair()).contains(card) || !line.route().crosses(plan.box(card)));
+          .allMatch(
+              card -> ends(line.pair()).contains(card) || !line.route().crosses(plan.box(card)));
       assertThat(frame.gap().contains(line.pair()) || canBeClicked(line, frame, plan))
           .as("%s can be clicked: %s", line.pair(), what)
           .isTrue();
@@ -181,8 +188,11 @@ class OpenedLayoutTest {
 
   private static CardPlan plan(ClusterSnapshot now, Box area) {
     var usual =
-        ClusterLayout.plan(area.width(), area.height(), now.nodes().keySet(), now, Map.of(), TEXT, true);
-    var plan = Arrangement.of(now, usual, 0).apply(usual, area.width(), area.height(), now, Map.of(), TEXT);
+        ClusterLayout.plan(
+            area.width(), area.height(), now.nodes().keySet(), now, Map.of(), TEXT, true);
+    var plan =
+        Arrangement.of(now, usual, 0)
+            .apply(usual, area.width(), area.height(), now, Map.of(), TEXT);
     return new LinkRouter().route(plan, now, area);
   }
 

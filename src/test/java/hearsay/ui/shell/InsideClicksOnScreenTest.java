@@ -1,0 +1,91 @@
+package hearsay.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.journal.event.Link;
+import hearsay.ui.graph.GraphView;
+import hearsay.ui.graph.card.NodeCard;
+import hearsay.ui.graph.geometry.Route;
+import hearsay.ui.model.settings.StageView;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Clicks links and cards on the *Inside* stage.
+class InsideClicksOnScreenTest {
+  @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
+
+  @BeforeEach
+  void showInside() {
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.INSIDE));
+    lab.until(() -> !graph().areCardsMoving() && !route(new Link("n1", "n2")).isStraight());
+  }
+
+  @Test
+  void aClickCutsItsArcAndPlusUpdatesItsNode() {
+    var cut = new HashSet<Link>();
+    for (var link : List.of(new Link("n1", "n2"), new Link("n2", "n4"), new Link("n1", "n5"))) {
+      var _ = lab.center("n1");
+      lab.click(lab.onFx(() -> onScreen(link)));
+
+      cut.addAll(List.of(link, link.reversed()));
+      lab.until(() -> lab.severed().equals(cut));
+    }
+
+    lab.click(lab.onFx(() -> plus(lab.node("#node-n3"))));
+
+    lab.until(() -> lab.values().equals(List.of(1L, 1L, 1L, 1L, 1L)));
+    assertThat(lab.severed()).isEqualTo(cut);
+  }
+
+  @Test
+  @Tag("long")
+  void aboveFiveNodesTheDockFollowsTheSelectionAndNoCardMoves() throws IOException {
+    lab.viewModel().cluster().addNode();
+    lab.until(
+        () -> lab.isShown("#node-n6") && !graph().areCardsMoving() && docked().name().equals("n1"));
+    var before = lab.center("n4");
+
+    lab.click(lab.onFx(() -> plus(lab.node("#node-n4"))));
+    lab.until(() -> lab.values().get(3) == 1);
+    lab.click(before);
+    lab.until(() -> docked().name().equals("n4"));
+    assertThat(lab.center("n4")).isEqualTo(before);
+
+    lab.click(lab.onFx(() -> plus(docked())));
+    lab.until(() -> lab.values().get(3) == 2);
+  }
+
+  private GraphView graph() {
+    return (GraphView) lab.node("#graph");
+  }
+
+  private NodeCard docked() {
+    return (NodeCard) lab.node(".popover");
+  }
+
+  private Route route(Link link) {
+    return graph().links().lines().stream()
+        .filter(line -> line.pair().equals(link))
+        .findAny()
+        .orElseThrow()
+        .route();
+  }
+
+  private Point2D onScreen(Link link) {
+    var top = route(link).at(0.5);
+    return graph().localToScreen(top.x(), top.y());
+  }
+
+  private static Point2D plus(Node card) {
+    var button = card.lookup(".plus");
+    var bounds = button.localToScreen(button.getLayoutBounds());
+    return new Point2D(bounds.getCenterX(), bounds.getCenterY());
+  }
+}
