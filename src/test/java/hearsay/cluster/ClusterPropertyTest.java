@@ -171,6 +171,7 @@ class ClusterPropertyTest {
           Verdict.LostWithCrash _,
           Verdict.NoneRunning _,
           Verdict.NotChecked _,
+          Verdict.AwaitingPeers _,
           Verdict.Full _,
           Verdict.StoppedByError _ ->
           false;

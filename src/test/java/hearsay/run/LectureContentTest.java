@@ -37,7 +37,8 @@ class LectureContentTest {
     assertThat(List.of(scenes.getFirst(), scenes.getLast()))
         .as("an opening and a recap")
         .allMatch(it -> it.presses().getFirst().board().isAlone());
-    assertThat(scenes.stream().mapToInt(it -> it.minutes().orElseThrow()).sum()).isEqualTo(45);
+    assertThat(scenes.stream().mapToInt(it -> it.minutes().orElseThrow()).sum())
+        .isEqualTo(file.equals("inside.story") ? 30 : 45);
     for (var scene :
         scenes.stream().filter(it -> !it.presses().getFirst().board().isAlone()).toList()) {
       var story = lecture.stories().get(scene.story());
@@ -104,6 +105,7 @@ class LectureContentTest {
       case "replicas.story" -> new ReplicasClaims(scenes).check();
       case "gossip.story" -> new GossipClaims(scenes).check();
       case "time.story" -> new TimeClaims(scenes).check();
+      case "inside.story" -> new InsideClaims(scenes).check();
       default -> throw new AssertionError(file + " has no checks");
     }
     assertThat(scenes.values()).flatMap(PlayedScene::unchecked).isEmpty();

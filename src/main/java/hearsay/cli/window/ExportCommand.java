@@ -168,7 +168,9 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   }
 
   private ClusterSettings settings(Story story) {
-    return StoryRecorder.WATCHABLE.withRule(rule == null ? StoryArgument.rule(spec, story) : rule);
+    var base =
+        StoryRecorder.WATCHABLE.withRule(rule == null ? StoryArgument.rule(spec, story) : rule);
+    return view == Cue.Stage.INSIDE ? base.withSomeDiscovery() : base;
   }
 
   /// @param target null for standard output

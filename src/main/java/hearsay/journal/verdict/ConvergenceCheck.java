@@ -8,6 +8,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,10 @@ final class ConvergenceCheck {
       return new Verdict.NotChecked();
     }
     var verdict = checkRunning(snapshot);
+    boolean isCatchingUp = verdict instanceof Verdict.Spreading && !snapshot.isDiscoveryDown();
+    if (!isCatchingUp && differsOnlyInNewcomers(snapshot)) {
+      return new Verdict.AwaitingPeers(snapshot.awaitingPeers());
+    }
     if (verdict instanceof Verdict.Spreading(_, int nodes)
         && snapshot.rounds().isOn()
         && Settling.isGossipOver(snapshot)) {
@@ -30,6 +35,23 @@ final class ConvergenceCheck {
     }
     var failed = snapshot.failed().stream().map(NodeSnapshot::name).toList();
     return failed.isEmpty() ? verdict : withFailedNodes(verdict, failed);
+  }
+
+  /// Versioned counters with equal states may still hold different updates.
+  private static boolean differsOnlyInNewcomers(ClusterSnapshot snapshot) {
+    if (snapshot.awaitingPeers().isEmpty()) {
+      return false;
+    }
+    var all = new HashSet<List<Object>>();
+    var linked = new HashSet<List<Object>>();
+    for (var node : snapshot.running()) {
+      var held = List.<Object>of(node.state().hash(), snapshot.lineageOf(List.of(node)));
+      all.add(held);
+      if (!snapshot.awaitsPeers(node.name())) {
+        linked.add(held);
+      }
+    }
+    return linked.size() <= 1 && all.size() > 1;
   }
 
   private static Verdict checkRunning(ClusterSnapshot snapshot) {

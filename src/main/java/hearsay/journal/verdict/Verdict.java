@@ -37,6 +37,14 @@ public sealed interface Verdict {
   ///   that could help are open in one direction only.
   record Stalled(int behind, int nodes, boolean hasDiedOut) implements Verdict {}
 
+  /// The verdict when only the listed nodes differ from the others, and they reach nobody because
+  /// the discovery server has not given them their peers. No link is to blame.
+  record AwaitingPeers(List<String> nodes) implements Verdict {
+    public AwaitingPeers {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
   /// The verdict when a network partition prevents convergence.
   ///
   /// @param heal a minimal set of undirected links to heal; empty if only a restart can help

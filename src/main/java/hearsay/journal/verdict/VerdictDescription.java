@@ -26,6 +26,8 @@ final class VerdictDescription {
           upToDate == 0 ? TEXTS.get("spreading.none") : TEXTS.get("spreading", upToDate, nodes);
       case Verdict.Stalled(int behind, int nodes, boolean hasDiedOut) ->
           TEXTS.get(hasDiedOut ? "died_out" : "stalled", behind, nodes);
+      case Verdict.AwaitingPeers(var nodes) ->
+          TEXTS.get("awaiting_peers", nodes.size(), NodeNames.list(nodes));
       case Verdict.Partitioned(var heal, _) ->
           heal.isEmpty() ? TEXTS.get("cut.nothing_open") : TEXTS.get("cut", NodeNames.links(heal));
       case Verdict.AgreeButWrong(var value, var acknowledged, var lost)

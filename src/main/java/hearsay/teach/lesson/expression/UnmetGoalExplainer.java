@@ -74,6 +74,7 @@ record UnmetGoalExplainer(String language, boolean isDetailed) {
       case Verdict.Converged _,
           Verdict.CartConverged _,
           Verdict.Spreading _,
+          Verdict.AwaitingPeers _,
           Verdict.Partitioned _ ->
           "unfinished";
       case Verdict.Stuck _,

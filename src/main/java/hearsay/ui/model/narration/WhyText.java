@@ -337,6 +337,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
           Verdict.CounterDiverged _ ->
           TEXTS.get("why.all");
       case Verdict.MergeFailed(_, var reason) -> reason.text();
+      case Verdict.AwaitingPeers _ -> verdict.text();
       case Verdict.AgreeButWrong _ -> TEXTS.get("why.wrong");
       case Verdict.AgreeWithExternal _ -> TEXTS.get("why.adopted");
       case Verdict.Stuck _ -> TEXTS.get("why.stuck");

@@ -47,6 +47,7 @@ public final class Mentions {
           case Verdict.LostWithCrash it -> Stream.of(it.operations().keySet());
           case Verdict.LostToAmnesia it -> Stream.of(it.operations().keySet(), it.lost().keySet());
           case Verdict.Miscounted it -> Stream.of(it.repeated().keySet(), it.missed().keySet());
+          case Verdict.AwaitingPeers it -> Stream.of(it.nodes());
           case Verdict.Full it -> Stream.of(it.nodes());
           case Verdict.NoneRunning it -> Stream.of(it.failed());
           case Verdict.MergeFailed it -> Stream.of(it.nodes());

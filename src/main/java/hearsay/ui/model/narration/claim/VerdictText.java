@@ -74,6 +74,7 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
           case Verdict.Converged(var nodes, _) -> TEXTS.get("verdict.agreed", nodes);
           case Verdict.Spreading _,
               Verdict.Stalled _,
+              Verdict.AwaitingPeers _,
               Verdict.NoneRunning _,
               Verdict.Miscounted _ ->
               joined(total, lost(lost));
@@ -126,7 +127,8 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
       case Verdict.AgreeWithExternal it -> it.failed().isEmpty() ? Kind.AGREED : Kind.ANOMALY;
       case Verdict.NoneRunning it -> it.failed().isEmpty() ? Kind.REMARK : Kind.ANOMALY;
       case Verdict.StoppedByError _, Verdict.CartAnomaly _ -> Kind.ANOMALY;
-      case Verdict.HeldOnlyByCrashed _, Verdict.Stalled _ -> Kind.UNAVAILABLE;
+      case Verdict.HeldOnlyByCrashed _, Verdict.Stalled _, Verdict.AwaitingPeers _ ->
+          Kind.UNAVAILABLE;
       case Verdict.NotChecked _ -> Kind.REMARK;
     };
   }
