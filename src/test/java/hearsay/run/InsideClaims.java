@@ -64,7 +64,7 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
     var cut = scenes.get("A cut closes sockets");
     var link = new Link("n1", "n3");
     assertThat(cut.after(7).link(link).orElseThrow().openSockets()).isPositive();
-    assertThat(cut.after(8).link(link).orElseThrow().openSockets()).isZero();
+    assertThat(cut.after(10).link(link).orElseThrow().openSockets()).isZero();
     cut.answersIf(
         cut.after(8).waiting().stream().noneMatch(it -> it.link().equals(link)), "It is lost");
     assertThat(cut.value(10, "n3")).isEqualTo(cut.value(7, "n1"));

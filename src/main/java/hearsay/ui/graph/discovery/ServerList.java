@@ -38,12 +38,21 @@ public final class ServerList {
 
   /// @param discovery that of `now`
   public ServerList(Journal journal, ClusterSnapshot now, DiscoverySnapshot discovery) {
-    this.now = now;
-    server = ServerModel.of(discovery);
-    lifetimeMillis = DiscoverySnapshot.lifetime(now.replicaCount()).toMillis();
+    this(now, discovery, Map.of());
     if (hasEntries()) {
       journal.find(now.position() - 1).ifPresent(last -> read(journal, last.wallMillis()));
     }
+  }
+
+  /// Makes the list of a run whose journal lacks the heartbeats.
+  ///
+  /// @param heardMillis when some nodes were last heard. The others are listed without an age.
+  public ServerList(
+      ClusterSnapshot now, DiscoverySnapshot discovery, Map<String, Long> heardMillis) {
+    this.now = now;
+    server = ServerModel.of(discovery);
+    lifetimeMillis = DiscoverySnapshot.lifetime(now.replicaCount()).toMillis();
+    this.heardMillis.putAll(heardMillis);
   }
 
   private boolean hasEntries() {
