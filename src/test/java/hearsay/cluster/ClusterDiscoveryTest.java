@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/// Nodes register, and gossip depends on none of it.
+/// Nodes register, and the gossip of those that have their peers depends on none of it.
 class ClusterDiscoveryTest {
   private Cluster cluster;
 

@@ -72,6 +72,8 @@ class StepRunnerTest {
         arguments(new Step.Restart("n4"), JournalEvent.NodeStarted.class),
         arguments(new Step.Reset("n1"), JournalEvent.NodeCrashed.class),
         arguments(new Step.Join(1, List.of("n5")), JournalEvent.NodeStarted.class),
+        arguments(new Step.CrashDiscovery(), JournalEvent.DiscoveryStopped.class),
+        arguments(new Step.RestartDiscovery(), JournalEvent.DiscoveryStarted.class),
         arguments(new Step.Leave("n3"), JournalEvent.NodeRemoved.class),
         arguments(
             new Step.SetConsistency(Consistency.MAJORITY), JournalEvent.ConsistencyChanged.class),

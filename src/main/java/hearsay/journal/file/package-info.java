@@ -15,6 +15,8 @@
 ///   string for each other side, as `sideNames` in the base snapshot has for their nodes.
 /// - The base snapshot has `seats` only if its nodes are not simply one side, which needs version
 ///   15.
+/// - The base snapshot has `newcomers` only if a node waits for its peer list, which needs version
+///   16, as the steps on the discovery server do.
 /// - The base snapshot lists a link's losses as `[detail, count]` pairs. Versions 1 to 4 used an
 ///   object.
 package hearsay.journal.file;

@@ -45,7 +45,7 @@ class DiscoveryInTheLabTest {
   }
 
   @Test
-  void whoJoinsWhileTheServerIsStoppedIsSaidToBeIntroducedByTheLab() throws IOException {
+  void whoJoinsWhileTheServerIsStoppedIsSaidToHaveNoPeers() throws IOException {
     lab = new PulsedLab(settings(new DiscoveryChoice.Embedded(0)));
     lab.until(() -> registered() == 3);
     lab.model().discovery().toggleDiscovery();
