@@ -35,6 +35,11 @@ class ScratchLayoutTest {
         lab.until(() -> !lab.viewModel().isBusy());
       }
       lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.INSIDE));
+      if (p[0].contains("heal")) {
+        lab.viewModel().cluster().time().setHopNanos(1_500_000_000L);
+        lab.click("#healAll");
+        Thread.sleep(Long.parseLong(p[0].replaceAll("\\D", "")));
+      }
       Thread.sleep(1000);
       var img = lab.onFx(() -> lab.stage().getScene().snapshot(null));
       int w = (int) img.getWidth(), h = (int) img.getHeight();

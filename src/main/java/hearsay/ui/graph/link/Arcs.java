@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
 
 /// The links of a row of opened cards, as nested arcs above it. The further apart two cards are,
 /// the higher their arc rises. Neighbours keep a straight link if it has room for messages.
@@ -20,7 +20,7 @@ public final class Arcs {
   public static final double STRAIGHT_EMS = 11;
 
   /// The room above the highest arc, for a message on it, in em.
-  private static final double HEADROOM_EMS = 1.3;
+  private static final double HEADROOM_EMS = 1;
 
   /// The greatest height per level of nesting, in em.
   private static final double MAX_LEVEL_EMS = 4;
@@ -35,6 +35,21 @@ public final class Arcs {
   private static final double ROUNDNESS = 0.7;
 
   private static final int LEGS = 24;
+
+  /// The height below the lowest level, which lifts it above the badges of the cards, in levels.
+  private static final double BASE = 0.5;
+
+  /// The arcs of one height. Those between islands are cut, so they lie close together on top.
+  ///
+  /// @param span 1 for neighbours, 2 for cards with one between them, and so on
+  private record Level(boolean isBetweenIslands, int span) {
+    static final Comparator<Level> UPWARD =
+        Comparator.comparing(Level::isBetweenIslands).thenComparingInt(Level::span);
+
+    double share() {
+      return isBetweenIslands ? 0.3 : 1;
+    }
+  }
 
   private final CardPlan plan;
   private final List<String> row;
@@ -56,28 +71,15 @@ public final class Arcs {
 
   /// The shapes of the links between `pairs` of cards, within an area and below any headings.
   static Bends of(CardPlan plan, List<Link> pairs, Box area) {
-    var ceiling = plan.islands().stream().mapToDouble(it -> it.body().y()).max().orElse(area.y());
-    var arcs = new Arcs(plan);
-    var shapes = new HashMap<Link, Route>();
-    // The links within islands use the whole height, and do not share it with those between them.
-    pairs.stream()
-        .collect(
-            Collectors.partitioningBy(it -> plan.islandOf(it.from()) == plan.islandOf(it.to())))
-        .values()
-        .forEach(some -> shapes.putAll(arcs.shapes(some, ceiling)));
-    return new Bends(shapes);
+    return new Arcs(plan).bends(pairs, area);
   }
 
-  private Map<Link, Route> shapes(List<Link> pairs, double ceiling) {
+  private Bends bends(List<Link> pairs, Box area) {
     var arcs = pairs.stream().filter(pair -> !isStraight(pair)).toList();
-    var spans = arcs.stream().map(this::span).distinct().sorted().toList();
-    var room = plan.box(row.getFirst()).y() - LIFT - ceiling;
-    var highest =
-        Math.min(room - Math.min(HEADROOM_EMS * em, room / 5), spans.size() * MAX_LEVEL_EMS * em);
+    var heights = heights(arcs.stream().map(this::level).distinct().toList(), room(area));
     var shapes = new HashMap<Link, Route>();
     for (var pair : arcs) {
-      // The lowest arc gets half a level more, to clear the badges of the cards.
-      var height = highest * (spans.indexOf(span(pair)) + 1.5) / (spans.size() + 0.5);
+      double height = Objects.requireNonNull(heights.get(level(pair)));
       var from = plan.box(pair.from());
       var to = plan.box(pair.to());
       var points = new ArrayList<>(List.of(from.center()));
@@ -85,7 +87,32 @@ public final class Arcs {
       points.add(to.center());
       shapes.put(pair, Bends.shape(from, Route.through(points), to));
     }
-    return shapes;
+    return new Bends(shapes);
+  }
+
+  /// The height that arcs may take, in pixels.
+  private double room(Box area) {
+    var ceiling =
+        plan.islands().isEmpty()
+            ? area.y() + HEADROOM_EMS * em
+            : plan.islands().getFirst().body().y() + LIFT;
+    return Math.max(1, plan.box(row.getFirst()).y() - LIFT - ceiling);
+  }
+
+  private Map<Level, Double> heights(List<Level> levels, double room) {
+    var total = BASE + levels.stream().mapToDouble(Level::share).sum();
+    var unit = Math.min(room / total, MAX_LEVEL_EMS * em);
+    var heights = new HashMap<Level, Double>();
+    var height = BASE * unit;
+    for (var level : levels.stream().sorted(Level.UPWARD).toList()) {
+      height += level.share() * unit;
+      heights.put(level, height);
+    }
+    return heights;
+  }
+
+  private Level level(Link pair) {
+    return new Level(plan.islandOf(pair.from()) != plan.islandOf(pair.to()), span(pair));
   }
 
   private int span(Link pair) {

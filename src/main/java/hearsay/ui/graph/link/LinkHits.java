@@ -26,7 +26,7 @@ public final class LinkHits {
   private LinkHits() {}
 
   /// The link whose cut mark is at a point. Otherwise the nearest drawn link within `HIT_DISTANCE`,
-  /// preferring emphasised links, and any others to the faint ones between islands.
+  /// preferring emphasised links.
   public static Optional<LinkLine> at(LinkFrame frame, Point point) {
     // Of overlapping marks, the last is on top.
     return links(frame)
@@ -44,7 +44,6 @@ public final class LinkHits {
         .filter(line -> line.route().length() > 0 && line.route().distance(point) <= HIT_DISTANCE)
         .min(
             Comparator.comparing((LinkLine line) -> !line.isStrong())
-                .thenComparing(line -> frame.gap().contains(line.pair()))
                 .thenComparingDouble(line -> line.route().distance(point)));
   }
 
