@@ -34,6 +34,7 @@ public enum Wording {
   FAULTS("hearsay.ui.faults.texts"),
   GRAPH("hearsay.ui.graph.texts"),
   CARD_STATE("hearsay.ui.graph.state"),
+  OPENED_CARD("hearsay.ui.graph.node"),
   CARD_REQUESTS("hearsay.ui.graph.requests"),
   CART("hearsay.ui.model.narration.cart"),
   INSPECTOR("hearsay.ui.inspector.texts"),

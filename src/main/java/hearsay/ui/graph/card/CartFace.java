@@ -61,7 +61,12 @@ final class CartFace implements CardFace {
 
   private List<String> details = List.of();
 
-  CartFace(OperationCommands operations, NodeCommands nodes, String node, String title) {
+  CartFace(
+      OperationCommands operations,
+      NodeCommands nodes,
+      String node,
+      String title,
+      boolean isOpened) {
     tiles =
         Stream.of(Item.values()).map(item -> new ItemTile(operations, node, title, item)).toList();
     port = new PortLabel(node);
@@ -82,6 +87,9 @@ final class CartFace implements CardFace {
         basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
 
     header.getChildren().addAll(name, state, port, clock, new CardMenuButton(node, title));
+    if (isOpened) {
+      MemoryParts.label(header);
+    }
     for (var row : List.of(header, down)) {
       row.setAlignment(Pos.CENTER_LEFT);
       row.setManaged(false);

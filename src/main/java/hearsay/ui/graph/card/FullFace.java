@@ -132,10 +132,6 @@ final class FullFace implements CardFace {
   @Override
   public void show(CardModel model, CardMetrics metrics) {
     arrange(model.lifecycle());
-    if (metrics.isOpened() && model.lifecycle() == Lifecycle.RUNNING) {
-      memory = memory == null ? new MemoryParts(node, header, version, body, value) : memory;
-      memory.show(model);
-    }
     // Only the names of external nodes are set in the smaller font.
     var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
     var beside = model.isDown() ? model.statusText() : model.isExternal() ? "" : model.version();
@@ -149,6 +145,10 @@ final class FullFace implements CardFace {
     version.setMinWidth(isLong ? 0 : Region.USE_PREF_SIZE);
     var hasRoom = metrics.fit() == CardFit.ROOMY && model.title().length() <= "n99".length();
     Visibility.set(version, !model.isDown() || (!isLong && hasRoom));
+    if (metrics.isOpened() && model.lifecycle() == Lifecycle.RUNNING) {
+      memory = memory == null ? new MemoryParts(node, header, version, body, value) : memory;
+      memory.show(model);
+    }
     port.show(model.port());
     value.show(model.value());
     recovery.setText(model.recoveryText());

@@ -10,11 +10,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// What opening changes in a running node's [FullFace]. The header says "memory" in place of the
-/// version. A version that is part of the state stands beside the value, and both are named.
+/// What opening changes in a running node's [FullFace]. The header says "memory". A version that is
+/// part of the state moves from the header to the value's side, and both are named.
 final class MemoryParts {
   private static final Texts TEXTS = Texts.of(MemoryParts.class, "node");
 
+  private final Label smallVersion;
   private final ValueLabel version;
   private final Label counterName = Styles.styled(new Label(TEXTS.get("counter")), "number-name");
   private final VBox versionColumn;
@@ -22,15 +23,20 @@ final class MemoryParts {
 
   /// Rearranges a face that has `smallVersion` in its header and `value` in its body.
   MemoryParts(String node, HBox header, Label smallVersion, HBox body, ValueLabel value) {
-    var inHeader = header.getChildren();
-    inHeader.set(
-        inHeader.indexOf(smallVersion), Styles.styled(new Label(TEXTS.get("memory")), "memory"));
+    this.smallVersion = smallVersion;
+    label(header);
     version = new ValueLabel(node);
     version.setId("version-" + node);
     body.getChildren().set(body.getChildren().indexOf(value), numbers);
     versionColumn = column(version, Styles.styled(new Label(TEXTS.get("version")), "number-name"));
+    versionColumn.getStyleClass().add("version-number");
     numbers.getChildren().addAll(column(value, counterName), versionColumn);
     HBox.setHgrow(numbers, Priority.ALWAYS);
+  }
+
+  /// Writes "memory" after the name, with which a header begins.
+  static void label(HBox header) {
+    header.getChildren().add(1, Styles.styled(new Label(TEXTS.get("memory")), "memory"));
   }
 
   private static VBox column(ValueLabel number, Label name) {
@@ -42,6 +48,7 @@ final class MemoryParts {
   void show(CardModel model) {
     boolean isPair = !model.version().isEmpty() && model.content().has(Kind.VERSION);
     version.show(isPair ? model.version().substring(1) : "");
+    Visibility.set(smallVersion, !isPair);
     Visibility.set(versionColumn, isPair);
     Visibility.set(counterName, isPair);
     Styles.toggle(numbers, "pair", isPair);

@@ -183,7 +183,7 @@ public final class NodeCard extends Region {
   OpenedPart openedPart(Supplier<OpenedPart> factory) {
     if (opened == null) {
       opened = factory.get();
-      getChildren().add(1, opened);
+      getChildren().add(getChildren().indexOf(Objects.requireNonNull(face).node()) + 1, opened);
     }
     return opened;
   }
@@ -210,11 +210,11 @@ public final class NodeCard extends Region {
     return switch (size.size()) {
       case FULL ->
           isCart
-              ? new CartFace(operations, nodes, name, title)
+              ? new CartFace(operations, nodes, name, title, size.isOpened())
               : new FullFace(operations, nodes, name, title);
       case SMALL ->
           isCart
-              ? new CartFace(operations, nodes, name, title)
+              ? new CartFace(operations, nodes, name, title, size.isOpened())
               : new SmallFace(operations, nodes, name, title);
       case DOT -> new DiscFace(name, open);
     };
@@ -349,7 +349,7 @@ public final class NodeCard extends Region {
     var height = shown.isEmptied() ? getHeight() : bottom - metrics.openedHeight() - below;
     face.node().resizeRelocate(0, 0, getWidth(), height);
     badge.center(getWidth(), 0, 0.72);
-    line.center(getWidth(), bottom, 0.2);
+    line.center(getWidth(), bottom, metrics.isOpened() ? 0 : 0.2);
     if (line.isVisible()) {
       layOutTimer(shown.timeLeft(), em);
     }

@@ -40,6 +40,8 @@ final class OpenedPart extends Region {
 
   OpenedPart(String node, String title, Runnable onCrash, Runnable onAddLogs) {
     setManaged(false);
+    setPickOnBounds(false); // the face of a crashed node reaches behind this part
+    words.setMouseTransparent(true);
     words.setId("inside-" + node);
     words.setAccessibleRole(AccessibleRole.TEXT);
     crash.setId("crash-" + node);

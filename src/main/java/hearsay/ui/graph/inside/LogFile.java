@@ -10,8 +10,8 @@ import java.util.List;
 ///
 /// @param older the number of records before `latest`
 /// @param latest the last records, oldest first
-public record LogFile(long older, List<Stored> latest) {
-  public LogFile {
+record LogFile(long older, List<Stored> latest) {
+  LogFile {
     latest = List.copyOf(latest);
   }
 
@@ -19,9 +19,9 @@ public record LogFile(long older, List<Stored> latest) {
   ///
   /// @param content the changed entries of a PN-counter, or else the whole state
   /// @param atNanos the cluster time at which it became durable
-  public record Stored(CounterState content, boolean isSnapshot, long atNanos) {}
+  record Stored(CounterState content, boolean isSnapshot, long atNanos) {}
 
-  public long size() {
+  long size() {
     return older + latest.size();
   }
 }

@@ -150,11 +150,7 @@ public final class NodePainter {
     double x = MARGIN + countWidth(older);
     for (int i = first; i < cells.size(); i++) {
       var place = new Box(x, CELLS_TOP, Math.min(width(cells.get(i)), right - x), CELL_HEIGHT);
-      cell(
-          cells.get(i),
-          place,
-          i == disk.marked(),
-          disk.tone() == Tone.REPLAYING && i > disk.marked());
+      cell(disk, i, place);
       x = place.right() + GAP;
     }
     return x + (cells.isEmpty() ? 0 : GAP);
@@ -180,13 +176,22 @@ public final class NodePainter {
     return (part.figure() + "  " + part.label()).strip();
   }
 
-  private void cell(Cell cell, Box place, boolean isMarked, boolean isUnread) {
+  /// The cell that is being replayed is filled, and a new one has a heavy outline.
+  private void cell(NodeDisk disk, int index, Box place) {
+    var cell = disk.cells().get(index);
+    boolean isMarked = index == disk.marked();
+    boolean isRead = isMarked && disk.tone() == Tone.REPLAYING;
+    boolean isUnread = index > disk.marked() && disk.tone() == Tone.REPLAYING;
     if (!isUnread) {
-      fill(place, 0.3, isMarked ? palette.ink() : palette.surface());
+      fill(place, 0.3, isRead ? palette.ink() : palette.surface());
     }
-    outline(place, 0.3, 0.06, isMarked ? palette.ink() : palette.link());
-    int ink = isMarked ? palette.surface() : isUnread ? palette.muted() : palette.ink();
-    int quiet = isMarked ? ink : palette.muted();
+    outline(
+        place.grown(isMarked ? 0.08 : 0),
+        0.3,
+        isMarked ? 0.16 : 0.06,
+        isMarked ? palette.ink() : palette.link());
+    int ink = isRead ? palette.surface() : isUnread ? palette.muted() : palette.ink();
+    int quiet = isRead ? ink : palette.muted();
     double figureY = CELLS_TOP + 0.72;
     double labelY = CELLS_TOP + 1.65;
     if (cell.isSnapshot()) {
@@ -197,7 +202,7 @@ public final class NodePainter {
     double x = place.x();
     for (var part : cell.parts()) {
       var column = new Box(x, place.y(), width(part) * place.width() / width(cell), place.height());
-      boolean isPlain = isMarked || isUnread || part.colour() == Part.PLAIN;
+      boolean isPlain = isRead || isUnread || part.colour() == Part.PLAIN;
       int colour = isPlain ? quiet : palette.node(part.colour());
       centred(part.figure(), column, figureY, FIGURE_FONT, true, isPlain ? ink : colour);
       centred(part.label(), column, labelY, LABEL_FONT, true, colour);

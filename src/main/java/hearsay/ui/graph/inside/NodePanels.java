@@ -97,11 +97,6 @@ public final class NodePanels {
         .orElse(List.of());
   }
 
-  /// Returns the file of a node that has a log.
-  public LogFile file(Journal journal, ClusterSnapshot now, String name) {
-    return history(journal).file(now, now.node(name).orElseThrow());
-  }
-
   private LogHistory history(Journal journal) {
     if (history == null || !history.isOf(journal)) {
       history = new LogHistory(journal);
