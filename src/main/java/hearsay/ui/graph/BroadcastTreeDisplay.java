@@ -1,5 +1,6 @@
 package hearsay.ui.graph;
 
+import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -72,6 +73,14 @@ final class BroadcastTreeDisplay {
                 timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
             : FlightTable.of(snapshot, plan, shown);
     return presentation.hides(Concealed.STATE) ? flights.withoutContent() : flights;
+  }
+
+  Journal journal() {
+    return timeline.journal();
+  }
+
+  boolean hides(Concealed what) {
+    return presentation.hides(what);
   }
 
   /// Returns the latest round's calls, unless a lesson hides what messages carry.

@@ -35,8 +35,8 @@ import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
 /// Mouse handling for links. A click cuts or heals a link, whatever is moving on it, and dragging a
-/// line (the knife) cuts all links that it crosses. A click on a message that stands still inspects
-/// it. Everything else is in the context menu. Only a moving mouse raises a tooltip.
+/// line (the knife) cuts all links that it crosses. A click on a message that stands still or has
+/// its name picks it. Everything else is in the context menu. Only a moving mouse raises a tooltip.
 final class LinkGestures {
   interface HitTester {
     LinkFrame links();
@@ -79,7 +79,7 @@ final class LinkGestures {
   /// The link that was under the mouse when the button was pressed, leaving its nearer end.
   private @Nullable Link pressedOn;
 
-  /// The message that was under the mouse when the button was pressed, if it stood still.
+  /// The message that was under the mouse when the button was pressed, if a click picks it.
   private @Nullable FrameKey pressedMessage;
 
   /// Where on the screen the mouse last moved to or clicked. A tremor does not count as a move.
@@ -188,11 +188,11 @@ final class LinkGestures {
         .or(() -> lineAt(mouse).map(line -> line.leavingNearer(mouse)));
   }
 
-  /// The message that a click at this point inspects, instead of acting on what is beneath it.
+  /// The message that a click at this point picks, instead of acting on what is beneath it.
   private Optional<FrameKey> messageAt(Point mouse) {
     return isLinkAskedFor() || lastClick.follow(mouse, hitTester.links()).isPresent()
         ? Optional.empty()
-        : hitTester.messages().standingAt(mouse);
+        : hitTester.messages().pickedAt(mouse);
   }
 
   private Optional<LinkLine> lineAt(Point mouse) {
@@ -212,7 +212,7 @@ final class LinkGestures {
     var line = link == null ? null : hitTester.links().line(link).orElse(null);
     var text = "";
     if (isOnMessage) {
-      text = LinkTooltips.onMessage();
+      text = messageMenu.hasBytes() ? MessageMenu.bytesHint() : LinkTooltips.onMessage();
     } else if (link == null && heals(mouse)) {
       text = onHealMark();
     } else if (link != null && line != null) {
@@ -318,7 +318,7 @@ final class LinkGestures {
         links.cut(crossed);
       }
     } else if (pressedMessage != null) {
-      messageMenu.inspect(pressedMessage);
+      messageMenu.pick(pressedMessage);
     } else {
       click(pressedOn, from, event.isShiftDown());
     }

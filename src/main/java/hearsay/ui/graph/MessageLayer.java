@@ -1,9 +1,12 @@
 package hearsay.ui.graph;
 
+import hearsay.journal.event.FrameKey;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spread.Exchange;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.flight.FeaturedMessage;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.flight.MessageEffect;
@@ -17,10 +20,15 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.waiting.WaitingLayer;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The animated layer of the graph: moving and waiting messages, their outcomes and their labels.
 /// JavaFX thread only.
@@ -36,6 +44,14 @@ final class MessageLayer {
   private ShownMessages shown = ShownMessages.ALL;
   private FlightTable flights = FlightTable.EMPTY;
   private GraphPainter painter = new GraphPainter(Palette.of(false), plan, false);
+
+  /// Null unless messages have their names.
+  private @Nullable FeaturedMessage featured;
+
+  private List<Exchange.Leg> told = List.of();
+
+  /// The message whose bytes the stage shows.
+  private @Nullable FrameKey ringed;
 
   MessageLayer(
       PixelLayer pixels,
@@ -66,6 +82,41 @@ final class MessageLayer {
   void updateFlights(ClusterSnapshot snapshot) {
     shown = filter.get();
     flights = treeDisplay.flights(snapshot, plan, shown);
+    waiting.setNamed(shown.areNamed());
+    ringed = null;
+    if (shown.areNamed() && !treeDisplay.hides(Concealed.STATE)) {
+      name(snapshot);
+    } else {
+      featured = null;
+    }
+  }
+
+  private void name(ClusterSnapshot snapshot) {
+    featured = featured == null ? new FeaturedMessage() : featured;
+    var journal = treeDisplay.journal();
+    told = featured.told(journal, snapshot);
+    ringed =
+        featured
+            .at(journal, snapshot, shown.selected(), !treeDisplay.hides(Concealed.TRAFFIC))
+            .map(entry -> FeaturedMessage.sent(entry).frame())
+            .orElse(null);
+    var loudest = new HashSet<FrameKey>();
+    told.forEach(leg -> loudest.add(leg.frame()));
+    Stream.of(ringed, shown.selected()).filter(Objects::nonNull).forEach(loudest::add);
+    flights = flights.named(snapshot, loudest);
+  }
+
+  /// Among named messages, an equals sign at the end of each small one would be a swarm.
+  private List<MessageEffect> effects(ShownMoment now) {
+    var all = effects.visible(now.snapshot().position(), now.wallNanos(), shown);
+    return featured == null || now.snapshot().isManual()
+        ? all
+        : all.stream()
+            .filter(
+                it ->
+                    it.kind() != MessageEffect.Kind.REDUNDANT
+                        || told.stream().anyMatch(leg -> leg.link().equals(it.link())))
+            .toList();
   }
 
   /// Starts the animations for the messages that have just arrived or been lost.
@@ -88,15 +139,16 @@ final class MessageLayer {
     var visible =
         isInRounds && plan.metrics().size() == CardSize.DOT
             ? List.<MessageEffect>of()
-            : treeDisplay.visibleEffects(
-                effects.visible(now.snapshot().position(), wallNanos, shown), flights);
+            : treeDisplay.visibleEffects(effects(now), flights);
     var showsActiveLinks =
         links.isThinned() && !isInRounds && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
+    var marked = highlights.frame() == null ? ringed : highlights.frame();
     pixels.draw(
         surface -> {
           painter.paint(
               surface, flights, visible, showsActiveLinks, highlights, clusterNanos, wallNanos);
-          waiting.paint(surface, palette, highlights.frame(), wallNanos);
+          painter.paintRing(surface, flights, marked, clusterNanos);
+          waiting.paint(surface, palette, marked, wallNanos);
         });
     labels.show(flights, visible, taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
   }

@@ -183,18 +183,11 @@ record MessageInspection(
     }
   }
 
-  /// Formats the wall-clock time between the message's send event and `entry`. The elapsed cluster
-  /// time is appended if it is less than half the elapsed wall-clock time.
+  /// Formats the wall-clock time between the message's send event and `entry`.
   private String after(JournalEntry entry) {
-    var cluster = entry.atNanos() - story.sent().atNanos();
     var millis = entry.wallMillis() - story.sent().wallMillis();
-    if (millis < MIN_REAL_MILLIS) {
-      return TimeFormat.span(cluster);
-    }
-    var real = TimeFormat.span(millis * 1_000_000);
-    return millis > 2 * cluster / 1_000_000
-        ? TEXTS.get("wire.span", real, TimeFormat.span(cluster))
-        : real;
+    return TimeFormat.span(
+        millis < MIN_REAL_MILLIS ? entry.atNanos() - story.sent().atNanos() : millis * 1_000_000);
   }
 
   private static String end(FrameKey frame, String key, String copyKey) {

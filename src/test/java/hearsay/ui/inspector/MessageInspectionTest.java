@@ -135,6 +135,8 @@ class MessageInspectionTest {
     var said = inspect(story.send("n1", "n2"));
 
     var bytes = rows(said, INSPECTOR.text("bytes")).getFirst();
+    assertThat(rows(said, INSPECTOR.text("bytes")).getLast())
+        .endsWith((bytes.length() / 2 - 16) + " B + 16 B sender");
     var fields = said.sections().getLast().rows().stream().map(Row.Field.class::cast).toList();
 
     assertThat(fields.getLast().offset() + fields.getLast().length()).isEqualTo(bytes.length() / 2);

@@ -101,6 +101,7 @@ final class BadgeLayout {
     var placed = new LinkedHashMap<Integer, Box>();
     for (var badge : badges) {
       if (flights.isLeader(badge.dot)
+          || (flights.isNamed(badge.dot) && placed.isEmpty())
           || (badge.box.grown(GAP).overlaps(badge.preferred)
               && placed.values().stream().noneMatch(badge.box::overlaps))) {
         placed.put(badge.dot, badge.box);

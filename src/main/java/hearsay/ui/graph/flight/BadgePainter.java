@@ -3,6 +3,7 @@ package hearsay.ui.graph.flight;
 import hearsay.journal.description.Description.Cell;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
@@ -17,6 +18,7 @@ public final class BadgePainter {
   private static final double ARROW = 0.85;
   private static final double LABEL_SIZE = 0.8;
   private static final double FIGURE_SIZE = 1.1;
+  private static final double NAME_SIZE = 1.15;
   private static final double BAR_WIDTH = 3.6;
 
   /// The relative size of a badge that is redundant or has several entries.
@@ -65,6 +67,10 @@ public final class BadgePainter {
     if (content.isBar()) {
       return Box.around(center, BAR_WIDTH * em, em);
     }
+    if (content.form() == MessageContent.Form.NAME) {
+      var width = TextWidth.of(content.cells().getFirst().figure(), em);
+      return Box.around(center, width + 2 * CELL_PADDING * em, CELL_HEIGHT * em);
+    }
     if (content.form() == MessageContent.Form.LINES) {
       var letters =
           content.cells().stream()
@@ -92,6 +98,10 @@ public final class BadgePainter {
     var em = em(content, hasNewState);
     // Text is drawn at whole pixels, and would shake inside a frame that is not.
     var frame = bounds.snapped();
+    if (content.form() == MessageContent.Form.NAME) {
+      name(surface, content.cells().getFirst(), hasNewState, frame, em);
+      return;
+    }
     var outline = hasNewState ? palette.ink() : palette.muted();
     box(surface, frame, (CORNER + FRAME) * em, 0, palette.surface());
     box(surface, frame, (CORNER + FRAME) * em, 1.2, outline);
@@ -112,6 +122,17 @@ public final class BadgePainter {
       var slot = new Box(grid.x() + (i % columns) * width, grid.y() + row * height, width, height);
       cell(surface, content.cells().get(i), hasNewState, slot.grown(-FRAME * em / 2), em);
     }
+  }
+
+  /// A name is being told even if its message is redundant, so it is hollow but not grey.
+  private void name(Surface surface, Cell name, boolean hasNewState, Box frame, double em) {
+    var colour = hasNewState ? argb(name, palette) : palette.ink();
+    box(surface, frame.grown(2), CORNER * em + 2, 0, palette.background());
+    box(surface, frame, CORNER * em, 0, hasNewState ? colour : palette.surface());
+    box(surface, frame, CORNER * em, 2, colour);
+    var at = frame.center();
+    var ink = hasNewState ? palette.onNode() : colour;
+    surface.text(name.figure(), at.x(), at.y() + 0.36 * em, Surface.Anchor.MIDDLE, em, true, ink);
   }
 
   private void cell(Surface surface, Cell cell, boolean hasNewState, Box box, double em) {
@@ -206,6 +227,9 @@ public final class BadgePainter {
 
   /// A whole font size, so that cached text is reused while the cards are resized.
   private double em(MessageContent content, boolean hasNewState) {
+    if (content.form() == MessageContent.Form.NAME) {
+      return Math.rint(NAME_SIZE * fontSize);
+    }
     return Math.rint(
         hasNewState && content.cells().size() == 1 ? fontSize : REDUCED_SCALE * fontSize);
   }

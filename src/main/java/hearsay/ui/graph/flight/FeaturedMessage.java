@@ -7,12 +7,16 @@ import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.spread.Exchange;
 import hearsay.journal.spread.ToldExchange;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,8 +28,16 @@ import org.jspecify.annotations.Nullable;
 /// Before any news, it is the last message of the [ToldExchange]. The result depends only on the
 /// arguments. Not thread-safe.
 public final class FeaturedMessage {
+  /// Of one send to several peers, the message bar tells the first peer's message too.
+  private static final Comparator<JournalEntry> BY_RECEIVER =
+      Comparator.comparing((JournalEntry it) -> sent(it).link().to(), NodeNames.ORDER)
+          .thenComparingLong(it -> -it.position());
+
   /// How many entries back a message that has ended is still featured.
   static final int MAX_BACK = 20_000;
+
+  /// How many entries apart the sends of one message to several peers may be.
+  private static final int MAX_BROADCAST = 64;
 
   private final ToldExchange told = new ToldExchange();
   private @Nullable Journal journal;
@@ -35,7 +47,7 @@ public final class FeaturedMessage {
   /// The position up to which the next two are known.
   private long position;
 
-  private Optional<JournalEntry> endedNews = Optional.empty();
+  private List<JournalEntry> endedNews = List.of();
   private Optional<JournalEntry> stepped = Optional.empty();
 
   /// Returns the entry that sent the message, which precedes `now`.
@@ -53,7 +65,7 @@ public final class FeaturedMessage {
       if (!isNear || hasEnd(source, position, now.position())) {
         endedNews = endedNews(source, now.position());
       }
-      stepped = now.isManual() ? stepped(source, now.position()) : Optional.empty();
+      stepped = now.isManual() ? stepped(source, now) : Optional.empty();
     }
     journal = source;
     position = now.position();
@@ -62,6 +74,11 @@ public final class FeaturedMessage {
         .or(() -> stepped)
         .or(() -> news(source, now))
         .or(() -> hasRoutine && !now.isManual() ? routine(source, now) : Optional.empty());
+  }
+
+  /// Returns the messages of the exchange that the message bar tells.
+  public List<Exchange.Leg> told(Journal source, ClusterSnapshot now) {
+    return told.latest(source, now).map(Exchange::legs).orElse(List.of());
   }
 
   private Optional<JournalEntry> routine(Journal source, ClusterSnapshot now) {
@@ -82,10 +99,23 @@ public final class FeaturedMessage {
             (one, other) -> byArrival.compare(one, other) <= 0 ? one : other);
       }
     }
-    var moving = first.values().stream().map(InFlightMessage::position).max(Long::compare);
-    var ended = endedNews.filter(it -> it.position() >= now.position() - MAX_BACK);
-    return Stream.concat(ended.stream(), moving.flatMap(source::find).stream())
-        .max(Comparator.comparingLong(JournalEntry::position));
+    var moving = first.values().stream().flatMap(it -> source.find(it.position()).stream());
+    var ended = endedNews.stream().filter(it -> it.position() >= now.position() - MAX_BACK);
+    var all = Stream.concat(ended, moving).toList();
+    return all.stream()
+        .max(Comparator.comparingLong(JournalEntry::position))
+        .flatMap(latest -> all.stream().filter(it -> isSameSend(it, latest)).min(BY_RECEIVER));
+  }
+
+  private static boolean isSameSend(JournalEntry one, JournalEntry latest) {
+    return latest.position() - one.position() <= MAX_BROADCAST
+        && sent(one).link().from().equals(sent(latest).link().from())
+        && sent(one).message().equals(sent(latest).message());
+  }
+
+  /// Returns the event of an entry that [#at] has returned.
+  public static JournalEvent.FrameSent sent(JournalEntry entry) {
+    return (JournalEvent.FrameSent) entry.event();
   }
 
   private static boolean hasEnd(Journal journal, long from, long end) {
@@ -98,30 +128,37 @@ public final class FeaturedMessage {
         && (it.kind().isQuorum() || StateChange.isMadeBy(it));
   }
 
-  /// Finds the latest send of a message that has brought news, or was lost with a state in it.
-  private static Optional<JournalEntry> endedNews(Journal journal, long end) {
+  /// Finds the latest sends of messages that have brought news, or were lost with a state in them.
+  private static List<JournalEntry> endedNews(Journal journal, long end) {
+    var found = new ArrayList<JournalEntry>();
     var delivered = new HashSet<FrameKey>();
     var lost = new HashSet<FrameKey>();
     for (var entries = recent(journal, end).iterator(); entries.hasNext(); ) {
       var entry = entries.next();
-      if (entry.event() instanceof JournalEvent.FrameDelivered it && isNews(it)) {
+      if (!found.isEmpty() && found.getFirst().position() - entry.position() > MAX_BROADCAST) {
+        break;
+      } else if (entry.event() instanceof JournalEvent.FrameDelivered it && isNews(it)) {
         delivered.add(it.frame().original());
       } else if (entry.event() instanceof JournalEvent.FrameLost it) {
         lost.add(it.frame());
       } else if (entry.event() instanceof JournalEvent.FrameSent it
           && (delivered.contains(it.frame())
               || (lost.contains(it.frame()) && MessageShape.of(it.message()).transfersState()))) {
-        return Optional.of(entry);
+        found.add(entry);
       }
     }
-    return Optional.empty();
+    return found;
   }
 
-  private static Optional<JournalEntry> stepped(Journal journal, long end) {
-    for (var entries = recent(journal, end).iterator(); entries.hasNext(); ) {
+  private static Optional<JournalEntry> stepped(Journal journal, ClusterSnapshot now) {
+    for (var entries = recent(journal, now.position()).iterator(); entries.hasNext(); ) {
       var entry = entries.next();
       if (entry.event() instanceof JournalEvent.FrameHeld it && it.name() != null) {
-        return send(journal, it.frame(), entry.position());
+        return now.waiting().stream()
+            .filter(other -> it.name().equals(other.name()))
+            .flatMap(other -> send(journal, other.frame(), now.position()).stream())
+            .min(BY_RECEIVER)
+            .or(() -> send(journal, it.frame(), entry.position()));
       } else if (entry.event() instanceof JournalEvent.FrameDelivered it) {
         return send(journal, it.frame(), entry.position());
       } else if (entry.event() instanceof JournalEvent.DeliveryChanged) {

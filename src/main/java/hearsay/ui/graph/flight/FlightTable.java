@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -36,6 +37,9 @@ public final class FlightTable {
 
   /// The number of messages with new state above which all are drawn as dots instead of badges.
   private static final int MAX_BADGES = 48;
+
+  /// The number of messages with new state above which only those being told have their names.
+  private static final int MAX_NAMES = 8;
 
   /// With more messages than this, those of a user's own rule show a value without its state.
   private static final int MAX_PRINTED_BADGES = 6;
@@ -72,6 +76,10 @@ public final class FlightTable {
       long position,
       MessageContent content) {
     private Dot withoutContent(MessageShape shape, boolean isNew) {
+      return with(shape, isNew, MessageContent.NONE);
+    }
+
+    private Dot with(MessageShape shape, boolean isNew, MessageContent shown) {
       return new Dot(
           link,
           shape,
@@ -83,7 +91,7 @@ public final class FlightTable {
           dueNanos,
           frame,
           position,
-          MessageContent.NONE);
+          shown);
     }
   }
 
@@ -97,8 +105,11 @@ public final class FlightTable {
   private final int omitted;
   private final ShownMessages shown;
 
+  /// The messages whose badges come before all others.
+  private final Set<FrameKey> told;
+
   public FlightTable(List<Dot> dots) {
-    this(dots, Crossings.NONE, false, 0, ShownMessages.ALL);
+    this(dots, Crossings.NONE, false, 0, ShownMessages.ALL, Set.of());
   }
 
   private FlightTable(
@@ -106,7 +117,9 @@ public final class FlightTable {
       Crossings crossings,
       boolean isBeforeFirstUpdate,
       int omitted,
-      ShownMessages shown) {
+      ShownMessages shown,
+      Set<FrameKey> told) {
+    this.told = told;
     this.crossings = crossings;
     this.shown = shown;
     this.omitted = omitted;
@@ -182,7 +195,7 @@ public final class FlightTable {
     drawn.addAll(0, dots(crossings.followers(), true, plan, arrivals, none));
     drawn.addAll(0, dots(crossings.leaders(), true, plan, arrivals, it -> whole(it, snapshot)));
     var isUnused = snapshot.operations().acknowledged().isEmpty();
-    return new FlightTable(drawn, crossings, isUnused, sample.omitted(), shown);
+    return new FlightTable(drawn, crossings, isUnused, sample.omitted(), shown, Set.of());
   }
 
   /// Several peers may send a node the same entries. Only the copy that is due first can change its
@@ -301,7 +314,25 @@ public final class FlightTable {
   /// Returns the same messages as plain discs, which look alike for all data types.
   public FlightTable withoutContent() {
     var plain = dots.stream().map(dot -> dot.withoutContent(MessageShape.DELTA, dot.hasNewState()));
-    return new FlightTable(plain.toList(), Crossings.NONE, isBeforeFirstUpdate, omitted, shown);
+    return new FlightTable(
+        plain.toList(), Crossings.NONE, isBeforeFirstUpdate, omitted, shown, Set.of());
+  }
+
+  /// Returns the same messages as the *Inside* stage draws them. Those in `told` have their names,
+  /// and so have those with news while there are few. All others are dots.
+  public FlightTable named(ClusterSnapshot snapshot, Set<FrameKey> told) {
+    var replicas = Replicas.of(snapshot);
+    var hasRoom = dots.stream().filter(Dot::hasNewState).count() <= MAX_NAMES;
+    var named = new ArrayList<Dot>();
+    for (var dot : dots) {
+      var flight = snapshot.flights().get(dot.frame());
+      var content =
+          flight != null && (told.contains(dot.frame()) || (hasRoom && dot.hasNewState()))
+              ? MessageContent.named(flight.message(), replicas)
+              : MessageContent.NONE;
+      named.add(dot.with(dot.kind(), dot.hasNewState(), content));
+    }
+    return new FlightTable(named, Crossings.NONE, isBeforeFirstUpdate, omitted, shown, told);
   }
 
   /// Whether the counter has never been updated. Messages are drawn paler until the first update.
@@ -330,7 +361,11 @@ public final class FlightTable {
 
   /// A badge gives way to those of a lower rank.
   int rank(int dot) {
-    return isLeader(dot) ? 0 : hasNewState(dot) ? 1 : 2;
+    return isLeader(dot) || told.contains(frame(dot)) ? 0 : hasNewState(dot) ? 1 : 2;
+  }
+
+  boolean isNamed(int dot) {
+    return content(dot).form() == MessageContent.Form.NAME;
   }
 
   /// Whether a dot leads the messages from one island to another, and is drawn large.

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.journal.event.FrameKey;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
@@ -9,6 +10,7 @@ import hearsay.ui.graph.model.Highlights;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /// The painter of the graph's animated layer: messages, their effects and highlights. Painting
 /// needs no window, so it can be benchmarked headless.
@@ -27,7 +29,11 @@ public final class GraphPainter {
   private static final double LEADER_BREADTH = 0.4;
   private static final double LEADER_EMS = 2.4;
 
+  /// The arrowhead of a name is larger, so that it stands out from the ring around that name.
+  private static final double NAME_ARROW_EMS = 1.7;
+
   private final BadgePainter badgePainter;
+  private final BadgePainter nameArrows;
   private final MessagePainter messagePainter;
   private final EffectPainter effectPainter;
   private final HighlightPainter highlightPainter;
@@ -37,6 +43,7 @@ public final class GraphPainter {
     var em = dotEm(plan.metrics());
     this.plan = plan;
     this.badgePainter = new BadgePainter(palette, Math.max(MIN_BADGE_EM, em));
+    this.nameArrows = new BadgePainter(palette, NAME_ARROW_EMS * Math.max(MIN_BADGE_EM, em));
     this.messagePainter = new MessagePainter(palette, em, isMotionReduced);
     this.highlightPainter = new HighlightPainter(palette, plan, messagePainter);
     this.effectPainter =
@@ -88,10 +95,10 @@ public final class GraphPainter {
             surface.faded(
                 opacity.applyAsDouble(dot),
                 () ->
-                    painter(flights, dot)
+                    (flights.isNamed(dot) ? nameArrows : painter(flights, dot))
                         .paintArrowhead(
                             surface,
-                            flights.hasNewState(dot),
+                            flights.hasNewState(dot) || flights.isNamed(dot),
                             box,
                             flights.route(dot).headingNear(box.center()))));
     badges.forEach(
@@ -101,7 +108,15 @@ public final class GraphPainter {
                 () ->
                     painter(flights, dot)
                         .paint(surface, flights.content(dot), flights.hasNewState(dot), box)));
-    highlightPainter.paintSelectedMessage(surface, highlights, flights, badges, clusterNanos);
+  }
+
+  /// Paints a ring around a message, if it is moving.
+  public void paintRing(
+      Surface surface, FlightTable flights, @Nullable FrameKey frame, long clusterNanos) {
+    if (frame != null) {
+      highlightPainter.paintRing(
+          surface, frame, flights, badges(flights, clusterNanos), clusterNanos);
+    }
   }
 
   /// The bounds of the messages that are drawn as badges, by their index in `flights`.
@@ -122,6 +137,11 @@ public final class GraphPainter {
         LEADER_SHARE * route.length(),
         LEADER_BREADTH * Math.min(island.body().width(), island.body().height()),
         LEADER_EMS * island.em());
+  }
+
+  /// How far the arrowhead of a badge extends beyond its frame, in pixels.
+  double arrowLength() {
+    return badgePainter.arrowLength();
   }
 
   double hitRadius(MessageShape kind) {

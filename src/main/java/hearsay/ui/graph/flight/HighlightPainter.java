@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.journal.event.FrameKey;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -51,19 +52,23 @@ final class HighlightPainter {
     route.chevron(surface, Math.max(0.5, 1 - 3 / length), depth, 0.6 * depth, thickness, color);
   }
 
-  void paintSelectedMessage(
+  void paintRing(
       Surface surface,
-      Highlights highlights,
+      FrameKey key,
       FlightTable flights,
       Map<Integer, Box> badges,
       long clusterNanos) {
-    var key = highlights.frame();
-    for (var dot = 0; key != null && dot < flights.size(); dot++) {
+    for (var dot = 0; dot < flights.size(); dot++) {
       if (flights.frame(dot).equals(key)) {
         var size = 2 * dots.radius(flights.kind(dot));
         var box =
             badges.getOrDefault(dot, Box.around(flights.pointAt(dot, clusterNanos), size, size));
-        BadgePainter.box(surface, box.grown(RING), size / 2 + RING, 3, palette.accent());
+        BadgePainter.box(
+            surface,
+            box.grown(RING),
+            (flights.isNamed(dot) ? RING : size / 2) + RING,
+            3,
+            palette.accent());
       }
     }
   }

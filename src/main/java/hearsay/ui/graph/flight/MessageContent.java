@@ -3,6 +3,7 @@ package hearsay.ui.graph.flight;
 import hearsay.base.text.Texts;
 import hearsay.engine.node.gossip.GossipMessages;
 import hearsay.engine.protocol.Message;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
@@ -23,7 +24,9 @@ public record MessageContent(List<Cell> cells, Form form) {
     /// A stacked bar without text.
     BAR,
     /// Lines of text, each with its figure before its label.
-    LINES
+    LINES,
+    /// One cell, whose figure is the message's name.
+    NAME
   }
 
   private static final Texts BADGES = Texts.of(MessageContent.class, "badges");
@@ -65,6 +68,33 @@ public record MessageContent(List<Cell> cells, Form form) {
     var isBar = cells.size() > maxCells && cells.stream().allMatch(it -> it.replica() != null);
     return new MessageContent(
         cells.stream().map(MessageContent::shortened).toList(), isBar ? Form.BAR : Form.GRID);
+  }
+
+  /// Returns the name of a message's type, as the protocol has it in every language.
+  public static String name(MessageKind kind) {
+    return kind.name().replace('_', ' ');
+  }
+
+  /// Returns the badge of a message on the *Inside* stage: its type, followed by its content if
+  /// that is short, as in "PULL v2", "PUSH v3: 3", "DELTA n1: 3" or "DIGEST".
+  public static MessageContent named(Message message, Replicas replicas) {
+    var cells = of(message, replicas, 1).cells();
+    var cell = cells.size() == 1 ? cells.getFirst() : bold("");
+    var content = content(message, cell);
+    var name = name(message.kind());
+    var text =
+        content.isEmpty() || content.length() > MAX_PRINTED_LENGTH ? name : name + " " + content;
+    return new MessageContent(List.of(Cell.of(text, cell.colour())), Form.NAME);
+  }
+
+  /// A pull shows only its version, because it asks for a value and does not offer one.
+  private static String content(Message message, Cell cell) {
+    if (message.kind().isQuorum() || MessageShape.of(message) == MessageShape.DIGEST) {
+      return message instanceof Message.Pull ? cell.label() : "";
+    }
+    return cell.label().isEmpty() || message instanceof Message.OfOperations
+        ? cell.figure()
+        : cell.label() + ": " + cell.figure();
   }
 
   /// Like [#of], for a message of a gossip round. One that offers no state shows its purpose.

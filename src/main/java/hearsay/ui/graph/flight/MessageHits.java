@@ -1,6 +1,7 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.journal.event.FrameKey;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkHits;
@@ -8,6 +9,7 @@ import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.IntToDoubleFunction;
 
 /// Hit testing for the moving messages of one frame.
@@ -37,20 +39,21 @@ public record MessageHits(
     var nanos = now.clusterNanos();
     var since = nanos - (long) (REACTION_NANOS * now.snapshot().clockRate());
     return badgeAt(point)
-        .filter(dot -> !isMoving || flights.hasNewState(dot))
+        .filter(dot -> !isMoving || flights.hasNewState(dot) || flights.isNamed(dot))
         .or(() -> flights.near(point, isMoving, reach, since, nanos).stream().boxed().findAny())
         .map(flights::frame);
   }
 
-  /// Finds the message that a click at this point inspects. Only one that stands still counts, and
-  /// only where it is drawn, so that the rest of its link can still be cut.
-  public Optional<FrameKey> standingAt(Point point) {
+  /// Finds the message that a click at this point picks. Only one that stands still or has its name
+  /// counts, and only where it is drawn, so that the rest of its link can still be cut.
+  public Optional<FrameKey> pickedAt(Point point) {
     if (isMoving()) {
-      return Optional.empty();
+      return badgeAt(point).filter(flights::isNamed).map(flights::frame);
     }
     var nanos = now.clusterNanos();
     var reach = Math.max(MIN_CLICK_RADIUS, painter.dotRadius());
     return badgeAt(point)
+        .or(() -> arrowheadAt(point))
         .or(() -> flights.near(point, false, _ -> reach, nanos, nanos).stream().boxed().findAny())
         .map(flights::frame);
   }
@@ -69,8 +72,20 @@ public record MessageHits(
   }
 
   private Optional<Integer> badgeAt(Point point) {
+    return badge((_, box) -> box.contains(point));
+  }
+
+  private Optional<Integer> arrowheadAt(Point point) {
+    return badge(
+        (dot, box) ->
+            box.grown(painter.arrowLength()).contains(point)
+                && flights.route(dot).nearestFraction(point)
+                    > flights.route(dot).nearestFraction(box.center()));
+  }
+
+  private Optional<Integer> badge(BiPredicate<Integer, Box> isHit) {
     return painter.badges(flights, now.clusterNanos()).entrySet().stream()
-        .filter(badge -> badge.getValue().contains(point))
+        .filter(badge -> isHit.test(badge.getKey(), badge.getValue()))
         .map(Map.Entry::getKey)
         .findAny();
   }

@@ -4,9 +4,9 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.flight.FeaturedMessage;
+import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.model.bytes.MessageBytes;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.Set;
@@ -37,19 +37,19 @@ public final class ShownBytes {
     }
     var entry =
         featured.at(journal, now, picked, !concealed.contains(Concealed.TRAFFIC)).orElse(null);
-    if (entry == null || !(entry.event() instanceof JournalEvent.FrameSent sent)) {
+    if (entry == null) {
       return hint(BYTES.get("none"));
     }
-    var next = new Source(entry, title(entry, sent, now, 0));
+    var isPicked = picked != null && picked.original().equals(FeaturedMessage.sent(entry).frame());
+    var next = new Source(entry, title(entry, now, 0, isPicked));
     if (!next.equals(source)) {
       source = next;
+      var bytes = MessageBytes.of(journal, entry).orElse(null);
       panel =
-          MessageBytes.of(journal, entry)
-              .map(
-                  it ->
-                      new BytesPanel(
-                          title(entry, sent, now, MessageBytes.length(it.message())), it))
-              .orElseGet(() -> hint(BYTES.get("unknown")));
+          bytes == null
+              ? hint(BYTES.get("unknown"))
+              : new BytesPanel(
+                  title(entry, now, MessageBytes.length(bytes.message()), isPicked), bytes);
     }
     return panel;
   }
@@ -59,10 +59,12 @@ public final class ShownBytes {
   }
 
   private static String title(
-      JournalEntry entry, JournalEvent.FrameSent sent, ClusterSnapshot now, int length) {
+      JournalEntry entry, ClusterSnapshot now, int length, boolean isPicked) {
+    var sent = FeaturedMessage.sent(entry);
     var from = now.displayName(sent.link().from(), entry.position());
     var to = now.displayName(sent.link().to(), entry.position());
-    return now.names()
-        .in(BYTES.get("title", sent.message().kind().name().replace('_', ' '), from, to, length));
+    var type = MessageContent.name(sent.message().kind());
+    var title = now.names().in(BYTES.get("title", type, from, to, length));
+    return isPicked ? BYTES.get("picked", title) : title;
   }
 }

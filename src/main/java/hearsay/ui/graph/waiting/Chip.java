@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 /// A waiting message as it stands in the graph.
 ///
+/// @param label what follows the name in place of the content; empty except on *Inside*
 /// @param shown the part of `content` for which there is room
 /// @param link the visible part of the link, from sender to receiver
 /// @param em the font size, in pixels
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 record Chip(
     InFlightMessage message,
     ProcessNames names,
+    String label,
     MessageContent content,
     MessageContent shown,
     Route link,
@@ -56,10 +58,10 @@ record Chip(
     return amount.isEmpty() ? name : name + " " + amount;
   }
 
-  /// The name and, if there is no room for the content, an operation's amount.
+  /// The name and its label, or an operation's amount if there is no room for the content.
   String title() {
     var isCompact = shown.cells().isEmpty() && !content.cells().isEmpty();
-    return title(id().name(), isCompact ? amountOf(message.message()) : "");
+    return title(id().name(), isCompact && label.isEmpty() ? amountOf(message.message()) : label);
   }
 
   /// The number of messages behind this one. It has a word, because "+1" would be an amount.
@@ -68,13 +70,13 @@ record Chip(
   }
 
   Chip showing(MessageContent part, double fontSize) {
-    return new Chip(message, names, content, part, link, fontSize, center, behind);
+    return new Chip(message, names, label, content, part, link, fontSize, center, behind);
   }
 
   /// Returns this chip with another one behind it.
   Chip before(Chip later) {
     var all = Stream.concat(behind.stream(), Stream.of(later)).toList();
-    return new Chip(message, names, content, shown, link, em, center, all);
+    return new Chip(message, names, label, content, shown, link, em, center, all);
   }
 
   Box box() {
@@ -107,14 +109,19 @@ record Chip(
 
   /// Returns the name and the content, if there is no room to show that; otherwise an empty string.
   String omitted() {
-    return shown.cells().isEmpty() && !content.cells().isEmpty()
+    return shown.cells().isEmpty() && content.cells().size() > (label.isEmpty() ? 0 : 1)
         ? id().name() + ": " + contentText()
         : "";
   }
 
   String description() {
     var text =
-        names.in(TEXTS.get("described", id().name(), message.link().from(), message.link().to()));
+        names.in(
+            TEXTS.get(
+                "described",
+                title(id().name(), label),
+                message.link().from(),
+                message.link().to()));
     return content.cells().isEmpty() ? text : text + ": " + contentText();
   }
 }

@@ -128,6 +128,7 @@ final class ChipControls extends Pane {
   /// Shows the bar of a message; null hides it.
   private void showBar(@Nullable ChipButton button) {
     active = button != null && buttons.containsValue(button) ? button : null;
+    menu.preview(active == null ? null : active.chip.message());
     if (active == null) {
       bar.setVisible(false);
     } else {

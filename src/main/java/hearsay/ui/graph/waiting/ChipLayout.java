@@ -1,5 +1,6 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.journal.description.Replicas;
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -27,6 +28,10 @@ final class ChipLayout {
   /// With more cards, links cross too often to keep the crossings free.
   private static final int MAX_CARDS_WITH_FREE_CROSSINGS = 6;
 
+  /// How far from the middle of its link a named message stands, as a share of the link. At the
+  /// steep ends of an arc, its wide box would hide the direction.
+  private static final double NAMED_REACH = 0.3;
+
   /// @param footprint the bounds of the compact message and its arrowhead
   private record Place(Point center, Box footprint) {}
 
@@ -37,9 +42,11 @@ final class ChipLayout {
   private final List<Box> obstacles;
 
   private final Box usual;
+  private final Replicas replicas;
   private final Map<Chip.Id, Place> places = new LinkedHashMap<>();
 
-  private ChipLayout(ChipPlan.Room room, Box usual) {
+  private ChipLayout(ChipPlan.Room room, Box usual, Replicas replicas) {
+    this.replicas = replicas;
     this.room = room;
     this.usual = usual;
     em = room.em();
@@ -53,8 +60,8 @@ final class ChipLayout {
   ///
   /// @param usual the size of a typical message that shows its content
   static Map<Chip.Id, Point> centers(
-      List<WaitHistory.Change> history, ChipPlan.Room room, Box usual) {
-    var layout = new ChipLayout(room, usual);
+      List<WaitHistory.Change> history, ChipPlan.Room room, Box usual, Replicas replicas) {
+    var layout = new ChipLayout(room, usual, replicas);
     for (var change : history) {
       var id = change.id();
       if (change.isStart()) {
@@ -70,8 +77,10 @@ final class ChipLayout {
 
   private Place place(WaitHistory.Change start, Route link) {
     var id = start.id();
-    var amount = room.isContentHidden() ? "" : start.amount();
-    var compact = ChipPainter.compactSize(Chip.title(id.name(), amount), em);
+    var message = room.isContentHidden() ? null : start.message();
+    var amount = message == null ? "" : Chip.amountOf(message);
+    var label = message == null ? "" : room.label(message, replicas).orElse(amount);
+    var compact = ChipPainter.compactSize(Chip.title(id.name(), label), em);
     // Unlike a state, no operation stands for another, so a few never share a place.
     var mayShare = amount.isEmpty() || places.size() >= ChipPlan.MAX_WITH_CONTENT;
     var taken = places.values().stream().map(Place::footprint).toList();
@@ -97,7 +106,9 @@ final class ChipLayout {
   private List<Point> clearOfCards(Route link, Box size) {
     var steps = (int) (link.length() / (STEP_EMS * em));
     return IntStream.range(1, steps)
-        .mapToObj(step -> link.at(1 - (double) step / steps))
+        .mapToDouble(step -> 1 - (double) step / steps)
+        .filter(at -> !room.areNamed() || Math.abs(at - 0.5) <= NAMED_REACH)
+        .mapToObj(link::at)
         .filter(center -> isFree(at(center, size, link).footprint(), obstacles))
         .toList();
   }
@@ -106,7 +117,7 @@ final class ChipLayout {
   /// crossings, unless that keeps a second message off the link.
   private List<Point> slots(Route link, Box compact, List<Point> clear) {
     var narrow = spread(clear, compact, link);
-    var wide = spread(clearOfCards(link, usual), usual, link);
+    var wide = room.areNamed() ? narrow : spread(clearOfCards(link, usual), usual, link);
     var slots = wide.size() < 2 && (wide.isEmpty() || narrow.size() == 2) ? narrow : wide;
     var uncrossed = slots.stream().filter(slot -> !isOnCrossing(slot)).toList();
     return uncrossed.size() < 2 ? slots : uncrossed;

@@ -106,6 +106,9 @@ final class ChipPainter {
     var colour = colour(palette, chip);
     var corner = chip.shown().cells().isEmpty() ? CORNER * em : 0.45 * em;
     BadgePainter.box(surface, box.grown(2), corner + 2, 0, palette.background());
+    if (isSelected) {
+      BadgePainter.box(surface, box.grown(5), corner + 5, 3, palette.accent());
+    }
     var arrow = arrow(box, chip.link(), em);
     if (arrow.length() >= 1) {
       var from = arrow.start();
@@ -121,9 +124,6 @@ final class ChipPainter {
       var badge =
           new Box(box.x() + inset, top, box.width() - 2 * inset, box.bottom() - inset - top);
       badges(palette, chip.shown(), em).paint(surface, chip.shown(), true, badge);
-    }
-    if (isSelected) {
-      BadgePainter.box(surface, box.grown(5), corner + 5, 3, palette.accent());
     }
   }
 

@@ -24,12 +24,24 @@ public record ChipPicture(
     Consumer<Surface> body,
     Consumer<Surface> surroundings) {
 
-  /// Returns the pictures for `now`, a snapshot of the journal.
   public static List<ChipPicture> of(
       Journal journal, ClusterSnapshot now, CardPlan cards, Box area, Palette palette) {
+    return of(journal, now, cards, area, palette, false);
+  }
+
+  /// Returns the pictures for `now`, a snapshot of the journal.
+  ///
+  /// @param areNamed whether they show their types, as on the *Inside* stage
+  public static List<ChipPicture> of(
+      Journal journal,
+      ClusterSnapshot now,
+      CardPlan cards,
+      Box area,
+      Palette palette,
+      boolean areNamed) {
     var history =
         now.waiting().isEmpty() ? List.<WaitHistory.Change>of() : WaitHistory.of(journal, now);
-    return ChipPlan.of(now, history, new ChipPlan.Room(cards, area, false)).stream()
+    return ChipPlan.of(now, history, new ChipPlan.Room(cards, area, false, areNamed)).stream()
         .map(chip -> of(chip, palette))
         .toList();
   }

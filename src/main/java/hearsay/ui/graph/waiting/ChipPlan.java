@@ -1,5 +1,6 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.engine.protocol.Message;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Decides how much the waiting messages show at the places that [ChipLayout] gives them. A few
@@ -29,6 +31,9 @@ final class ChipPlan {
   /// The font size of a message relative to that of the cards, and of a crowded one to the others.
   private static final double SCALE = 0.8;
 
+  /// The font size of named messages that lack room, relative to that of the cards.
+  private static final double CROWDED_SCALE = 0.7;
+
   /// From this many cards, the area must be this many em high for three messages to fit on a link.
   private static final int CROWDED_CARDS = 5;
 
@@ -40,10 +45,28 @@ final class ChipPlan {
   private static final Box CART_EMS = new Box(0, 0, 5.4, 3.6);
 
   /// The space for messages.
-  record Room(CardPlan cards, Box area, boolean isContentHidden) {
+  ///
+  /// @param areNamed whether each message is one line with its type, as on the *Inside* stage
+  /// @param scale the font size relative to that of the cards
+  record Room(CardPlan cards, Box area, boolean isContentHidden, boolean areNamed, double scale) {
+    Room(CardPlan cards, Box area, boolean isContentHidden, boolean areNamed) {
+      this(cards, area, isContentHidden, areNamed, areNamed ? 1 : SCALE);
+    }
+
+    Room(CardPlan cards, Box area, boolean isContentHidden) {
+      this(cards, area, isContentHidden, false);
+    }
+
+    /// What follows the name of a message in its title, if messages are named.
+    Optional<String> label(Message message, Replicas replicas) {
+      return areNamed && !isContentHidden
+          ? Optional.of("· " + MessageContent.named(message, replicas).cells().getFirst().figure())
+          : Optional.empty();
+    }
+
     /// The font size of messages, in pixels.
     double em() {
-      var em = SCALE * GraphPainter.linkEm(cards.metrics());
+      var em = scale * GraphPainter.linkEm(cards.metrics());
       var fitting = cards.boxes().size() < CROWDED_CARDS ? em : area.height() / CROWDED_HEIGHT_EMS;
       return Math.rint(Math.max(SMALLEST_EM, Math.min(em, fitting)));
     }
@@ -56,15 +79,36 @@ final class ChipPlan {
 
   private ChipPlan() {}
 
-  /// Returns one chip for each place, oldest first.
+  /// Returns one chip for each place, oldest first. Named messages that would cover each other
+  /// shrink, and then do without their types.
   static List<Chip> of(ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room) {
+    var chips = placed(snapshot, history, room);
+    if (!room.areNamed() || areApart(chips)) {
+      return chips;
+    }
+    var staysNamed = room.scale() > CROWDED_SCALE;
+    var scale = staysNamed ? CROWDED_SCALE : SCALE;
+    return of(
+        snapshot,
+        history,
+        new Room(room.cards(), room.area(), room.isContentHidden(), staysNamed, scale));
+  }
+
+  private static boolean areApart(List<Chip> chips) {
+    var boxes = chips.stream().map(Chip::box).toList();
+    return IntStream.range(0, boxes.size())
+        .allMatch(i -> ChipLayout.isFree(boxes.get(i), boxes.subList(0, i)));
+  }
+
+  private static List<Chip> placed(
+      ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room) {
     var ems = snapshot.rule().type().isCounter() ? COUNTER_EMS : CART_EMS;
     var usual = new Box(0, 0, ems.width() * room.em(), ems.height() * room.em());
     var waiting = new LinkedHashMap<Chip.Id, InFlightMessage>();
     snapshot.waiting().forEach(message -> waiting.put(Chip.Id.of(message), message));
     var replicas = Replicas.of(snapshot);
     var stacks = new LinkedHashMap<Point, Chip>();
-    ChipLayout.centers(history, room, usual)
+    ChipLayout.centers(history, room, usual, replicas)
         .forEach(
             (id, center) -> {
               var message = waiting.get(id);
@@ -89,6 +133,7 @@ final class ChipPlan {
     return new Chip(
         message,
         replicas.names(),
+        room.label(message.message(), replicas).orElse(""),
         content,
         MessageContent.NONE,
         link,
@@ -98,7 +143,7 @@ final class ChipPlan {
   }
 
   private static Chip largest(Chip compact, List<Chip> others, Replicas replicas, Room room) {
-    if (room.isContentHidden() || !compact.behind().isEmpty()) {
+    if (room.isContentHidden() || room.areNamed() || !compact.behind().isEmpty()) {
       return compact;
     }
     var taken = new ArrayList<>(room.cards().boxes().values());

@@ -14,9 +14,10 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.MenuItem;
+import org.jspecify.annotations.Nullable;
 
 /// The menu of a moving or waiting message, and the items with which a node sends its state. Items
 /// that a lesson locks are disabled.
@@ -26,6 +27,12 @@ public final class MessageMenu {
   private final ObservableValue<ClusterSnapshot> snapshots;
   private final MessageCommands commands;
   private final SelectionState selection;
+  private boolean hasBytes;
+
+  /// The waiting message that is selected only while it has the mouse or the focus.
+  private @Nullable Selection previewed;
+
+  private Selection beforePreview = Selection.NONE;
 
   public MessageMenu(
       ObservableValue<ClusterSnapshot> snapshots,
@@ -53,17 +60,55 @@ public final class MessageMenu {
       items.add(command("drop", () -> commands.drop(message)));
       items.add(command("duplicate", () -> commands.duplicate(message)));
     }
+    if (hasBytes) {
+      items.add(item(TEXTS.get("bytes"), () -> selection.select(selectionOf(message))));
+    }
     items.add(item(TEXTS.get("inspect"), () -> inspect(message)));
     return items;
   }
 
-  /// Opens a message in the inspector, if it is still in flight.
-  public void inspect(FrameKey frame) {
-    Optional.ofNullable(snapshots.getValue().flights().get(frame)).ifPresent(this::inspect);
+  /// Whether the stage shows the bytes of the selected message.
+  public boolean hasBytes() {
+    return hasBytes;
+  }
+
+  void setHasBytes(boolean hasBytes) {
+    this.hasBytes = hasBytes;
+  }
+
+  public static String bytesHint() {
+    return TEXTS.get("bytes.click");
+  }
+
+  /// Selects a message that is still in flight, and opens the inspector unless the stage shows its
+  /// bytes.
+  public void pick(FrameKey frame) {
+    var message = snapshots.getValue().flights().get(frame);
+    if (message != null && hasBytes) {
+      selection.select(selectionOf(message));
+    } else if (message != null) {
+      inspect(message);
+    }
+  }
+
+  /// Selects a message for as long as it is pointed at, if the stage shows its bytes. Null restores
+  /// the earlier selection, unless the user has selected something else meanwhile.
+  void preview(@Nullable InFlightMessage message) {
+    var selected = selection.selectionProperty();
+    var next = message == null || !hasBytes ? null : selectionOf(message);
+    if (!Objects.equals(next, previewed)) {
+      beforePreview = selected.get().equals(previewed) ? beforePreview : selected.get();
+      previewed = next;
+      selected.set(next == null ? beforePreview : next);
+    }
   }
 
   private void inspect(InFlightMessage message) {
-    selection.inspect(new Selection.Frame(message.frame(), message.link(), message.position()));
+    selection.inspect(selectionOf(message));
+  }
+
+  private static Selection selectionOf(InFlightMessage message) {
+    return new Selection.Frame(message.frame(), message.link(), message.position());
   }
 
   /// Stops the messages while a menu is open, and returns what lets them move again.

@@ -11,16 +11,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The order in which messages began and ceased to wait, since the last moment when none waited.
 final class WaitHistory {
   private static final int ENTRIES_PER_READ = 4_096;
 
-  /// @param amount the [Chip#amountOf] a message that begins to wait
-  record Change(Chip.Id id, boolean isStart, String amount) {}
+  /// @param message the content of a message that begins to wait, if the journal still has it
+  record Change(Chip.Id id, boolean isStart, @Nullable Message message) {}
 
   private final Map<FrameKey, Chip.Id> waiting = new LinkedHashMap<>();
-  private final Map<FrameKey, Message> operations = new HashMap<>();
+  private final Map<FrameKey, Message> messages = new HashMap<>();
   private final List<Change> changes = new ArrayList<>();
 
   private WaitHistory() {}
@@ -59,9 +60,7 @@ final class WaitHistory {
   }
 
   private void sent(FrameKey frame, Message message) {
-    if (!message.operations().isEmpty()) {
-      operations.put(frame.original(), message);
-    }
+    messages.put(frame.original(), message);
   }
 
   private void start(FrameKey frame, Chip.Id id) {
@@ -71,8 +70,7 @@ final class WaitHistory {
       while (at > 0 && isLaterInSameSend(changes.get(at - 1), id)) {
         at--;
       }
-      var message = operations.get(frame.original());
-      changes.add(at, new Change(id, true, message == null ? "" : Chip.amountOf(message)));
+      changes.add(at, new Change(id, true, messages.get(frame.original())));
     }
   }
 
@@ -90,7 +88,7 @@ final class WaitHistory {
     if (waiting.isEmpty()) {
       changes.clear();
     } else if (id != null) {
-      changes.add(new Change(id, false, ""));
+      changes.add(new Change(id, false, null));
     }
   }
 }

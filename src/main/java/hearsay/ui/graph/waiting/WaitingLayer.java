@@ -37,6 +37,7 @@ public final class WaitingLayer {
   }
 
   private final ChipControls controls;
+  private final MessageMenu menu;
   private final Map<Chip.Id, Travel> arriving = new HashMap<>();
   private final Supplier<Approach> approach;
   private List<InFlightMessage> waiting = List.of();
@@ -48,6 +49,7 @@ public final class WaitingLayer {
 
   public WaitingLayer(MessageCommands commands, MessageMenu menu, Supplier<Approach> approach) {
     this.approach = approach;
+    this.menu = menu;
     controls = new ChipControls(commands, menu);
   }
 
@@ -58,8 +60,17 @@ public final class WaitingLayer {
 
   /// Sets the space for messages.
   public void plan(CardPlan cards, Box area, boolean isContentHidden) {
-    room = new ChipPlan.Room(cards, area, isContentHidden);
+    room = new ChipPlan.Room(cards, area, isContentHidden, room.areNamed());
     isRoomNew = true;
+  }
+
+  /// Sets whether messages show their types, and the stage their bytes, as *Inside* does.
+  public void setNamed(boolean areNamed) {
+    if (areNamed != room.areNamed()) {
+      room = new ChipPlan.Room(room.cards(), room.area(), room.isContentHidden(), areNamed);
+      isRoomNew = true;
+      menu.setHasBytes(areNamed);
+    }
   }
 
   /// Follows the journal. If `isAnimated` is false, messages are at their places at once.

@@ -26,6 +26,7 @@ final class HexView extends FlowPane {
   private final Map<Integer, Node> runsByOffset = new HashMap<>();
 
   HexView(Row.Bytes bytes, ByteHighlight marking) {
+    setId("wire-bytes");
     getStyleClass().add("hex");
     for (var field : bytes.fields()) {
       for (int from = 0; from < field.length(); from += RUN) {

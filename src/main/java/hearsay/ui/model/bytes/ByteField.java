@@ -68,19 +68,24 @@ public record ByteField(String name, String value, int offset, String hex, Role 
       case DECREMENTS -> TEXTS.get("caption.decrements", shortValue());
       case COUNT -> TEXTS.get("caption.count", shortValue());
       case HASH -> name;
-      case SENDER, VERSION, VALUE, DETAIL -> TEXTS.get("caption", name, shortValue());
+      case SENDER, VERSION, VALUE, DETAIL ->
+          TEXTS.get(isNumber() ? "caption" : "caption.text", name, shortValue());
     };
   }
 
   /// Returns a caption for a place that is too narrow for [#caption].
   public String shortCaption() {
     return switch (role) {
-      case TYPE -> value.substring(value.indexOf(' ') + 1);
+      case TYPE -> value.substring(value.indexOf(' ') + 1).replace('_', ' ');
       case NODE, COUNT -> shortValue();
       case INCREMENTS -> "+" + shortValue();
       case DECREMENTS -> "−" + shortValue();
       case SENDER, VERSION, VALUE, HASH, DETAIL -> caption();
     };
+  }
+
+  private boolean isNumber() {
+    return value.matches("[+-]?\\d+");
   }
 
   private String shortValue() {

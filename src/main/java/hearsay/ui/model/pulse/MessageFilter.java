@@ -30,6 +30,9 @@ public final class MessageFilter {
   /// In a larger cluster, the sides are compared only once a frame.
   private static final int MAX_WALKED_NODES = 30;
 
+  /// In a larger cluster, *Inside* draws no more routine messages than the graph does.
+  static final int MAX_INSIDE_NODES = 12;
+
   /// Which routine messages are wanted.
   public enum Mode {
     ALL,
@@ -44,6 +47,7 @@ public final class MessageFilter {
   private Set<String> upToDate = Set.of();
   private ShownMessages shown = ShownMessages.ALL;
   private boolean hasBegun;
+  private boolean isInside;
 
   public MessageFilter(Supplier<Journal> journal) {
     this.journal = journal;
@@ -52,6 +56,12 @@ public final class MessageFilter {
   /// The result for the latest frame. It is the same instance for as long as it is equal.
   public ShownMessages shown() {
     return shown;
+  }
+
+  /// From the next frame on, names the messages and draws the routine ones too, unless [Mode#NONE]
+  /// hides them.
+  public void setInside(boolean isInside) {
+    this.isInside = isInside;
   }
 
   public void onFrame(ShownMoment showing, Mode mode, @Nullable FrameKey selected) {
@@ -69,10 +79,15 @@ public final class MessageFilter {
     }
     // An imported trace has no sides, in manual mode every message is the user's, and in rounds the
     // useless calls are half of the story.
+    var isAll =
+        mode == Mode.ALL
+            || now.isManual()
+            || now.rounds().isOn()
+            || now.groups().isEmpty()
+            || (isInside && mode != Mode.NONE && now.nodes().size() <= MAX_INSIDE_NODES);
     var next =
-        mode == Mode.ALL || now.isManual() || now.rounds().isOn() || now.groups().isEmpty()
-            ? ShownMessages.ALL
-            : new ShownMessages(false, mode == Mode.NONE ? Map.of() : catchUps, selected);
+        new ShownMessages(
+            isAll, isAll || mode == Mode.NONE ? Map.of() : catchUps, selected, isInside);
     shown = next.equals(shown) ? shown : next;
   }
 

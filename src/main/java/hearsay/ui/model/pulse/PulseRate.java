@@ -152,9 +152,11 @@ public final class PulseRate {
     }
   }
 
-  private static boolean isInformative(InFlightMessage flight, ClusterSnapshot snapshot) {
+  /// A routine message counts where it may be drawn large, with its name.
+  private boolean isInformative(InFlightMessage flight, ClusterSnapshot snapshot) {
     return !flight.waits()
         && (snapshot.rounds().isOn()
+            || (messages.shown().areNamed() && messages.shown().isAll())
             || flight.message().kind().isQuorum()
             || snapshot.wouldChangeReceiver(flight));
   }

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 /// @param isAll whether every routine message is drawn
 /// @param catchUps by node, the period in which its side is not up to date
 /// @param selected the selected message, which is drawn in any case
+/// @param areNamed whether messages show their names, as on the *Inside* stage
 public record ShownMessages(
-    boolean isAll, Map<String, CatchUp> catchUps, @Nullable FrameKey selected) {
-  public static final ShownMessages ALL = new ShownMessages(true, Map.of(), null);
+    boolean isAll, Map<String, CatchUp> catchUps, @Nullable FrameKey selected, boolean areNamed) {
+  public static final ShownMessages ALL = new ShownMessages(true, Map.of(), null, false);
 
   /// A period in which a side is not up to date.
   ///

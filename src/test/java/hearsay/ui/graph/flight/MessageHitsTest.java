@@ -54,9 +54,9 @@ class MessageHitsTest {
     var past = new ShownMoment(snapshot, snapshot, List.of(), true, false, HOP_NANOS / 2, 0);
     var still = new MessageHits(moving.flights(), moving.links(), moving.painter(), past);
 
-    assertThat(still.standingAt(link.at(0.5))).contains(frame);
-    assertThat(still.standingAt(link.at(0.05))).isEmpty();
-    assertThat(moving.standingAt(link.at(0.5))).isEmpty();
+    assertThat(still.pickedAt(link.at(0.5))).contains(frame);
+    assertThat(still.pickedAt(link.at(0.05))).isEmpty();
+    assertThat(moving.pickedAt(link.at(0.5))).isEmpty();
   }
 
   @Test

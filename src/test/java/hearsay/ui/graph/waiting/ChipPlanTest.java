@@ -208,6 +208,24 @@ class ChipPlanTest {
     }
   }
 
+  @Test
+  void namedMessagesShowTheirTypeUnlessItIsHiddenOrTheyWouldCoverEachOther() throws IOException {
+    var journal = afterSends(3, Rule.VERSIONED, "n1", "n2", "n3");
+    var now = journal.latest();
+    var stage = new Box(0, 0, 1366, 500);
+    var cards = room(now, stage).cards();
+    var narrow = room(now, new Box(0, 0, 520, 300));
+
+    assertThat(chips(journal, now, new ChipPlan.Room(cards, stage, false, true)))
+        .extracting(Chip::title)
+        .contains("m1 · PUSH v0: 0");
+    assertThat(chips(journal, now, new ChipPlan.Room(cards, stage, true, true)))
+        .extracting(Chip::title)
+        .containsOnly("m1", "m2", "m3");
+    assertNothingCovered(
+        chips(journal, now, new ChipPlan.Room(narrow.cards(), narrow.area(), false, true)), narrow);
+  }
+
   private static Map<Chip.Id, Point> centers(List<Chip> chips) {
     var centers = new HashMap<Chip.Id, Point>();
     for (var chip : chips) {

@@ -52,7 +52,8 @@ class InspectorPaneTest {
   private static final String[] SAME =
       Stream.concat(
               Stream.of("DIGEST_ACK", "PN-counter", "ms", "µs"),
-              Stream.of(MessageKind.values()).map(MessageKind::toString))
+              Stream.of(MessageKind.values())
+                  .flatMap(kind -> Stream.of(kind.name(), kind.name().replace('_', ' '))))
           .toArray(String[]::new);
 
   /// An incarnation, with or without its node.
