@@ -54,7 +54,7 @@ ask: Nobody clicks again. How can n3 still get the update?
 wrong: n1 sends it again | n1 does not know that its PUSH was lost.
 wrong: The discovery server has it | That server knows only addresses, and never sees the counter.
 right: n3 asks its peers | n3 cannot know when it is behind, so it asks regularly.
-caption: n3's timer runs out, and it asks its peers with a PULL. That has type 1, and holds n3's own state.
+caption: We let n3's timer run out. It asks its peers with a PULL, which has type 1 and holds n3's own state.
 round at n3
 note: Here n3 asks all its peers. Left to itself, a node picks a few at random.
 caption: The PULL arrives at n1, which answers with a PUSH.
@@ -101,7 +101,7 @@ wrong: The log of every node | The logs stay on the nodes' own disks.
 right: Its peers' addresses | With those, n4 can ask its peers for the counter.
 caption: n4 starts alone. It registers, gets the list of its peers, and then gets the counter from them.
 join
-say: The server only introduces nodes to each other. The counter never passes through it.
+say: The server only introduces the nodes. The counter never passes through it.
 caption: n2 crashes, and its heartbeats stop.
 crash n2
 say: The server cannot tell a crash from a delay. It removes an entry after 10 seconds without a heartbeat.
@@ -124,7 +124,7 @@ wrong: 1 | Its peers are running, but n4 has none of their addresses.
 right: 0 | n4 has no peer list, and no other node knows of n4.
 caption: n4 starts, and tries to register.
 join
-say: n4 runs, but stands alone. Without the server, the old nodes carry on, but nobody can join them.
+say: n4 stands alone. Without the server, the old nodes carry on, but nobody can join them.
 caption: The server restarts with an empty list. All nodes register, and n4 gets its peers and catches up.
 restart discovery
 say: The server needs no disk, because the nodes fill its list again.

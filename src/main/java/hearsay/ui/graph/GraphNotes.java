@@ -37,6 +37,7 @@ final class GraphNotes extends HBox {
   private final HighlightLegend highlightLegend = new HighlightLegend();
   private final SeenSymbols seen = new SeenSymbols();
   private boolean hasNote;
+  private boolean isLegendWanted = true;
 
   GraphNotes() {
     getStyleClass().add("graph-notes");
@@ -64,6 +65,11 @@ final class GraphNotes extends HBox {
     var right = tools.width() > 0 ? tools.x() : free.right();
     var height = Math.max(height(text), tools.height());
     resizeRelocate(free.x(), free.bottom() - height, Math.max(0, right - free.x()), height);
+  }
+
+  void setLegendWanted(boolean isWanted) {
+    isLegendWanted = isWanted;
+    chooseContent();
   }
 
   void showLegend(
@@ -114,6 +120,6 @@ final class GraphNotes extends HBox {
 
   private void chooseContent() {
     Visibility.set(linkCount, hasNote && !highlightLegend.isVisible());
-    Visibility.set(legend, !highlightLegend.isVisible());
+    Visibility.set(legend, isLegendWanted && !highlightLegend.isVisible());
   }
 }

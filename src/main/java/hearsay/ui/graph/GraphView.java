@@ -361,7 +361,9 @@ public final class GraphView extends Region {
     var all = new Box(0, 0, Math.max(1, getWidth()), Math.max(1, getHeight()));
     var free = reserveBand(all);
     var count = snapshot.nodes().size();
-    var aboveNotes = notes.reserveSpace(free, textSize());
+    // Named messages need no legend, and opened cards need the height.
+    notes.setLegendWanted(band == null);
+    var aboveNotes = band == null ? notes.reserveSpace(free, textSize()) : free;
     var room = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     var area = places.reserveSpace(room, snapshot);
     nodes.popover.dock(places.dock());

@@ -44,7 +44,7 @@ final class OffscreenGraph {
     frame = new PictureFrame(caption, options.isDark());
     frame.setTitle(title);
     List.of("picture-verdict", "picture-story", "picture-detail").forEach(frame::addLine);
-    if (caption != null) {
+    if (caption != null && shown != PictureExport.View.INSIDE) {
       // The graph's own legend gives way to cards, so the style sheet hides it in every picture.
       frame.addLegend(Legend.row(session.journal().latest()));
     }
