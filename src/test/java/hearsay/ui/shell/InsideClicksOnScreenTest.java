@@ -49,7 +49,7 @@ class InsideClicksOnScreenTest {
   void aboveFiveNodesTheDockFollowsTheSelectionAndNoCardMoves() throws IOException {
     lab.viewModel().cluster().addNode();
     lab.until(
-        () -> lab.isShown("#node-n6") && !graph().areCardsMoving() && docked().name().equals("n1"));
+        () -> lab.isShown("#node-n6") && !graph().areCardsMoving() && docked().name().equals("n6"));
     var before = lab.center("n4");
 
     lab.click(lab.onFx(() -> plus(lab.node("#node-n4"))));

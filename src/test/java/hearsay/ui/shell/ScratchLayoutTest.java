@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import hearsay.ui.model.*;
 import hearsay.ui.model.settings.*;
+import hearsay.ui.model.setup.TwinVariant;
 import java.nio.file.*;
 import org.junit.jupiter.api.*;
 import org.junit.jupiter.api.extension.*;
@@ -39,6 +40,14 @@ class ScratchLayoutTest {
         lab.viewModel().cluster().time().setHopNanos(1_500_000_000L);
         lab.click("#healAll");
         Thread.sleep(Long.parseLong(p[0].replaceAll("\\D", "")));
+      }
+      if (p[0].contains("twin")) {
+        lab.run(
+            () ->
+                lab.viewModel()
+                    .choice()
+                    .askFor(TwinVariant.of(hearsay.engine.crdt.Rule.VERSIONED)));
+        Thread.sleep(4000);
       }
       Thread.sleep(1000);
       var img = lab.onFx(() -> lab.stage().getScene().snapshot(null));

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +110,7 @@ public final class CardPopover extends Pane {
   }
 
   private void showDocked(Map<String, CardModel> models, Dock place) {
-    var node = chosen(models.keySet());
+    var node = chosen(models.keySet(), place);
     if (!node.equals(node())) {
       open(node);
     }
@@ -120,11 +121,13 @@ public final class CardPopover extends Pane {
 
   /// Returns which of the cards the next [#show] puts in the dock: one, or none without a dock.
   public Set<String> docked(Set<String> cards) {
-    return dock == null || cards.isEmpty() ? Set.of() : Set.of(chosen(cards));
+    return dock == null || cards.isEmpty() ? Set.of() : Set.of(chosen(cards, dock));
   }
 
-  private String chosen(Set<String> cards) {
-    var selected = selectionState.selectedNodeProperty().get();
-    return cards.contains(selected) ? selected : Collections.min(cards, NodeNames.ORDER);
+  private String chosen(Set<String> cards, Dock place) {
+    return Stream.of(selectionState.selectedNodeProperty().get(), place.newest())
+        .filter(cards::contains)
+        .findFirst()
+        .orElseGet(() -> Collections.min(cards, NodeNames.ORDER));
   }
 }

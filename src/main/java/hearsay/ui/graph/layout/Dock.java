@@ -1,6 +1,8 @@
 package hearsay.ui.graph.layout;
 
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param box the bounds of the opened card
 /// @param rest the area that is left for the ordinary cards
-public record Dock(Box box, CardMetrics metrics, Box rest) {
+/// @param newest the node to open while none is selected: the last local one, or empty if none is
+public record Dock(Box box, CardMetrics metrics, Box rest, String newest) {
   /// The greatest share of the width that the dock takes.
   private static final double MAX_SHARE = 0.3;
 
@@ -36,6 +39,11 @@ public record Dock(Box box, CardMetrics metrics, Box rest) {
     return new Dock(
         Box.around(center, card.width(), card.height()).snapped(),
         card,
-        new Box(area.x() + width, area.y(), area.width() - width, area.height()));
+        new Box(area.x() + width, area.y(), area.width() - width, area.height()),
+        snapshot.nodes().values().stream()
+            .filter(node -> !node.isExternal())
+            .map(NodeSnapshot::name)
+            .max(NodeNames.ORDER)
+            .orElse(""));
   }
 }
