@@ -10,10 +10,11 @@ import java.util.List;
 record Window(Venue venue) implements Benchmark {
   private static final List<WindowProbe> MANY =
       List.of(
-          new WindowProbe(60, Rule.PN),
-          new WindowProbe(150, Rule.PN),
-          new WindowProbe(1_000, Rule.PN),
-          new WindowProbe(12, Rule.OR_SET));
+          new WindowProbe(60, Rule.PN, false),
+          new WindowProbe(150, Rule.PN, false),
+          new WindowProbe(1_000, Rule.PN, false),
+          new WindowProbe(12, Rule.OR_SET, false),
+          new WindowProbe(5, Rule.PN, true));
 
   static final List<PartitionProbe> PARTITIONS =
       List.of(new PartitionProbe(5), new PartitionProbe(30));
@@ -30,9 +31,11 @@ record Window(Venue venue) implements Benchmark {
       var run = ProbeRun.of(probe.name(), effort, venue.windowOptions());
       figures.add(
           Figure.of(
-                  "Explore, %d %s, a click a second"
+                  "%s, %d %s, a click a second"
                       .formatted(
-                          probe.nodes(), probe.rule().type().isCounter() ? "nodes" : "cart nodes"),
+                          probe.isInside() ? "Inside" : "Explore",
+                          probe.nodes(),
+                          probe.rule().type().isCounter() ? "nodes" : "cart nodes"),
                   Journalling.ON,
                   Unit.FRAMES_PER_SECOND,
                   run.value("clicked-pictures"))

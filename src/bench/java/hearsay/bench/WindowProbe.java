@@ -10,6 +10,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabWindow;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +24,8 @@ import javafx.stage.Stage;
 /// The real window over real nodes: shown, left alone in Explore, and clicked once a second.
 ///
 /// @param nodes of the cluster, at most a few in a small size
-record WindowProbe(int nodes, Rule rule) implements Probe {
+/// @param isInside whether the stage is Inside, with logs and a discovery server
+record WindowProbe(int nodes, Rule rule, boolean isInside) implements Probe {
   /// After the last change rounds back off, to ten sync intervals at most; by then they have.
   static final Duration SETTLING = Duration.ofSeconds(12);
 
@@ -32,7 +34,10 @@ record WindowProbe(int nodes, Rule rule) implements Probe {
 
   @Override
   public String name() {
-    return "window-" + nodes + (rule.type().isCounter() ? "" : "-cart");
+    return "window-"
+        + nodes
+        + (rule.type().isCounter() ? "" : "-cart")
+        + (isInside ? "-inside" : "");
   }
 
   @Override
@@ -41,6 +46,9 @@ record WindowProbe(int nodes, Rule rule) implements Probe {
     var size = isQuick ? Math.min(nodes, effort.nodes()) : nodes;
     var settings =
         new ClusterSettings(size, rule, Topology.MESH.grownTo(nodes), PaceScale.LECTURE_NANOS, 1);
+    if (isInside) {
+      settings = settings.withLog(true).withSomeDiscovery();
+    }
     var started = new CompletableFuture<Void>();
     Platform.startup(() -> started.complete(null));
     started.join();
@@ -51,7 +59,10 @@ record WindowProbe(int nodes, Rule rule) implements Probe {
 
     onScreen(
         () -> {
-          lab.appearance().levelProperty().set(DetailLevel.EXPLORE);
+          lab.appearance()
+              .levelProperty()
+              .set(isInside ? DetailLevel.LECTURE : DetailLevel.EXPLORE);
+          lab.appearance().stageProperty().set(isInside ? StageView.INSIDE : StageView.GRAPH);
           return lab;
         });
     rest(isQuick ? effort.span() : SETTLING);
