@@ -71,8 +71,9 @@ final class OpenedPart extends Region {
     var window = getScene() == null ? null : getScene().getWindow();
     pixels.fit(box.width(), box.height(), window == null ? 1 : window.getOutputScaleX());
     words.resize(box.width(), box.height());
-    place(crash, NodePainter.crashButton(box), crashes);
-    place(addLogs, NodePainter.logButton(box), addsLogs);
+    var painter = new NodePainter(box);
+    place(crash, painter.crashButton(), crashes);
+    place(addLogs, painter.logButton(), addsLogs);
   }
 
   private static void place(Button button, Box box, Offer offer) {

@@ -34,7 +34,7 @@ public record NodePanel(
 
   @Override
   public void paint(Surface surface, Box box, Palette palette) {
-    new NodePainter(surface, box, palette).paint(this);
+    new NodePainter(box).paint(this, surface, palette);
   }
 
   @Override

@@ -26,12 +26,6 @@ public record CardMetrics(
   /// The height of a node's vector, and of each line of its buffer, in em.
   public static final double BUFFER_LINE_EMS = 1.5;
 
-  /// The height that opening adds to a card, in em.
-  public static final double OPENED_EMS = 7;
-
-  /// The part of that height which lies below the memory's box, in em.
-  public static final double DISK_EMS = 4.1;
-
   public CardMetrics(CardSize size, double em, CardFit fit, double width, double height) {
     this(size, em, fit, width, height, false);
   }
@@ -87,12 +81,32 @@ public record CardMetrics(
 
   /// Returns a card that is taller by its peers, its timer and its log.
   public CardMetrics opened() {
-    return new CardMetrics(size, em, fit, width, height + Math.rint(OPENED_EMS * em), true);
+    return opened(OpenedForm.TALL);
+  }
+
+  /// Like [#opened()], but wider and lower.
+  public CardMetrics openedWide() {
+    return opened(OpenedForm.WIDE);
+  }
+
+  private CardMetrics opened(OpenedForm least) {
+    var wider = Math.max(width, least.widthEms() * em);
+    var lower = Math.rint(OpenedForm.ofCard(wider / em).heightEms() * em);
+    return new CardMetrics(size, em, fit, wider, height + lower, true);
+  }
+
+  /// Whether an opened card of this width has the form of [#openedWide].
+  public boolean isWide() {
+    return form() == OpenedForm.WIDE;
+  }
+
+  private OpenedForm form() {
+    return OpenedForm.ofCard(width / em);
   }
 
   /// The part of the height that lies below the face and the buffer; 0 unless the card is opened.
   public double openedHeight() {
-    return isOpened ? Math.rint(OPENED_EMS * em) : 0;
+    return isOpened ? Math.rint(form().heightEms() * em) : 0;
   }
 
   /// The height of the face and the buffer.
@@ -102,7 +116,7 @@ public record CardMetrics(
 
   /// The height of the card's own box. The disk's box of an opened card stands below it.
   public double memoryHeight() {
-    return height - Math.rint(openedHeight() * DISK_EMS / OPENED_EMS);
+    return isOpened ? height - Math.rint(form().diskEms() * em) : height;
   }
 
   public int bufferLines() {

@@ -238,7 +238,7 @@ class NodePanelsTest {
   }
 
   @Test
-  void theTimerIsOffInManualMode() throws Exception {
+  void theTimerIsHeldInManualMode() throws Exception {
     assertThat(panel(record("nodes 2; n1+1"), "n1", at(0)).timer())
         .isEqualTo(new NodeTimer(OPENED_CARD.text("timer.manual"), 0, false));
   }

@@ -1,0 +1,68 @@
+package hearsay.ui.graph.inside;
+
+import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.Surface.Anchor;
+import hearsay.ui.draw.TextWidth;
+import hearsay.ui.graph.geometry.Box;
+
+/// Draws the boxes and texts of an opened card. Lengths are in em from a corner at (`left`, `top`)
+/// pixels, and a text's y is that of its middle.
+record NodeCanvas(Surface surface, double left, double top, double em) {
+  static final double FONT = 0.82;
+
+  /// Returns a canvas whose corner is at a point of this one, and whose em is `scale` times larger.
+  NodeCanvas at(double x, double y, double scale) {
+    return new NodeCanvas(surface, left + x * em, top + y * em, scale * em);
+  }
+
+  void fill(Box shape, double radius, int colour) {
+    rectangle(shape, radius, 0, colour);
+  }
+
+  void outline(Box shape, double radius, double thickness, int colour) {
+    rectangle(shape, radius, Math.max(1, thickness * em), colour);
+  }
+
+  private void rectangle(Box shape, double radius, double stroke, int colour) {
+    var at =
+        new Box(
+                left + shape.x() * em,
+                top + shape.y() * em,
+                shape.width() * em,
+                shape.height() * em)
+            .snapped()
+            .grown(-stroke / 2);
+    var centre = at.center();
+    surface.box(
+        centre.x(), centre.y(), at.width() / 2, at.height() / 2, radius * em, stroke, colour);
+  }
+
+  /// Fills the last `part` of a disc, clockwise.
+  void sector(double x, double y, double radius, double part, int colour) {
+    if (part == 1) {
+      surface.disc(left + x * em, top + y * em, radius * em, colour);
+    } else if (part > 0) {
+      surface.wedge(left + x * em, top + y * em, radius * em, 1 - part, 1, colour);
+    }
+  }
+
+  /// Draws a text that shrinks to end before `end`, and returns where it ends.
+  double text(String text, double x, double y, double end, boolean isBold, int colour) {
+    double size = TextWidth.fittingSize(text, FONT * em, (end - x) * em);
+    draw(text, x, y, Anchor.START, size, isBold, colour);
+    return x + TextWidth.of(text, size) / em;
+  }
+
+  void centred(String text, Box in, double y, double font, boolean isBold, int colour) {
+    double size = TextWidth.fittingSize(text, font * em, in.width() * em);
+    draw(text, in.center().x(), y, Anchor.MIDDLE, size, isBold, colour);
+  }
+
+  private void draw(
+      String text, double x, double y, Anchor anchor, double size, boolean isBold, int colour) {
+    if (!text.isEmpty()) {
+      double baseline = Math.rint(top + y * em + 0.36 * size);
+      surface.text(text, left + x * em, baseline, anchor, size, isBold, colour);
+    }
+  }
+}
