@@ -24,29 +24,41 @@ final class HandoutCard {
 
   private final JsonNode scene;
   private final double width;
+
+  /// The heights of the face, of the outline and of the whole card. They differ if it is opened.
   private final double height;
+
+  private final double outlineHeight;
+  private final double bottom;
   private final StringBuilder svg = new StringBuilder();
 
-  private HandoutCard(JsonNode scene, JsonNode box) {
+  private HandoutCard(JsonNode scene, JsonNode plan, JsonNode box) {
     this.scene = scene;
     width = box.path("width").asDouble();
-    height = box.path("height").asDouble();
+    bottom = box.path("height").asDouble();
+    height = plan.path("faceHeight").asDouble(bottom);
+    outlineHeight = plan.path("memoryHeight").asDouble(bottom);
   }
 
   /// Returns the SVG of the node with an index, which is empty if it has no card at that time.
-  static String of(JsonNode scene, JsonNode plan, int index, long millis) {
+  ///
+  /// @param part the SVG of the lower part, which is drawn if the card is opened
+  static String of(JsonNode scene, JsonNode plan, int index, long millis, String part) {
     var node = scene.path("nodes").path(index);
     var state = scene.path("cards").path(Track.at(node.path("states"), millis).asInt(-1));
     var box = plan.path("boxes").path(index);
     if (!state.isObject() || !box.isObject()) {
       return "";
     }
-    var card = new HandoutCard(scene, box);
+    var card = new HandoutCard(scene, plan, box);
     var title = Track.at(node.path("titles"), millis).asString();
     if (plan.path("card").asString().equals("dot")) {
       card.drawDisc(title, state);
     } else {
       card.drawCard(title, state, plan.path("em").asDouble());
+    }
+    if (plan.has("faceHeight")) {
+      card.svg.append("<g transform=\"translate(0 %s)\">%s</g>".formatted(card.height, part));
     }
     return String.format(
         Locale.ROOT,
@@ -82,7 +94,7 @@ final class HandoutCard {
   private void drawCard(String title, JsonNode state, double em) {
     outline(0.7 * em);
     var content = scene.path("contents").path(state.path("row").asInt());
-    var lines = lines(content);
+    var lines = state.has("emptied") ? List.of(state.path("emptied").asString()) : lines(content);
     double step = height / (3 + lines.size());
     write(title, "name", 0.7 * step, Math.min(1.2 * em, 0.85 * step));
     write(
@@ -95,7 +107,7 @@ final class HandoutCard {
     }
     double remark = Math.min(em, LARGEST_REMARK);
     write(state.path("above").asString(), "tag above", -0.6 * remark, remark);
-    write(state.path("below").asString(), "tag below", height + 0.7 * remark, remark);
+    write(state.path("below").asString(), "tag below", bottom + 0.7 * remark, remark);
   }
 
   private String items(JsonNode cart) {
@@ -145,7 +157,7 @@ final class HandoutCard {
             Locale.ROOT,
             "<rect class=\"card\" width=\"%.0f\" height=\"%.0f\" rx=\"%.0f\"/>",
             width,
-            height,
+            outlineHeight,
             radius));
   }
 

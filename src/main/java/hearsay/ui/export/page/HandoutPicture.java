@@ -14,6 +14,9 @@ record HandoutPicture(JsonNode page, JsonNode scene) {
   String at(JsonNode press) {
     long millis = press.path("time").asLong();
     var stage = press.path("stage").asString();
+    if (stage.equals("inside")) {
+      return inside(millis);
+    }
     var html = new StringBuilder("<figure>");
     if (!stage.equals("diagram")) {
       html.append(graph(millis));
@@ -44,10 +47,45 @@ record HandoutPicture(JsonNode page, JsonNode scene) {
 
   private String graph(long millis) {
     var layout = layout(millis);
+    return svg(
+        plan(layout, millis).path("card").asString(),
+        -MARGIN,
+        layout.path("width").asInt(),
+        layout.path("height").asInt() + 2 * MARGIN,
+        text("graph"),
+        shapes(layout, millis));
+  }
+
+  /// The phone's layout is legible on any screen. On paper, its band stands beside its cards.
+  private String inside(long millis) {
+    var layout = scene.path("insides").path(1);
+    int top = layout.path("top").asInt();
+    int width = layout.path("width").asInt();
+    var band =
+        layout
+            .path("band")
+            .valueStream()
+            .map(it -> markup(Track.at(it, millis)))
+            .collect(Collectors.joining());
+    var texts =
+        Track.at(scene.path("panels"), millis)
+            .valueStream()
+            .map(it -> escaped(scene.path("panelTexts").path(it.asInt())))
+            .collect(Collectors.joining(". "));
+    var style = plan(layout, millis).path("card").asString();
+    var cards = markup(Track.at(layout.path("registrations"), millis)) + shapes(layout, millis);
+    return "<figure class=\"inside\">%s%s</figure>\n"
+        .formatted(
+            svg("", top, width, 1 - top, texts, band),
+            svg(style, 0, width, layout.path("height").asInt(), text("graph"), cards));
+  }
+
+  private String shapes(JsonNode layout, long millis) {
     var plan = plan(layout, millis);
     var shapes = new StringBuilder(markup(Track.at(layout.path("links"), millis).path("picture")));
     for (int index = 0; index < scene.path("nodes").size(); index++) {
-      shapes.append(HandoutCard.of(scene, plan, index, millis));
+      var part = markup(Track.at(layout.path("parts").path(index), millis));
+      shapes.append(HandoutCard.of(scene, plan, index, millis, part));
     }
     for (var wait : layout.path("waits")) {
       var place = Track.at(wait.path("places"), millis);
@@ -55,13 +93,7 @@ record HandoutPicture(JsonNode page, JsonNode scene) {
         shapes.append(markup(place.path("surroundings"))).append(markup(place.path("body")));
       }
     }
-    return svg(
-        plan.path("card").asString(),
-        -MARGIN,
-        layout.path("width").asInt(),
-        layout.path("height").asInt() + 2 * MARGIN,
-        text("graph"),
-        shapes.toString());
+    return shapes.toString();
   }
 
   /// Returns the layout for half a slide, unless the cards of a whole slide have more detail.
@@ -93,7 +125,7 @@ record HandoutPicture(JsonNode page, JsonNode scene) {
 
   private String markup(JsonNode picture) {
     return page.path("pictures")
-        .path(picture.asInt())
+        .path(picture.asInt(-1))
         .valueStream()
         .map(it -> page.path("elements").path(it.asInt()).asString())
         .collect(Collectors.joining());

@@ -1,5 +1,11 @@
 package hearsay.ui.export.page;
 
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardMarks;
+import hearsay.ui.graph.inside.NodePanels;
+import java.util.NavigableMap;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.base.text.Direction;
 import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEntry;
@@ -67,13 +73,14 @@ final class PageData {
   private final PageCaptions captions;
   private final PageRounds rounds;
   private final PageDiagram diagram;
+  private final PageInside inside;
 
   private ClusterSnapshot shown;
   private PagePress press;
   private Map<String, Badge> badges = Map.of();
   private ShownSides sides = ShownSides.of(ClusterSnapshot.EMPTY);
 
-  /// Whether the run is held so that the values of healed sides can be read.
+  /// Whether the run is held so that the values of healed sides, or a replay, can be read.
   private final Track lingers = new Track();
 
   private Lag lag = Lag.NONE;
@@ -115,6 +122,7 @@ final class PageData {
             presses.stream().anyMatch(PagePress::hasDiagram) ? last : journal.begin(),
             isStory,
             pictures);
+    inside = new PageInside(journal, isStory);
     unreadMarks = new ArrayDeque<>(session.bookmarks());
     shown = journal.snapshotAt(first);
     press = presses.getFirst();
@@ -163,6 +171,7 @@ final class PageData {
     pressMillis = time.millis();
     isChanged = true;
     diagram.begin(next);
+    inside.beginPress();
     sample(/* isAtRest= */ false);
   }
 
@@ -173,6 +182,7 @@ final class PageData {
                 lingers.changedMillis(),
                 states.changedMillis(),
                 waits.changedMillis(),
+                inside.changedMillis(),
                 rounds.changedMillis(),
                 diagram.changedMillis())
             .reduce(pressMillis, Math::max);
@@ -213,12 +223,13 @@ final class PageData {
       sample(/* isAtRest= */ false);
       time.hold(Math.max(0, waits.placedMillis() - time.millis()) + PageWaits.TRAVEL_MILLIS);
     }
+    inside.add(event, shown, time.millis());
     shown = shown.with(entry);
     captions.add(entry);
     graph.add(event);
     waits.add(event);
     if (event instanceof JournalEvent.FrameEvent frame) {
-      messages.add(frame, shown);
+      messages.add(frame, shown, press.isInside());
     }
     addBookmarks();
     isChanged |=
@@ -228,6 +239,24 @@ final class PageData {
             || !(event instanceof JournalEvent.FrameEvent
                 || event instanceof JournalEvent.GossipEvent
                 || event instanceof JournalEvent.DiscoveryEvent);
+    if (event instanceof JournalEvent.LogRecovered restart && press.isInside()) {
+      replay(restart.node());
+    }
+  }
+
+  /// Holds the run while a node replays its log, which really takes no visible time.
+  private void replay(String node) {
+    long shownNanos = 0;
+    for (long nanos : inside.replayTimes(shown, node)) {
+      lingers.set(time.millis(), true);
+      time.hold((nanos - shownNanos) / 1_000_000);
+      lingers.set(time.millis(), false);
+      shownNanos = nanos;
+      inside.setReplay(node, nanos);
+      isChanged = true;
+      sample(/* isAtRest= */ false);
+    }
+    inside.setReplay(node, NodePanels.Time.OVER);
   }
 
   private void addBookmarks() {
@@ -272,13 +301,19 @@ final class PageData {
     if (isChanged || isAtRest || !status.badges().equals(badges)) {
       badges = status.badges();
       lag = Lag.of(shown).withSides(sides.running());
-      states.sample(session.journal(), shown, badges, press.concealed(), lag, millis);
+      var opened = press.isInside() ? inside.replayed(shown) : Map.<String, List<ReplicaState>>of();
+      var marks = CardMarks.NONE.withLag(lag).withReplays(opened);
+      states.sample(session.journal(), shown, badges, press.concealed(), marks, millis);
       isChanged = false;
     }
     messages.sample(shown);
     waits.sample(shown, millis);
     boolean hasStatus = !press.concealed().contains(Concealed.STATUS);
-    graph.sample(sides, hasStatus ? lag : Lag.NONE, table.filter(_ -> hasStatus), millis);
+    var merge = table.filter(_ -> hasStatus && !press.isInside());
+    graph.sample(sides, hasStatus ? lag : Lag.NONE, merge, millis);
+    if (press.isInside()) {
+      inside.sample(shown, press.concealed(), millis);
+    }
     rounds.sample(shown, millis);
   }
 
@@ -297,16 +332,25 @@ final class PageData {
     diagram.writeTo(scene);
     graph.writeTo(scene);
     entries.writeTo(scene);
+    inside.writeTo(scene);
     var layouts = scene.putArray("layouts");
-    graph
-        .plans(states.nodes(), session, shown)
-        .forEach(
-            (area, plans) ->
-                layouts.add(
-                    graph
-                        .json(area, plans, CardForm.of(shown), nodes.values(), pictures)
-                        .putPOJO(
-                            "waits", waits.json(session.journal(), plans, area, nodes, pictures))));
+    if (!presses.stream().allMatch(PagePress::isInside)) {
+      graph
+          .plans(states.nodes(), session, shown)
+          .forEach((area, plans) -> layouts.add(layout(area, plans, /* isInside= */ false)));
+    }
+    for (var area : inside.areas()) {
+      var plans = graph.plans(states.nodes(), area);
+      var layout = layout(area.cards(), plans, /* isInside= */ true);
+      inside.writeTo(layout, area, plans, nodes.values(), pictures);
+      scene.withArrayProperty("insides").add(layout);
+    }
     states.writeTo(scene, shown);
+  }
+
+  private ObjectNode layout(Box area, NavigableMap<Long, CardPlan> plans, boolean isInside) {
+    return graph
+        .json(area, plans, CardForm.of(shown), nodes.values(), pictures)
+        .putPOJO("waits", waits.json(session.journal(), plans, area, isInside, nodes, pictures));
   }
 }

@@ -83,7 +83,15 @@ final class PageEntries {
       return NO_ROW;
     }
     var maxCells = replicas.style() == EntryStyle.BAR ? 1 : Replicas.MAX_ROW_ENTRIES;
-    var badge = MessageContent.of(message, replicas, maxCells);
+    return row(MessageContent.of(message, replicas, maxCells));
+  }
+
+  /// Returns the content of a message on the *Inside* stage.
+  int name(Message message) {
+    return replicas.style() == EntryStyle.DOT ? NO_ROW : row(MessageContent.named(message, replicas));
+  }
+
+  private int row(MessageContent badge) {
     if (badge.cells().isEmpty()) {
       return NO_ROW;
     }

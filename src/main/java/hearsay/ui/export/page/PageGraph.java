@@ -55,7 +55,7 @@ final class PageGraph {
           new Box(0, 0, 400, 400));
 
   /// The areas are smaller than a window, and are enlarged to fit.
-  private static final TextSize TEXT = TextSize.of(DetailLevel.LECTURE, false, 0.85);
+  static final TextSize TEXT = TextSize.of(DetailLevel.LECTURE, false, 0.85);
 
   /// The minimum interval between redraws for socket changes. It is multiplied by the node count.
   private static final long SOCKET_MILLIS = 100;
@@ -135,6 +135,28 @@ final class PageGraph {
     return plans;
   }
 
+  /// Returns the layouts of the *Inside* stage, by the time from which each holds. Opened cards
+  /// need all the room, so they leave none for nodes that join later.
+  NavigableMap<Long, CardPlan> plans(Set<String> names, InsideArea area) {
+    var known = new HashMap<List<Object>, CardPlan>();
+    var router = new LinkRouter();
+    var plans = new TreeMap<Long, CardPlan>();
+    moments.forEach(
+        (millis, moment) -> {
+          var now = moment.sides().origin();
+          var present = moment.sides().now().nodes().keySet();
+          var cards = present.size() <= InsideArea.MAX_OPENED ? present : names;
+          var plan =
+              known.computeIfAbsent(
+                  List.of(cards, now.groups(), now.seats()), _ -> area.plan(cards, now).snapped());
+          plan = router.route(plan, now, area.cards());
+          if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
+            plans.put(millis, plan);
+          }
+        });
+    return plans;
+  }
+
   private NavigableMap<Long, CardPlan> arranged(CardPlan usual, Box area) {
     var known = new HashMap<Arrangement, CardPlan>();
     var router = new LinkRouter();
@@ -205,6 +227,9 @@ final class PageGraph {
         .put("em", metrics.em())
         .put("bufferHeight", hasBuffer ? metrics.bufferHeight() : 0)
         .put("bufferLines", metrics.bufferLines());
+    if (metrics.isOpened()) {
+      json.put("faceHeight", metrics.faceHeight()).put("memoryHeight", metrics.memoryHeight());
+    }
     var boxes = json.putArray("boxes");
     for (var node : nodes) {
       var box = plan.boxes().get(node);

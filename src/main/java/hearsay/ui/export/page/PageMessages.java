@@ -41,10 +41,10 @@ final class PageMessages {
     boolean isSampled;
     boolean isRedundant;
 
-    Flight(Link link, Message message, long ticks) {
+    Flight(Link link, Message message, long ticks, boolean isNamed) {
       this.link = link;
       shape = MessageShape.of(message);
-      row = entries.row(message);
+      row = isNamed ? entries.name(message) : entries.row(message);
       sentTicks = ticks;
       endTicks = ticks;
     }
@@ -75,11 +75,12 @@ final class PageMessages {
     this.entries = entries;
   }
 
-  void add(JournalEvent.FrameEvent event, ClusterSnapshot after) {
+  /// @param isNamed whether a new message shows its type
+  void add(JournalEvent.FrameEvent event, ClusterSnapshot after, boolean isNamed) {
     long ticks = time.ticks(after.atNanos());
     switch (event) {
       case JournalEvent.FrameSent sent ->
-          flights.put(sent.frame(), new Flight(sent.link(), sent.message(), ticks));
+          flights.put(sent.frame(), new Flight(sent.link(), sent.message(), ticks, isNamed));
       case JournalEvent.FrameDelivered it ->
           end(it.frame(), ticks)
               .ifPresent(
@@ -93,7 +94,7 @@ final class PageMessages {
         var moving = after.flights().get(held.frame());
         if (moving != null) { // it may be a copy, or have waited until now
           flights.computeIfAbsent(
-                      held.frame(), _ -> new Flight(moving.link(), moving.message(), ticks))
+                      held.frame(), _ -> new Flight(moving.link(), moving.message(), ticks, isNamed))
                   .endTicks =
               time.ticks(held.dueNanos());
         }

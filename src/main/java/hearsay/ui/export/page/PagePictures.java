@@ -1,5 +1,7 @@
 package hearsay.ui.export.page;
 
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.inside.Panel;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -22,6 +24,10 @@ final class PagePictures {
   /// Returns the index of a drawing's picture.
   int add(Consumer<Surface> drawing) {
     return pictures.indexOf(SvgSurface.elements(drawing).stream().map(elements::indexOf).toList());
+  }
+
+  int add(Panel panel, Box box) {
+    return add(surface -> panel.paint(surface, box, PALETTE));
   }
 
   /// Returns a drawing's picture with its size, for an `svg` element of its own.

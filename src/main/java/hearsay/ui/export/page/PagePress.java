@@ -151,6 +151,11 @@ record PagePress(
   }
 
   boolean hasDiagram() {
-    return canSwitch || stage.hasDiagram();
+    return (canSwitch && !isInside()) || stage.hasDiagram();
+  }
+
+  /// The reader cannot switch to or from *Inside*, whose cards and messages have other contents.
+  boolean isInside() {
+    return stage == Cue.Stage.INSIDE;
   }
 }

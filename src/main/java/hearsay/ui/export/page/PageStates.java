@@ -1,10 +1,11 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.Texts;
+import hearsay.journal.description.Description.Kind;
 import hearsay.journal.Journal;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.verdict.Lag;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardModels;
@@ -30,6 +31,7 @@ final class PageStates {
   /// The most nodes whose cards a screen reader reads in full.
   static final int MAX_SPOKEN = 12;
 
+  private static final Texts NODE = Texts.of(CardModel.class, "node");
   private static final int GONE = -1;
 
   private final PageEntries entries;
@@ -53,16 +55,17 @@ final class PageStates {
     return states.values().stream().mapToLong(Track::changedMillis).max().orElse(0);
   }
 
+  /// @param shown has the opened nodes as the keys of its replays
   void sample(
       Journal journal,
       ClusterSnapshot now,
       Map<String, Badge> requests,
       Set<Concealed> concealed,
-      Lag lag,
+      CardMarks shown,
       long millis) {
     var badges = new HashMap<>(requests);
     badges.replaceAll((_, it) -> concealed.contains(Concealed.VERDICTS) ? it.asSeenByClient() : it);
-    var marks = CardMarks.NONE.withLag(lag).withShades(shades.at(journal, now));
+    var marks = shown.withShades(shades.at(journal, now));
     var models =
         CardModels.of(
             now,
@@ -74,7 +77,10 @@ final class PageStates {
     for (var name : NodeNames.sorted(models.keySet())) {
       var model = Objects.requireNonNull(models.get(name));
       var _ = nodes.indexOf(name);
-      var card = json(model.without(concealed), now);
+      var card =
+          marks.replays().containsKey(name)
+              ? opened(model.without(concealed).opened(), now)
+              : json(model.without(concealed), now);
       track(states, name).set(millis, cards.indexOf(card));
       track(titles, name).set(millis, model.title());
     }
@@ -85,6 +91,19 @@ final class PageStates {
 
   private static Track track(Map<String, Track> tracks, String node) {
     return tracks.computeIfAbsent(node, _ -> new Track());
+  }
+
+  /// The card is the node's memory. A version that is part of the state stands beside the value.
+  private ObjectNode opened(CardModel card, ClusterSnapshot now) {
+    var json = json(card, now).put("memory", NODE.get("memory"));
+    if (card.isEmptied()) {
+      json.put("emptied", card.emptiedText());
+    } else if (!card.version().isEmpty() && card.content().has(Kind.VERSION)) {
+      var pair = json.putArray("pair");
+      pair.addObject().put("figure", card.shortValue()).put("label", NODE.get("counter"));
+      pair.addObject().put("figure", card.version().substring(1)).put("label", NODE.get("version"));
+    }
+    return json;
   }
 
   private ObjectNode json(CardModel card, ClusterSnapshot now) {

@@ -97,6 +97,7 @@ final class PageWaits {
       Journal journal,
       NavigableMap<Long, CardPlan> plans,
       Box area,
+      boolean areNamed,
       Pool<String> nodes,
       PagePictures pictures) {
     var places = new HashMap<Wait, Track>();
@@ -112,7 +113,7 @@ final class PageWaits {
     }
     for (var moment : byTime.values()) {
       var plan = Objects.requireNonNull(plans.floorEntry(moment.millis)).getValue();
-      for (var chip : ChipPicture.of(journal, moment.snapshot, plan, area, PagePictures.PALETTE)) {
+      for (var chip : ChipPicture.of(journal, moment.snapshot, plan, area, PagePictures.PALETTE, areNamed)) {
         places
             .computeIfAbsent(
                 Objects.requireNonNull(moment.open.get(chip.frame())), _ -> new Track())

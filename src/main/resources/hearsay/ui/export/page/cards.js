@@ -9,12 +9,14 @@ function stateOf(node, time) {
 // Entries that have changed since the time `since` are outlined.
 function showNode(node, time, since) {
   const state = stateOf(node, time),
-    before = stateOf(node, since)?.row ?? state?.row;
-  if (!isNew(node.card, state, before)) return;
+    before = stateOf(node, since)?.row ?? state?.row,
+    part = node.parts && valueAt(node.parts, time);
+  if (!isNew(node.card, state, before, part)) return;
   node.card.replaceChildren();
   node.card.setAttribute('class', state ? 'node ' + state.style : '');
   if (!state || !node.box) return;
   const { x, y, width, height } = node.box,
+    face = { ...node.box, height: layout.faceHeight ?? height },
     isDot = layout.card === 'dot',
     { em } = layout;
   node.card.setAttribute('transform', `translate(${x} ${y})`);
@@ -23,13 +25,16 @@ function showNode(node, time, since) {
   svg('rect', node.card, {
     class: 'card',
     width,
-    height,
+    height: layout.memoryHeight ?? height,
     rx: !isDot ? 0.7 * em : state.style.includes('stopped') ? 2 : width / 2,
   });
   if (isDot) drawDisc(node, state);
-  else drawCard(node, { ...state, before });
+  else drawCard(node, face, { ...state, before });
   if (rowsOf(state.row, 'DELIVERED').length)
-    drawBuffer(svg('g', node.card, { class: 'buffer' }), state.row, node.box, em);
+    drawBuffer(svg('g', node.card, { class: 'buffer' }), state.row, face, em);
+  if (node.parts)
+    svg('g', node.card, { class: 'part', transform: `translate(0 ${face.height})` }).innerHTML =
+      markup(part);
 }
 
 // The least diameter of a disc that has room for a name.
@@ -71,7 +76,7 @@ function drawDisc({ card, box: { width } }, state) {
     );
 }
 
-function drawCard(node, state) {
+function drawCard(node, face, state) {
   const {
       card,
       box: { width, height: bottom },
@@ -79,7 +84,7 @@ function drawCard(node, state) {
     { em } = layout,
     isFull = layout.card === 'full',
     content = contentOf(state.row);
-  const height = bottom - layout.bufferHeight,
+  const height = face.height - layout.bufferHeight,
     pad = (isFull ? 0.45 : 0.25) * em,
     header = pad + 1.1 * em;
   const room = isFull ? width / em - 4 : (0.45 * width) / em,
@@ -96,7 +101,9 @@ function drawCard(node, state) {
   });
   writeWithin(card, [name], 'name chip', [pad + chip / 2, header], nameSize, chip);
   node.entries = svg('g', card);
-  if (content.slots) drawCart(node.entries, state, node.box, em, isFull);
+  if (state.emptied || state.pair)
+    drawMemory(card, state, boxOf(pad, pad, width - 2 * pad, height - pad), chip, em);
+  else if (content.slots) drawCart(node.entries, state, face, em, isFull);
   else {
     // The value stands beside a short name, and under a long one.
     const hasRows = cellsOf(state.row).length || rowsOf(state.row, 'PRINTED').length;
@@ -130,6 +137,28 @@ function drawCard(node, state) {
     tagSize(),
     1.1 * width,
   );
+}
+
+// The face of an opened card that has a counter and a version, or nothing. A low face has them
+// beside the name, whose width is `chip`.
+function drawMemory(card, { memory, emptied, pair = [] }, { x, y, width, height }, chip, em) {
+  const isLow = height < 5 * em,
+    [left, top] = isLow ? [x + 3.4 * em, y] : [x, y + 1.5 * em],
+    room = x + width - left,
+    floor = y + height - 1.2 * em,
+    size = Math.min(3 * em, 1.1 * (floor - top));
+  const title = isLow ? [x, y + 2.5 * em] : [x + chip + 0.4 * em, y + 1.05 * em];
+  writeWithin(card, [memory], 'memory', title, 0.82 * em, isLow ? 3.4 * em : width - chip);
+  if (emptied) {
+    const at = [left + room / 2, (top + y + height) / 2 + 0.4 * em];
+    writeWithin(card, [emptied], 'emptied warning', at, 1.2 * em, 0.95 * room);
+  }
+  pair.forEach(({ figure, label }, place) => {
+    const middle = left + (place + 0.5) * (room / 2),
+      baseline = (top + floor) / 2 + 0.38 * size;
+    writeWithin(card, [figure], place ? 'figure' : 'value', [middle, baseline], size, 0.45 * room);
+    writeWithin(card, [label], 'label', [middle, floor + 0.8 * em], 0.82 * em, room / 2);
+  });
 }
 
 // The font size of the remarks above and below a card.

@@ -1,6 +1,6 @@
 // Draws the graph of the current scene, in the layout that suits the shape of its room.
 const graph = byId('graph'),
-  [lines, calls, flying, cards] = [1, 2, 3, 4].map(() => svg('g', graph));
+  [lines, calls, band, flying, cards] = [1, 2, 3, 4, 5].map(() => svg('g', graph));
 let layout,
   nodes = [];
 
@@ -34,8 +34,22 @@ function chooseArea({ width, height }) {
   return rivals.reduce((one, other) => (font(other) > font(one) ? other : one), usual);
 }
 
-function chooseLayout(time, isMoving) {
-  const area = chooseArea(graph.getBoundingClientRect());
+// The least width in pixels at which the Inside stage has the layout of a slide.
+const INSIDE_SLIDE_WIDTH = 640;
+
+// The layout for a phone never shrinks to fit the height. The stage scrolls instead.
+function chooseInsideArea() {
+  const [wide, narrow] = scene.insides,
+    { width } = graph.getBoundingClientRect();
+  const isNarrow = width < INSIDE_SLIDE_WIDTH || slide.matches('.tall');
+  const height = (narrow.height - narrow.top) * Math.min(1, width / narrow.width);
+  slide.style.setProperty('--inside-height', isNarrow ? height + 'px' : '0');
+  return isNarrow ? narrow : wide;
+}
+
+function chooseLayout(time, press, isMoving) {
+  const area =
+    press.stage === 'inside' ? chooseInsideArea() : chooseArea(graph.getBoundingClientRect());
   const plan = area.plans[valueAt(area.plan, time) ?? 0],
     before = layout;
   if (plan === before?.plan) return;
@@ -43,12 +57,14 @@ function chooseLayout(time, isMoving) {
   const margin = area.plans.every(it => it.card === 'dot')
     ? 0
     : 0.6 * Math.min(area.plans[0].em, MAX_TAG);
-  graph.setAttribute('viewBox', `0 ${-margin} ${layout.width} ${layout.height + 2 * margin}`);
+  const [top, bottom] = area.band ? [area.top, area.height] : [-margin, area.height + margin];
+  graph.setAttribute('viewBox', `0 ${top} ${area.width} ${bottom - top}`);
   graph.setAttribute('class', layout.card);
   cards.replaceChildren();
   nodes = scene.nodes.map((node, index) => ({
     ...node,
     box: layout.boxes[index],
+    parts: layout.faceHeight && layout.parts[index],
     card: svg('g', cards),
   }));
   const isMoved =
@@ -62,7 +78,7 @@ function slideFrom(boxes) {
   nodes
     .filter(node => node.box)
     .forEach(({ box, card }) => {
-      const { x, y } = boxes[layout.boxes.indexOf(box)];
+      const { x, y } = boxes[layout.boxes.indexOf(box)] ?? box;
       card.animate({ translate: [`${x - box.x}px ${y - box.y}px`, '0 0'] }, timing);
     });
   for (const layer of [lines, calls, flying]) layer.animate({ opacity: [0, 0, 1] }, timing);
@@ -71,11 +87,15 @@ function slideFrom(boxes) {
 // A story shows only the messages of the current press, and none that move once it has come to
 // rest. They would also stand still while healed sides linger.
 function showGraph(time, press, isMoving) {
-  chooseLayout(time, isMoving);
+  chooseLayout(time, press, isMoving);
   nodes.forEach(node => showNode(node, time, data.isStory ? press.from - 1 : time - HIGHLIGHT));
   const links = valueAt(layout.links, time).picture,
     arrows = valueAt(scene.calls, time);
   if (isNew(lines, links)) lines.innerHTML = markup(links);
+  const panels = (layout.band ? [layout.registrations, ...layout.band] : [])
+    .map(track => valueAt(track, time))
+    .filter(picture => picture !== undefined);
+  if (isNew(band, panels)) band.innerHTML = panels.map(markup).join('');
   if (isNew(calls, arrows, layout.boxes, scene.index)) {
     calls.replaceChildren();
     drawCalls(calls, arrows);
@@ -98,5 +118,6 @@ function describeGraph(time) {
     .filter(Boolean)
     .map(state => state.spoken || `${state.title}: ${briefly(state)}`);
   const waiting = [...flying.querySelectorAll('.waiting title')].map(title => title.textContent);
-  return sentences([say.graph, ...states, ...waiting, valueAt(scene.links, time)]);
+  const panels = layout.band ? valueAt(scene.panels, time).map(it => scene.panelTexts[it]) : [];
+  return sentences([say.graph, ...states, ...panels, ...waiting, valueAt(scene.links, time)]);
 }

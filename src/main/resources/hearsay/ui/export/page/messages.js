@@ -123,12 +123,12 @@ function drawMoving(parent, time, since) {
     const { from, to, shape, row, isLost, part, isNews } = message;
     const isLeader = leaders.includes(message),
       isBeside = !isLeader && (crossingOf(message) || (leaders.length && !isNews)),
-      high = (isNews ? 2.1 : 1.5) * em;
+      high = (isNews ? 2.1 : layout.band ? 1.7 : 1.5) * em;
     const hasEntries =
       row >= 0 &&
       !isBeside &&
       (isLeader || layout.card !== 'dot') &&
-      !(linesOf(row) && shape === DIAMOND && !isNews);
+      !(rowsOf(row, 'LINES').length && shape === DIAMOND && !isNews);
     const [width, height] = !hasEntries
       ? [0, 0]
       : linesOf(row)

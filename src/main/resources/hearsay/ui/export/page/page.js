@@ -16,7 +16,7 @@ const LONGEST_PRESS = 15000;
 
 function show() {
   const isLast = press === presses.at(-1);
-  byId('view').hidden = !press.scene.canSwitch;
+  byId('view').hidden = !press.scene.canSwitch || press.stage === 'inside';
   if (isNew(byId('view'), stageOf(press))) byId('view').value = stageOf(press);
   drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
   byId('score').hidden = !isEndShown;

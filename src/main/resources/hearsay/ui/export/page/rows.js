@@ -11,7 +11,7 @@ const rowsOf = (index, ...kinds) =>
     .filter(row => !kinds.length || kinds.includes(row.kind));
 const cellsOf = index => rowsOf(index, 'ENTRIES', 'BAR', 'GRID').flatMap(row => row.cells);
 const isBar = index => rowsOf(index, 'BAR').length > 0;
-const linesOf = index => rowsOf(index, 'LINES')[0]?.cells;
+const linesOf = index => rowsOf(index, 'LINES', 'NAME')[0]?.cells;
 // The estimated width of a character, in ems. Measuring text on every frame would be slow.
 const CHARACTER = 0.62;
 

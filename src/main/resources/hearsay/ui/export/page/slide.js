@@ -29,6 +29,7 @@ const SIGNS = [
   { key: 'lost', style: 'cross', d: CROSS, selector: '.lost' },
 ];
 const seen = new Set();
+const hasDiagram = stage => stage === 'both' || stage === 'diagram';
 
 // While messages move, signs are only added, so that the legend does not flicker.
 function showLegend(time, stage, isMoving) {
@@ -39,7 +40,7 @@ function showLegend(time, stage, isMoving) {
       ({ key, selector }) => selector && graph.querySelector(selector) && seen.add(key),
     );
   }
-  if (stage !== 'graph')
+  if (hasDiagram(stage))
     scene.figures[valueAt(scene.diagram, time).figure].signs.forEach(key => seen.add(key));
   // A waiting message that has no room for its content has it here.
   const contents =
@@ -49,7 +50,7 @@ function showLegend(time, stage, isMoving) {
           .map(({ until, places }) => time < until && valueAt(places, time)?.omitted)
           .filter(Boolean);
   const remarks = [...new Set(contents)];
-  if (contents.length) seen.delete('waiting');
+  if (contents.length || stage === 'inside') seen.delete('waiting');
   if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
   byId('legend').replaceChildren(
     ...remarks.map(text => html('b', text)),
@@ -78,6 +79,7 @@ function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = p
   slide.classList.toggle('story', data.isStory);
   slide.classList.toggle('board-only', scene.isBoardOnly);
   slide.classList.toggle('captioned', !scene.presses.some(it => it.step));
+  slide.classList.toggle('inside', stage === 'inside');
   placeMessage();
   showBoard(press);
   byId('title').textContent =
@@ -87,7 +89,7 @@ function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = p
   byId('count').textContent = `${press.index} / ${presses.length - 1}`;
   const chart = valueAt(scene.charts, time) ?? {};
   graph.toggleAttribute('hidden', stage === 'diagram');
-  diagram.hidden = stage === 'graph';
+  diagram.hidden = !hasDiagram(stage);
   curves.hidden = !chart.picture;
   if (chart.picture) showCurves(chart);
   showGraph(time, press, isMoving);
