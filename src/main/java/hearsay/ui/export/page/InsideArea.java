@@ -24,13 +24,13 @@ import java.util.Map;
 record InsideArea(Band band) {
   static final int MAX_OPENED = 5;
 
-  private static final Box SLIDE = new Box(0, 0, 960, 400);
+  private static final Box SLIDE = new Box(0, 0, 1080, 400);
 
   /// At this width and font size, no text of a panel is smaller than 9 pixels.
   private static final double PHONE_WIDTH = 350;
 
   private static final double EM = 13.5;
-  private static final double PANEL_HEIGHT = 78;
+  private static final double PANEL_HEIGHT = 76;
   private static final double GAP = 4;
 
   /// A page's card has no buttons, so its face is lower than the window's.
@@ -38,9 +38,9 @@ record InsideArea(Band band) {
       new CardMetrics(CardSize.FULL, EM, CardFit.DENSE, 162, 62).opened();
 
   /// The room for messages between two rows, and for a newcomer's call above the first.
-  private static final double ROW_GAP = 62;
+  private static final double ROW_GAP = 72;
 
-  private static final double CALL_HEIGHT = 52;
+  private static final double CALL_HEIGHT = 62;
   private static final double REMARK_HEIGHT = 16;
 
   /// The indexes of the cards in each row, by their number. The newest is nearest to the server.

@@ -34,17 +34,18 @@ function chooseArea({ width, height }) {
   return rivals.reduce((one, other) => (font(other) > font(one) ? other : one), usual);
 }
 
-// The least width in pixels at which the Inside stage has the layout of a slide.
-const INSIDE_SLIDE_WIDTH = 640;
+// The share of an upright slide's height up to which the Inside stage grows with its width.
+const INSIDE_SHARE = 0.62;
 
-// The layout for a phone never shrinks to fit the height. The stage scrolls instead.
+// The layout for a phone has the same size whatever the words need. If it does not fit, it scrolls.
 function chooseInsideArea() {
-  const [wide, narrow] = scene.insides,
-    { width } = graph.getBoundingClientRect();
-  const isNarrow = width < INSIDE_SLIDE_WIDTH || slide.matches('.tall');
-  const height = (narrow.height - narrow.top) * Math.min(1, width / narrow.width);
-  slide.style.setProperty('--inside-height', isNarrow ? height + 'px' : '0');
-  return isNarrow ? narrow : wide;
+  const [wide, narrow] = scene.insides;
+  if (!slide.matches('.tall, .short')) return wide;
+  const height = narrow.height - narrow.top,
+    wanted = Math.max(height, INSIDE_SHARE * slide.offsetHeight),
+    most = (height * graph.getBoundingClientRect().width) / narrow.width;
+  slide.style.setProperty('--inside-height', Math.min(wanted, most) + 'px');
+  return narrow;
 }
 
 function chooseLayout(time, press, isMoving) {

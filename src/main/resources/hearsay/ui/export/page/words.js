@@ -41,7 +41,7 @@ function placeMessage() {
   message.style.overflow = 'hidden';
   let needed = 0;
   const asking = scene.presses.filter(it => it.asked || questionOf(it));
-  for (const press of slide.matches('.short') ? [] : asking) {
+  for (const press of slide.matches('.short, .tall.inside') ? [] : asking) {
     text.style.fontSize = choicesScale(press) + 'em';
     for (const pick of questionOf(press)?.choices.keys() ?? [0]) {
       fillMessage(press, statusAt(press.time, press), { pick, isFixed: pick > 0 });
