@@ -1,6 +1,6 @@
 // Draws the graph of the current scene, in the layout that suits the shape of its room.
 const graph = byId('graph'),
-  [lines, calls, band, flying, cards] = [1, 2, 3, 4, 5].map(() => svg('g', graph));
+  [band, lines, calls, flying, cards] = [1, 2, 3, 4, 5].map(() => svg('g', graph));
 let layout,
   nodes = [];
 
@@ -93,7 +93,7 @@ function showGraph(time, press, isMoving) {
   const links = valueAt(layout.links, time).picture,
     arrows = valueAt(scene.calls, time);
   if (isNew(lines, links)) lines.innerHTML = markup(links);
-  const panels = (layout.band ? [layout.registrations, ...layout.band] : [])
+  const panels = (layout.band ? [...layout.band, layout.registrations] : [])
     .map(track => valueAt(track, time))
     .filter(picture => picture !== undefined);
   if (isNew(band, panels)) band.innerHTML = panels.map(markup).join('');
