@@ -19,8 +19,8 @@ import java.util.Map;
 /// A shape of the *Inside* stage on a page, in pixels. The cards' area starts at the origin, so the
 /// band lies above it.
 ///
-/// A slide has the window's layout. On a phone, that layout's text would be too small, so the
-/// cards have a fixed size and the stage is as high as they need.
+/// A slide has the window's layout. On a phone, that layout's text would be too small, so the cards
+/// have a fixed size and the stage is as high as they need.
 record InsideArea(Band band) {
   static final int MAX_OPENED = 5;
 

@@ -88,7 +88,9 @@ final class PageEntries {
 
   /// Returns the content of a message on the *Inside* stage.
   int name(Message message) {
-    return replicas.style() == EntryStyle.DOT ? NO_ROW : row(MessageContent.named(message, replicas));
+    return replicas.style() == EntryStyle.DOT
+        ? NO_ROW
+        : row(MessageContent.named(message, replicas));
   }
 
   private int row(MessageContent badge) {

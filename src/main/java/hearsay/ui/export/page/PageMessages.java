@@ -94,7 +94,8 @@ final class PageMessages {
         var moving = after.flights().get(held.frame());
         if (moving != null) { // it may be a copy, or have waited until now
           flights.computeIfAbsent(
-                      held.frame(), _ -> new Flight(moving.link(), moving.message(), ticks, isNamed))
+                      held.frame(),
+                      _ -> new Flight(moving.link(), moving.message(), ticks, isNamed))
                   .endTicks =
               time.ticks(held.dueNanos());
         }

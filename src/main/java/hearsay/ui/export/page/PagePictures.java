@@ -1,11 +1,11 @@
 package hearsay.ui.export.page;
 
-import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.inside.Panel;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.model.gossip.ShownCurve;
 import java.util.List;
 import java.util.TreeMap;

@@ -71,6 +71,7 @@ final class PageServer {
       list = new ServerList(journal, now, discovery);
       listed = discovery;
     }
-    return Optional.of(list.at(journal.find(now.position() - 1).map(it -> it.wallMillis()).orElse(0L)));
+    return Optional.of(
+        list.at(journal.find(now.position() - 1).map(it -> it.wallMillis()).orElse(0L)));
   }
 }

@@ -1,8 +1,8 @@
 package hearsay.ui.export.page;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.description.Description.Kind;
 import hearsay.journal.Journal;
+import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;

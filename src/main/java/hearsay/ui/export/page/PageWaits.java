@@ -113,7 +113,8 @@ final class PageWaits {
     }
     for (var moment : byTime.values()) {
       var plan = Objects.requireNonNull(plans.floorEntry(moment.millis)).getValue();
-      for (var chip : ChipPicture.of(journal, moment.snapshot, plan, area, PagePictures.PALETTE, areNamed)) {
+      for (var chip :
+          ChipPicture.of(journal, moment.snapshot, plan, area, PagePictures.PALETTE, areNamed)) {
         places
             .computeIfAbsent(
                 Objects.requireNonNull(moment.open.get(chip.frame())), _ -> new Track())

@@ -72,7 +72,8 @@ class InsidePageTest {
     browser.open(page, "");
     assertThat(browser.value(BYTES.replace("band", "document.querySelector('figure')")))
         .isEqualTo("02 00 00 00 03 00 00 00 00 00 00 00 01");
-    assertThat(browser.list("[...document.querySelectorAll('figure text')].map(it => it.textContent)"))
+    assertThat(
+            browser.list("[...document.querySelectorAll('figure text')].map(it => it.textContent)"))
         .containsSubsequence("v1", "v2", "v3");
   }
 
@@ -93,11 +94,12 @@ class InsidePageTest {
   void aQuestionHidesWhatACrashWouldCost() throws Exception {
     var story = "rule versioned; nodes 3\nshow inside\nn1+2>m1\n%s\ncrash n1";
     browser.open(browser.export(story.formatted("say: Look.")), "#step=2");
-    assertThat(browser.text("#graph") ).contains("can lose 2");
+    assertThat(browser.text("#graph")).contains("can lose 2");
 
     browser.open(browser.export(story.formatted("ask: What is lost?")), "#step=2");
 
-    assertThat(browser.text("#graph") + browser.value("graph.ariaLabel")).doesNotContain("can lose");
+    assertThat(browser.text("#graph") + browser.value("graph.ariaLabel"))
+        .doesNotContain("can lose");
   }
 
   @Test
@@ -119,7 +121,8 @@ class InsidePageTest {
   @Test
   void aSceneSwitchesBetweenStages() throws Exception {
     browser.open(
-        browser.export("nodes 3\nn1+1\nshow inside\nn2+1\nshow both\nn3+1\nshow inside\ncrash n1"), "");
+        browser.export("nodes 3\nn1+1\nshow inside\nn2+1\nshow both\nn3+1\nshow inside\ncrash n1"),
+        "");
 
     assertThat(
             browser.list(
