@@ -1,17 +1,24 @@
 package hearsay.ui.export.page;
 
+import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.inside.Band;
 import hearsay.ui.graph.layout.Arrangement;
 import hearsay.ui.graph.layout.ClusterLayout;
+import hearsay.ui.graph.link.LinkRouter;
+import hearsay.ui.graph.model.Bends;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +48,13 @@ record InsideArea(Band band) {
   private static final double ROW_GAP = 72;
 
   private static final double CALL_HEIGHT = 62;
-  private static final double REMARK_HEIGHT = 16;
+  private static final double REMARK_HEIGHT = 20;
+
+  /// The last row's cards are too close for a message, so their link hangs below them.
+  private static final double BOTTOM_HEIGHT = 40;
+
+  private static final double HANG = 22;
+  private static final int LEGS = 12;
 
   /// The indexes of the cards in each row, by their number. The newest is nearest to the server.
   private static final List<List<List<Integer>>> ROWS =
@@ -55,9 +68,12 @@ record InsideArea(Band band) {
 
   static InsideArea slide(boolean hasServer) {
     var band = Band.of(SLIDE, hasServer, PageGraph.TEXT.notes());
-    double up = -band.rest().y();
+    double up = -band.rest().y() - 2 * GAP;
     return new InsideArea(
-        new Band(band.bytes().moved(0, up), band.server().moved(0, up), band.rest().moved(0, up)));
+        new Band(
+            band.bytes().moved(0, up),
+            band.server().moved(0, up),
+            band.rest().moved(0, -band.rest().y())));
   }
 
   /// @param nodes the most nodes that exist at one time
@@ -65,10 +81,10 @@ record InsideArea(Band band) {
     var panel = new Box(1, -PANEL_HEIGHT, PHONE_WIDTH - 2, PANEL_HEIGHT);
     int rows = nodes > MAX_OPENED ? 2 : ROWS.get(nodes).size();
     double height =
-        (hasServer ? CALL_HEIGHT : REMARK_HEIGHT + GAP)
+        (hasServer ? CALL_HEIGHT : REMARK_HEIGHT)
             + rows * (CARD.height() + ROW_GAP)
             - ROW_GAP
-            + REMARK_HEIGHT;
+            + BOTTOM_HEIGHT;
     return new InsideArea(
         new Band(
             hasServer ? panel.moved(0, -PANEL_HEIGHT - GAP) : panel,
@@ -91,10 +107,35 @@ record InsideArea(Band band) {
     return Arrangement.of(now, usual, 0).apply(usual, width, height, now, Map.of(), PageGraph.TEXT);
   }
 
+  /// Returns a plan of this area with the shapes of its links.
+  CardPlan routed(CardPlan plan, ClusterSnapshot now, LinkRouter router) {
+    var routed = router.route(plan, now, cards());
+    var names = List.copyOf(plan.boxes().keySet());
+    if (!plan.metrics().equals(CARD) || names.size() < 3) {
+      return routed;
+    }
+    var pair = new Link(names.get(1), names.get(2)).undirected();
+    var from = plan.box(pair.from());
+    var to = plan.box(pair.to());
+    double reach = (from.center().x() - to.center().x()) / 4;
+    var points = new ArrayList<>(List.of(from.center()));
+    for (int leg = 0; leg <= LEGS; leg++) {
+      double angle = Math.PI * leg / LEGS;
+      points.add(
+          new Point(
+              PHONE_WIDTH / 2 + reach * Math.cos(angle),
+              from.bottom() + 2 + HANG * Math.sin(angle)));
+    }
+    points.add(to.center());
+    var shapes = new HashMap<>(routed.bends().shapes());
+    shapes.put(pair, Bends.shape(from, Route.through(points), to));
+    return plan.with(new Bends(shapes));
+  }
+
   private CardPlan stacked(List<String> names) {
     var boxes = new LinkedHashMap<String, Box>();
     names.forEach(name -> boxes.put(name, cards())); // fixes the order
-    double y = cards().bottom() - REMARK_HEIGHT - CARD.height();
+    double y = cards().bottom() - BOTTOM_HEIGHT - CARD.height();
     double spare = PHONE_WIDTH - CARD.width() - 2;
     for (var row : ROWS.get(names.size()).reversed()) {
       for (int index : row) {

@@ -149,7 +149,7 @@ final class PageGraph {
           var plan =
               known.computeIfAbsent(
                   List.of(cards, now.groups(), now.seats()), _ -> area.plan(cards, now).snapped());
-          plan = router.route(plan, now, area.cards());
+          plan = area.routed(plan, now, router);
           if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
             plans.put(millis, plan);
           }

@@ -61,6 +61,8 @@ function chooseLayout(time, press, isMoving) {
   const [top, bottom] = area.band ? [area.top, area.height] : [-margin, area.height + margin];
   graph.setAttribute('viewBox', `0 ${top} ${area.width} ${bottom - top}`);
   graph.setAttribute('class', layout.card);
+  // A named message can be longer than its link.
+  graph.append(area.band ? flying : cards);
   cards.replaceChildren();
   nodes = scene.nodes.map((node, index) => ({
     ...node,

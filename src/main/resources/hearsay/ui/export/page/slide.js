@@ -51,6 +51,7 @@ function showLegend(time, stage, isMoving) {
           .filter(Boolean);
   const remarks = [...new Set(contents)];
   if (contents.length || stage === 'inside') seen.delete('waiting');
+  if (stage === 'inside') seen.delete('digest'); // it has its name instead of a sign
   if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
   byId('legend').replaceChildren(
     ...remarks.map(text => html('b', text)),

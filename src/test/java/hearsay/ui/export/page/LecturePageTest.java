@@ -77,6 +77,7 @@ class LecturePageTest {
     "lectures/replicas,",
     "lectures/gossip,",
     "lectures/time,",
+    "lectures/inside,",
     "exercises/causal,",
     "exercises/siblings,",
     "exercises/lamport,",
@@ -117,7 +118,8 @@ class LecturePageTest {
         browser.texts("#verdict b, #verdict span, #caption").subList(0, statusParts),
         browser.list(
             "[...cards.children].map(card => [...card.querySelectorAll('.value, .in"
-                + " .item-name')].map(it => it.textContent).join())"),
+                + " .item-name')].map(it => it.textContent).join()).filter((_, at) =>"
+                + " nodes[at].box)"),
         browser.list("nodes.filter(it => it.card.matches('.behind')).map(it => it.name)"),
         Integer.parseInt(browser.value("graph.querySelectorAll('.waiting').length")),
         browser.texts("#graph .call").size(),
@@ -165,6 +167,7 @@ class LecturePageTest {
     var words = model.presentation().get().words().map(Presentation.Words::text).orElse("");
 
     var nodes = NodeNames.sorted(now.nodes().keySet());
+    boolean isInside = model.appearance().stageProperty().get() == StageView.INSIDE;
     var lag = Lag.of(now).withSides();
     // The discs of a large cluster name the round in which they heard.
     var shades =
@@ -179,7 +182,9 @@ class LecturePageTest {
                 it ->
                     shades.containsKey(it)
                         ? "r" + shades.get(it).round()
-                        : value(now.node(it).orElseThrow()))
+                        : isInside && now.node(it).orElseThrow().isDown()
+                            ? ""
+                            : value(now.node(it).orElseThrow()))
             .toList(),
         nodes.stream().filter(it -> lag.onSideOf(it).isBehind(it)).map(now.names()::name).toList(),
         now.waiting().size(),
