@@ -58,7 +58,7 @@ class InsidePositionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5, 900, true", "3, 683, true", "5, 600, false"})
+  @CsvSource({"5, 900, true", "3, 683, true", "5, 683, false"})
   void allCardsAreOpenedWhileTheyAreLegible(int count, double width, boolean areOpened) {
     var plan = inside(GraphWorld.mesh(count), new Box(0, 130, width, 400));
 
