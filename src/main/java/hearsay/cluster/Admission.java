@@ -29,6 +29,10 @@ final class Admission {
   /// The most that a request or its answer is delayed, so that no press waits long for a command.
   private static final long MAX_HOP_NANOS = 2_000_000_000L;
 
+  /// How many nodes register with the embedded server at once. Hundreds would queue until their
+  /// requests time out, and then wait for their next heartbeat.
+  private static final int BATCH = 32;
+
   private final ClusterSettings settings;
   private final Scheduler scheduler;
   private final ClusterClock clock;
@@ -167,8 +171,15 @@ final class Admission {
   }
 
   private void register(List<String> nodes) {
-    commands.runIfOpen(() -> join(nodes));
-    scheduler.await(() -> nodes.stream().noneMatch(discovery::expectsList), LIMIT);
+    long endNanos = scheduler.nanoTime() + LIMIT.toNanos();
+    int size = discovery.isServing() ? BATCH : nodes.size();
+    for (int first = 0; first < nodes.size(); first += size) {
+      var batch = nodes.subList(first, Math.min(first + size, nodes.size()));
+      commands.runIfOpen(() -> join(batch));
+      scheduler.await(
+          () -> batch.stream().noneMatch(discovery::expectsList),
+          Duration.ofNanos(endNanos - scheduler.nanoTime()));
+    }
   }
 
   private void join(List<String> nodes) {
