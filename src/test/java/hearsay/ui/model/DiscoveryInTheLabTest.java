@@ -45,7 +45,7 @@ class DiscoveryInTheLabTest {
   }
 
   @Test
-  void whoJoinsWhileTheServerIsStoppedIsSaidToHaveNoPeers() throws IOException {
+  void whoJoinsWhileTheServerIsStoppedIsNotSaidToHaveJoined() throws IOException {
     lab = new PulsedLab(settings(new DiscoveryChoice.Embedded(0)));
     lab.until(() -> registered() == 3);
     lab.model().discovery().toggleDiscovery();
@@ -53,7 +53,8 @@ class DiscoveryInTheLabTest {
 
     lab.model().choice().shape().addOne();
 
-    lab.until(() -> lab.caption().text().equals(LAB.text("nodes.alone", 1, "n4")));
+    lab.until(() -> lab.caption().text().isEmpty());
+    assertThat(discovery().orElseThrow().withoutPeers()).containsExactly("n4");
   }
 
   @Test

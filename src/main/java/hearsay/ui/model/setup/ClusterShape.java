@@ -254,7 +254,7 @@ public final class ClusterShape {
   }
 
   /// Resizes a cluster on the command thread. Returns the text for a caption, or an empty string if
-  /// nothing changed.
+  /// there is nothing to say.
   private static String resized(StepTargets sides, int wanted, ClusterSnapshot before)
       throws IOException {
     var cluster = sides.main();
@@ -263,8 +263,10 @@ public final class ClusterShape {
       sides.take(new Step.Join(wanted - names.size()));
       var joined = cluster.nodes().subList(names.size(), wanted);
       var now = cluster.journal().latest();
-      var key = joined.stream().anyMatch(now::awaitsPeers) ? "nodes.alone" : "nodes.joined";
-      return withEffects(TEXTS.get(key, joined.size(), joined.getFirst()), before, now);
+      // The bar explains a node that has not found its peers.
+      return joined.stream().anyMatch(now::awaitsPeers)
+          ? ""
+          : withEffects(TEXTS.get("nodes.joined", joined.size(), joined.getFirst()), before, now);
     }
     if (wanted < names.size()) {
       var removed = names.subList(wanted, names.size()).reversed();
