@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// The top of the *Inside* stage: the bytes of a message, and the discovery server. JavaFX thread
 /// only.
 final class BandLayer {
+  /// A smaller panel, as on a stage that has no size yet, stays empty. In pixels.
+  private static final double MIN_SIDE = 20;
+
   private final LabViewModel model;
   private final Pane host;
   private final PixelLayer pixels = new PixelLayer();
@@ -79,7 +82,7 @@ final class BandLayer {
   /// Repaints the panels if they have changed.
   void show(ShownMoment now, @Nullable FrameKey picked, Palette palette) {
     var places = band;
-    if (places == null) {
+    if (places == null || Math.min(places.bytes().width(), places.bytes().height()) < MIN_SIDE) {
       return;
     }
     var journal = model.timeline().journal();

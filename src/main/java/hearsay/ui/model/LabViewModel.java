@@ -733,6 +733,7 @@ public final class LabViewModel implements AutoCloseable {
   /// Updates [#shownMessages] for a moment. Each frame does so before the views are notified.
   public void filterMessages(ShownMoment showing) {
     var selected = selection.selectionProperty().get();
+    messages.setInside(appearance.stageProperty().get() == StageView.INSIDE);
     messages.onFrame(
         showing, messageMode(), selected instanceof Selection.Frame frame ? frame.key() : null);
   }
