@@ -86,15 +86,15 @@ public final class FeaturedMessage {
   }
 
   private Optional<JournalEntry> news(Journal source, ClusterSnapshot now) {
-    // Of equal messages to one node, only the first to arrive can bring news.
-    var first = new HashMap<Map.Entry<String, Message>, InFlightMessage>();
+    // Of messages with the same state for one node, only the first to arrive can bring news.
+    var first = new HashMap<Map.Entry<String, Object>, InFlightMessage>();
     var byArrival =
         Comparator.comparingLong(InFlightMessage::dueNanos)
             .thenComparingLong(InFlightMessage::position);
     for (var flight : now.flights().values()) {
       if (MessageShape.isProminent(flight, now)) {
         first.merge(
-            Map.entry(flight.link().to(), flight.message()),
+            Map.entry(flight.link().to(), state(flight.message())),
             flight,
             (one, other) -> byArrival.compare(one, other) <= 0 ? one : other);
       }
@@ -105,6 +105,18 @@ public final class FeaturedMessage {
     return all.stream()
         .max(Comparator.comparingLong(JournalEntry::position))
         .flatMap(latest -> all.stream().filter(it -> isSameSend(it, latest)).min(BY_RECEIVER));
+  }
+
+  /// The state that a message carries, whatever its type; the message itself if it is another kind.
+  private static Object state(Message message) {
+    return switch (message) {
+      case Message.Pull(var state) -> state;
+      case Message.Push(var state) -> state;
+      case Message.Whole whole -> whole.state();
+      case Message.Delta(var entries) -> entries;
+      case Message.State(var entries) -> entries;
+      case Message other -> other;
+    };
   }
 
   private static boolean isSameSend(JournalEntry one, JournalEntry latest) {

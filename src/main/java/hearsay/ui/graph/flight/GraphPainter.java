@@ -4,6 +4,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
@@ -100,7 +101,7 @@ public final class GraphPainter {
                             surface,
                             flights.hasNewState(dot) || flights.isNamed(dot),
                             box,
-                            flights.route(dot).headingNear(box.center()))));
+                            heading(flights, dot, box))));
     badges.forEach(
         (dot, box) ->
             surface.faded(
@@ -108,6 +109,14 @@ public final class GraphPainter {
                 () ->
                     painter(flights, dot)
                         .paint(surface, flights.content(dot), flights.hasNewState(dot), box)));
+  }
+
+  /// A name points straight at its receiver, because the steep ends of an arc point at no node.
+  private static Segment heading(FlightTable flights, int dot, Box badge) {
+    var route = flights.route(dot);
+    return flights.isNamed(dot)
+        ? new Segment(route.start(), route.end())
+        : route.headingNear(badge.center());
   }
 
   /// Paints a ring around a message, if it is moving.

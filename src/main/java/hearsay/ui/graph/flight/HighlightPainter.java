@@ -63,6 +63,11 @@ final class HighlightPainter {
         var size = 2 * dots.radius(flights.kind(dot));
         var box =
             badges.getOrDefault(dot, Box.around(flights.pointAt(dot, clusterNanos), size, size));
+        var isCovered =
+            !badges.containsKey(dot) && badges.values().stream().anyMatch(box::overlaps);
+        if (isCovered) {
+          return;
+        }
         BadgePainter.box(
             surface,
             box.grown(RING),

@@ -47,6 +47,14 @@ class ShownBytesTest {
   }
 
   @Test
+  void aPullThatFollowsAPushWithTheSameStateBringsNoNews() {
+    story.click("n1", 1).send("n1", "n2", PUSH);
+    story.send("n1", "n2", new Message.Pull(new VersionedCounter(1, 1)));
+
+    assertThat(title(null)).startsWith("PUSH");
+  }
+
+  @Test
   void aPickedMessageComesBeforeNews() {
     var routine = story.send("n3", "n2", PULL);
     story.deliver(routine).click("n1", 1).send("n1", "n2", PUSH);

@@ -51,9 +51,8 @@ class InspectorPaneTest {
   /// What is the same in all languages: messages, units.
   private static final String[] SAME =
       Stream.concat(
-              Stream.of("DIGEST_ACK", "PN-counter", "ms", "µs"),
-              Stream.of(MessageKind.values())
-                  .flatMap(kind -> Stream.of(kind.name(), kind.name().replace('_', ' '))))
+              Stream.of("DIGEST_ACK", "DIGEST ACK", "PN-counter", "ms", "µs"),
+              Stream.of(MessageKind.values()).map(MessageKind::toString))
           .toArray(String[]::new);
 
   /// An incarnation, with or without its node.
