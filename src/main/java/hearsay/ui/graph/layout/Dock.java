@@ -20,7 +20,7 @@ public record Dock(Box box, CardMetrics metrics, Box rest, String newest) {
   private static final double MAX_SHARE = 0.3;
 
   /// The smallest legible font of an opened card, in pixels.
-  private static final double LEGIBLE_EM = 14;
+  private static final double LEGIBLE_EM = 13;
 
   /// Returns the dock at the left of an area; null if all nodes are opened in that area.
   static @Nullable Dock of(Box area, ClusterSnapshot snapshot) {

@@ -34,7 +34,7 @@ public final class Arcs {
   /// The exponent that flattens an arc: 1 gives half an ellipse, and 0 three sides of a rectangle.
   private static final double ROUNDNESS = 0.7;
 
-  private static final int LEGS = 24;
+  private static final int LEGS = 36;
 
   /// The height below the lowest level, which lifts it above the badges of the cards, in levels.
   private static final double BASE = 0.5;
@@ -136,7 +136,9 @@ public final class Arcs {
   private static List<Point> arc(Point start, Point end, double height) {
     var points = new ArrayList<Point>();
     for (var step = 0; step <= LEGS; step++) {
-      var angle = Math.PI * step / LEGS;
+      // The legs are shorter near the ends, where the arc bends most.
+      var along = (double) step / LEGS;
+      var angle = Math.PI * (along + (1 - Math.cos(Math.PI * along)) / 2) / 2;
       var across = Math.copySign(Math.pow(Math.abs(Math.cos(angle)), ROUNDNESS), Math.cos(angle));
       var base = start.toward(end, (1 - across) / 2);
       points.add(new Point(base.x(), base.y() - height * Math.pow(Math.sin(angle), ROUNDNESS)));

@@ -136,6 +136,15 @@ class OpenedLayoutTest {
   }
 
   @Test
+  void aLowAreaTakesWideCardsAndAPartitionKeepsThem() {
+    var low = new Box(0, 0, 1366, 340);
+
+    assertThat(plan(Splits.world("aaa").snapshot(), low).metrics().isWide()).isTrue();
+    assertThat(plan(Splits.world("aab").snapshot(), low).metrics().isWide()).isTrue();
+    assertThat(plan(Splits.world("aaaaa").snapshot(), low).metrics().isWide()).isFalse();
+  }
+
+  @Test
   void aPhoneShowsFourCardsInTwoRows() {
     var plan = plan(GraphWorld.mesh(4).snapshot(), new Box(0, 0, 420, 420));
 
