@@ -27,8 +27,10 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
     double x = cells();
     double y = HEIGHT / 2 + 0.05 - 0.5 * (disk.note().size() - 1);
     boolean isWarning = disk.tone() == Tone.WARNING && disk.cells().isEmpty();
+    double widest = TextWidth.of(String.join("\n", disk.note()), 1);
     for (var line : disk.note()) {
-      canvas.text(line, x, y++, right, isWarning, isWarning ? palette.cutText() : palette.muted());
+      double end = x + (right - x) * TextWidth.of(line, 1) / widest; // all lines shrink alike
+      canvas.text(line, x, y++, end, isWarning, isWarning ? palette.cutText() : palette.muted());
     }
   }
 
