@@ -13,11 +13,11 @@ import javafx.scene.layout.VBox;
 /// What opening changes in a running node's [FullFace]. The header says "memory". A version that is
 /// part of the state moves from the header to the value's side, and both are named.
 final class MemoryParts {
-  private static final Texts TEXTS = Texts.of(MemoryParts.class, "node");
+  private static final Texts NODE = Texts.of(MemoryParts.class, "node");
 
   private final Label smallVersion;
   private final ValueLabel version;
-  private final Label counterName = Styles.styled(new Label(TEXTS.get("counter")), "number-name");
+  private final Label counterName = Styles.styled(new Label(NODE.get("counter")), "number-name");
   private final VBox versionColumn;
   private final HBox numbers = new HBox();
 
@@ -28,7 +28,7 @@ final class MemoryParts {
     version = new ValueLabel(node);
     version.setId("version-" + node);
     body.getChildren().set(body.getChildren().indexOf(value), numbers);
-    versionColumn = column(version, Styles.styled(new Label(TEXTS.get("version")), "number-name"));
+    versionColumn = column(version, Styles.styled(new Label(NODE.get("version")), "number-name"));
     versionColumn.getStyleClass().add("version-number");
     numbers.getChildren().addAll(column(value, counterName), versionColumn);
     HBox.setHgrow(numbers, Priority.ALWAYS);
@@ -36,7 +36,7 @@ final class MemoryParts {
 
   /// Writes "memory" after the name, with which a header begins.
   static void label(HBox header) {
-    header.getChildren().add(1, Styles.styled(new Label(TEXTS.get("memory")), "memory"));
+    header.getChildren().add(1, Styles.styled(new Label(NODE.get("memory")), "memory"));
   }
 
   private static VBox column(ValueLabel number, Label name) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The lower part of an opened card: a [NodePanel] and its buttons. JavaFX thread only.
 final class OpenedPart extends Region {
-  private static final Texts TEXTS = Texts.of(OpenedPart.class, "node");
-  private static final Texts CARD = Texts.of(OpenedPart.class);
+  private static final Texts NODE = Texts.of(OpenedPart.class, "node");
+  private static final Texts TEXTS = Texts.of(OpenedPart.class);
 
   /// The font size of a button, as a fraction of its height.
   private static final double BUTTON_FONT = 0.66;
@@ -46,13 +46,13 @@ final class OpenedPart extends Region {
     words.setAccessibleRole(AccessibleRole.TEXT);
     crash.setId("crash-" + node);
     crash.setOnAction(_ -> onCrash.run());
-    LocalizedBindings.bind(crash.textProperty(), () -> TEXTS.get("crash"));
-    LocalizedBindings.bind(crash.accessibleTextProperty(), () -> CARD.get("menu.crash", title));
-    Tooltips.describe(crash, () -> TEXTS.get("crash.tip", title));
+    LocalizedBindings.bind(crash.textProperty(), () -> NODE.get("crash"));
+    LocalizedBindings.bind(crash.accessibleTextProperty(), () -> TEXTS.get("menu.crash", title));
+    Tooltips.describe(crash, () -> NODE.get("crash.tip", title));
     addLogs.setId("add-logs-" + node);
     addLogs.setOnAction(_ -> onAddLogs.run());
-    LocalizedBindings.bind(addLogs.textProperty(), () -> TEXTS.get("offer"));
-    Tooltips.describe(addLogs, () -> TEXTS.get("offer.tip"));
+    LocalizedBindings.bind(addLogs.textProperty(), () -> NODE.get("offer"));
+    Tooltips.describe(addLogs, () -> NODE.get("offer.tip"));
     for (var child : List.of(words, crash, addLogs)) {
       child.setManaged(false);
       child.getStyleClass().remove("button");

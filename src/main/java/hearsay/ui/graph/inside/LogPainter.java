@@ -1,7 +1,7 @@
 package hearsay.ui.graph.inside;
 
 import static hearsay.ui.graph.inside.NodeCanvas.FONT;
-import static hearsay.ui.graph.inside.NodeDisk.TEXTS;
+import static hearsay.ui.graph.inside.NodeDisk.NODE;
 
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.TextWidth;
@@ -73,7 +73,7 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
   }
 
   private static double width(Cell cell) {
-    double name = TextWidth.of(TEXTS.get("snapshot"), SNAPSHOT_FONT);
+    double name = TextWidth.of(NODE.get("snapshot"), SNAPSHOT_FONT);
     return cell.isSnapshot()
         ? Math.max(name, TextWidth.of(whole(cell), 1)) + 0.3
         : cell.parts().stream().mapToDouble(LogPainter::width).sum();
@@ -107,7 +107,7 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
     int quiet = isRead ? ink : palette.muted();
     if (cell.isSnapshot()) {
       canvas.centred(whole(cell), place, FIGURE_Y, 1, true, ink);
-      canvas.centred(TEXTS.get("snapshot"), place, LABEL_Y, SNAPSHOT_FONT, false, quiet);
+      canvas.centred(NODE.get("snapshot"), place, LABEL_Y, SNAPSHOT_FONT, false, quiet);
       return;
     }
     double x = 0;

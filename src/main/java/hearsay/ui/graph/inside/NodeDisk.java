@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// @param note lines of text, which are drawn where the cells leave room
 public record NodeDisk(
     String status, Tone tone, long older, List<Cell> cells, int marked, List<String> note) {
-  static final Texts TEXTS = Texts.of(NodeDisk.class, "node");
+  static final Texts NODE = Texts.of(NodeDisk.class, "node");
 
   /// The most entries that a cell shows of one record.
   private static final int MAX_PARTS = 3;
@@ -71,7 +71,7 @@ public record NodeDisk(
     String text() {
       var content =
           parts.stream().map(it -> (it.label + " " + it.figure).strip()).collect(joining(" "));
-      return isSnapshot ? TEXTS.get("snapshot") + " " + content : content;
+      return isSnapshot ? NODE.get("snapshot") + " " + content : content;
     }
   }
 
@@ -90,6 +90,6 @@ public record NodeDisk(
     return Stream.of(
             status, cells.stream().map(Cell::text).collect(joining("; ")), String.join(" ", note))
         .filter(part -> !part.isEmpty())
-        .collect(joining(", ", TEXTS.get("disk") + ": ", ""));
+        .collect(joining(", ", NODE.get("disk") + ": ", ""));
   }
 }

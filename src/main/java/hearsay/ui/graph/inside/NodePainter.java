@@ -1,7 +1,7 @@
 package hearsay.ui.graph.inside;
 
 import static hearsay.ui.graph.inside.NodeCanvas.FONT;
-import static hearsay.ui.graph.inside.NodePanel.TEXTS;
+import static hearsay.ui.graph.inside.NodePanel.NODE;
 
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -80,7 +80,7 @@ public final class NodePainter {
     if (panel.peers().isEmpty()) {
       return canvas.text(panel.peersNote(), MARGIN, PEERS_Y, end, true, palette.ink());
     }
-    double x = canvas.text(TEXTS.get("peers"), MARGIN, PEERS_Y, end, false, palette.muted());
+    double x = canvas.text(NODE.get("peers"), MARGIN, PEERS_Y, end, false, palette.muted());
     int left = panel.peers().size() + panel.morePeers();
     for (var peer : panel.peers()) {
       double width = TextWidth.of(peer.name(), FONT) + 0.5;
@@ -122,14 +122,14 @@ public final class NodePainter {
     boolean hasRecords = !disk.cells().isEmpty() || disk.older() > 0;
     double x = isWide ? MARGIN + OFFER_WIDTH + GAP : MARGIN;
     if (isWide) {
-      var status = disk.status().isEmpty() ? TEXTS.get("disk") : disk.status();
+      var status = disk.status().isEmpty() ? NODE.get("disk") : disk.status();
       int at = hasRecords ? middleSpace(status) : status.length();
       double y = diskTop + (hasRecords ? 1 : 0.8);
       canvas.text(status.substring(0, at), MARGIN, y, x, isLoud, colour);
       canvas.text(status.substring(at).strip(), MARGIN, y + 1, x, isLoud, colour);
     } else {
       double y = diskTop + 0.68;
-      double after = canvas.text(TEXTS.get("disk"), x, y, right, false, palette.muted()) + 0.3;
+      double after = canvas.text(NODE.get("disk"), x, y, right, false, palette.muted()) + 0.3;
       canvas.text(disk.status(), after, y, right - (hasRecords ? 0 : OFFER_WIDTH), isLoud, colour);
     }
     double scale = isWide ? CELL_SCALE : 1;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record NodePanel(
     List<Peer> peers, int morePeers, String peersNote, NodeTimer timer, @Nullable NodeDisk disk)
     implements Panel {
-  static final Texts TEXTS = Texts.of(NodePanel.class, "node");
+  static final Texts NODE = Texts.of(NodePanel.class, "node");
 
   public NodePanel {
     peers = List.copyOf(peers);
@@ -42,11 +42,11 @@ public record NodePanel(
     var names =
         Stream.concat(
                 peers.stream()
-                    .map(it -> it.isReachable ? it.name : TEXTS.get("peer.unreachable", it.name)),
+                    .map(it -> it.isReachable ? it.name : NODE.get("peer.unreachable", it.name)),
                 morePeers == 0 ? Stream.empty() : Stream.of("+" + morePeers))
             .collect(joining(", "));
     return Stream.of(
-            peers.isEmpty() ? peersNote : TEXTS.get("peers") + ": " + names,
+            peers.isEmpty() ? peersNote : NODE.get("peers") + ": " + names,
             timer.text(),
             disk == null ? "" : disk.text())
         .filter(part -> !part.isEmpty())

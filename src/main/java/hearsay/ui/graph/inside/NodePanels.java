@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// For the upper part, pass [#replayed] to [CardMarks#withReplays], and use `CardModel.opened`.
 public final class NodePanels {
-  private static final Texts TEXTS = Texts.of(NodePanels.class, "node");
+  private static final Texts NODE = Texts.of(NodePanels.class, "node");
 
   /// The most peers that a panel names.
   private static final int MAX_PEERS = 6;
@@ -56,14 +56,14 @@ public final class NodePanels {
     var replay = replay(journal, now, name, time);
     if (replay.isPresent()) {
       var disk = replaying(replay.get(), now, time, concealed);
-      return new NodePanel(List.of(), 0, TEXTS.get("replaying"), NodeTimer.NONE, disk);
+      return new NodePanel(List.of(), 0, NODE.get("replaying"), NodeTimer.NONE, disk);
     }
     var disk =
         now.environment().isLogged()
             ? log(history(journal), now, node, time, concealed)
             : withoutLog(now, node, concealed);
     var peers = node.isRunning() ? peers(now, name) : List.<String>of();
-    var none = now.awaitsPeers(name) ? TEXTS.get("peers.awaited") : TEXTS.get("peers.none");
+    var none = now.awaitsPeers(name) ? NODE.get("peers.awaited") : NODE.get("peers.none");
     return new NodePanel(
         peers.stream().limit(MAX_PEERS).map(peer -> peer(now, node, peer)).toList(),
         Math.max(0, peers.size() - MAX_PEERS),
@@ -140,7 +140,7 @@ public final class NodePanels {
       LogReplay replay, ClusterSnapshot now, Time time, Set<Concealed> concealed) {
     var file = replay.file();
     int step = step(replay, time);
-    var status = TEXTS.get("log.replaying", file.older() + step + 1, file.size());
+    var status = NODE.get("log.replaying", file.older() + step + 1, file.size());
     return disk(status, Tone.REPLAYING, file, step, "", now, concealed);
   }
 
@@ -161,10 +161,10 @@ public final class NodePanels {
     boolean isDamaged = found.filter(NodePanels::isDamaged).isPresent();
     var status =
         found
-            .map(it -> TEXTS.get(isDamaged ? "log.damaged" : "log.replayed", it.records()))
-            .orElseGet(() -> TEXTS.get("log.size", file.size()));
+            .map(it -> NODE.get(isDamaged ? "log.damaged" : "log.replayed", it.records()))
+            .orElseGet(() -> NODE.get("log.size", file.size()));
     boolean isSummary = file.size() == 1 && found.filter(it -> it.records() > 1).isPresent();
-    var note = isSummary ? TEXTS.get("log.summary") : "";
+    var note = isSummary ? NODE.get("log.summary") : "";
     return disk(status, isDamaged ? Tone.WARNING : Tone.PLAIN, file, marked, note, now, concealed);
   }
 
@@ -202,19 +202,19 @@ public final class NodePanels {
     if (concealed.contains(Concealed.STATE)) {
       return NodeDisk.withoutCells("", Tone.PLAIN);
     }
-    var status = TEXTS.get("log.none");
+    var status = NODE.get("log.none");
     if (concealed.contains(Concealed.CONCLUSIONS) || concealed.contains(Concealed.PROGRESS)) {
       return NodeDisk.withoutCells(status, Tone.PLAIN);
     } else if (node.isDown()) {
-      return NodeDisk.withoutCells(status, Tone.PLAIN, TEXTS.get("cost.paid"));
+      return NodeDisk.withoutCells(status, Tone.PLAIN, NODE.get("cost.paid"));
     }
     var alone = now.heldOnlyBy(Set.of(node.name()));
     long count = alone.increments() + alone.decrements();
     var name = now.names().name(node.name());
     return count == 0
         ? NodeDisk.withoutCells(
-            status, Tone.PLAIN, TEXTS.get("cost.none"), TEXTS.get("cost.none.why", name))
+            status, Tone.PLAIN, NODE.get("cost.none"), NODE.get("cost.none.why", name))
         : NodeDisk.withoutCells(
-            status, Tone.WARNING, TEXTS.get("cost", count), TEXTS.get("cost.why", name));
+            status, Tone.WARNING, NODE.get("cost", count), NODE.get("cost.why", name));
   }
 }

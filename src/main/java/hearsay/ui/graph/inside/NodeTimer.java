@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 public record NodeTimer(String text, double left, boolean isRunning) {
   static final NodeTimer NONE = new NodeTimer("", 0, false);
 
-  private static final Texts TEXTS = Texts.of(NodeTimer.class, "node");
+  private static final Texts NODE = Texts.of(NodeTimer.class, "node");
 
   /// The ring moves in steps, because each change repaints its card.
   private static final int RING_STEPS = 16;
@@ -27,7 +27,7 @@ public record NodeTimer(String text, double left, boolean isRunning) {
       return NONE;
     } else if (!now.runsAntiEntropy() || !hasPeers) {
       return new NodeTimer(
-          now.isManual() ? TEXTS.get("timer.manual") : TEXTS.get("timer.off"), 0, false);
+          now.isManual() ? NODE.get("timer.manual") : NODE.get("timer.off"), 0, false);
     }
     double interval = (double) node.nextRoundAtNanos() - node.lastRoundAtNanos();
     boolean isCounted = clusterNanos.isPresent() && interval >= MIN_COUNTED_NANOS * now.clockRate();
@@ -35,10 +35,10 @@ public record NodeTimer(String text, double left, boolean isRunning) {
     double left =
         isCounted ? Math.min(1, Math.ceil(RING_STEPS * until / interval) / RING_STEPS) : 1;
     if (now.isPaused()) {
-      return new NodeTimer(TEXTS.get("timer.paused"), left, false);
+      return new NodeTimer(NODE.get("timer.paused"), left, false);
     }
     long seconds = (long) Math.ceil(until / now.clockRate() / 1e9);
     return new NodeTimer(
-        isCounted ? TEXTS.get("timer.next", seconds) : TEXTS.get("timer.running"), left, true);
+        isCounted ? NODE.get("timer.next", seconds) : NODE.get("timer.running"), left, true);
   }
 }
