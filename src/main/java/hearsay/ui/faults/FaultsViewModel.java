@@ -230,9 +230,7 @@ public final class FaultsViewModel {
   }
 
   private static String timeText(double clockRate) {
-    return clockRate >= 1
-        ? TEXTS.get("time.real")
-        : TEXTS.get("time.slower", FaultText.number(1 / clockRate));
+    return clockRate >= 1 ? TEXTS.get("time.real") : TEXTS.get("time.slower");
   }
 
   private Set<Link> links() {

@@ -229,7 +229,7 @@ class FaultsViewModelTest {
     lab.cluster().time().setHopNanos(1_200_000_000L);
     pulsed.pulse();
     select(LINK);
-    assertThat(faults.timeProperty().get()).contains(FAULTS.text("time.slower", 30));
+    assertThat(faults.timeProperty().get()).contains(FAULTS.text("time.slower"));
     type(FAULTS.text("field.latency"), "600");
     faults.apply();
     pulsed.pulse();

@@ -71,10 +71,21 @@ class GossipOnScreenTest {
   @Test
   void treeHasItsThreeSettings() {
     choose("treeFanout", 1);
-    choose("syncInterval", 500);
+    choose("syncInterval", "500 ms");
     choose("syncPeers", 7);
 
     lab.until(() -> shown().environment().gossip().equals(new GossipSettings(1, 500, 7)));
+  }
+
+  @Test
+  void intervalIsShownAndChosenAsItPassesAtTheMessageDelay() {
+    lab.run(() -> lab.viewModel().pace().setHopNanos(1_200_000_000L));
+    var text = Texts.of(GossipPane.class).get("syncInterval", "6 s");
+    lab.until(() -> lab.text("#syncInterval").equals(text));
+
+    choose("syncInterval", "15 s");
+
+    lab.until(() -> shown().environment().gossip().syncIntervalMillis() == 500);
   }
 
   @Test
@@ -119,7 +130,7 @@ class GossipOnScreenTest {
     return ((ToggleButton) lab.node("#gossip-" + style.keyword())).isSelected();
   }
 
-  private void choose(String id, int value) {
+  private void choose(String id, Object value) {
     lab.choose("#" + id, Texts.of(GossipPane.class).get(id, value));
   }
 

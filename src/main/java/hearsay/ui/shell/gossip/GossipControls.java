@@ -9,6 +9,7 @@ import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.text.FaultText;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +43,8 @@ final class GossipControls extends VBox {
 
   private static final List<Integer> STOPS = List.of(0, 1, 2, 3, 4, 5, 10);
   private static final List<Integer> NODE_COUNTS = List.of(5, 10, 20, 30, 50, 100);
+
+  /// In cluster time. The menu shows them as they pass at the current message delay.
   private static final List<Integer> INTERVALS_MILLIS =
       List.of(20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000);
 
@@ -48,7 +52,12 @@ final class GossipControls extends VBox {
   ///
   /// @param origin the node at which the panel makes an update
   private record Settings(
-      GossipMode mode, GossipSettings tree, int nodes, String origin, ProcessNames names) {
+      GossipMode mode,
+      GossipSettings tree,
+      double clockRate,
+      int nodes,
+      String origin,
+      ProcessNames names) {
     static Settings of(ClusterSnapshot shown) {
       var origin =
           shown.nodes().values().stream()
@@ -59,6 +68,7 @@ final class GossipControls extends VBox {
       return new Settings(
           shown.rounds().mode(),
           shown.environment().gossip(),
+          shown.clockRate(),
           shown.nodes().size(),
           origin,
           shown.names());
@@ -131,6 +141,7 @@ final class GossipControls extends VBox {
         numberMenu(
             "syncInterval",
             INTERVALS_MILLIS,
+            millis -> FaultText.duration(millis * 1_000_000L, settings.get().clockRate),
             it -> it.tree.syncIntervalMillis(),
             millis ->
                 choice.changeTree(
@@ -179,18 +190,33 @@ final class GossipControls extends VBox {
             it.style() == GossipStyle.PUSH ? new GossipMode(it.style(), it.fanout(), rounds) : it);
   }
 
-  /// Creates a drop-down whose ID is also the key of its text.
   private MenuButton numberMenu(
       String id, List<Integer> values, ToIntFunction<Settings> current, IntConsumer choose) {
+    return numberMenu(id, values, Integer::valueOf, current, choose);
+  }
+
+  /// Creates a drop-down whose ID is also the key of its text.
+  ///
+  /// @param shown turns a value into the argument of that text
+  private MenuButton numberMenu(
+      String id,
+      List<Integer> values,
+      IntFunction<Object> shown,
+      ToIntFunction<Settings> current,
+      IntConsumer choose) {
     var menu = new MenuButton();
     menu.setId(id);
     LocalizedBindings.bind(
-        menu.textProperty(), () -> TEXTS.get(id, current.applyAsInt(settings.get())), settings);
+        menu.textProperty(),
+        () -> TEXTS.get(id, shown.apply(current.applyAsInt(settings.get()))),
+        settings);
     LocalizedBindings.bindAccessibleText(menu);
     menu.setOnShowing(
         _ -> {
           int now = current.applyAsInt(settings.get());
-          var actions = Action.choices(values, now, value -> TEXTS.get(id, value), choose::accept);
+          var actions =
+              Action.choices(
+                  values, now, value -> TEXTS.get(id, shown.apply(value)), choose::accept);
           menu.getItems().setAll(ActionMenus.items(actions));
         });
     return menu;
