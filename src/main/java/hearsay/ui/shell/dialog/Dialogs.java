@@ -6,6 +6,7 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.StartChoice;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.theme.LabTheme;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
+import org.jspecify.annotations.Nullable;
 
 /// Opens the Preferences, About and Glossary windows. They are not modal, and each is created on
 /// first use. JavaFX thread only.
@@ -33,6 +35,7 @@ public final class Dialogs {
   private final Appearance appearance;
   private final StartChoice start;
   private final Map<String, Stage> windows = new HashMap<>();
+  private @Nullable GlossaryPane glossary;
 
   public Dialogs(Stage owner, Appearance appearance, StartChoice start) {
     this.owner = owner;
@@ -49,7 +52,26 @@ public final class Dialogs {
   }
 
   public void showGlossary() {
-    show("glossary", GlossaryPane::new);
+    show("glossary", this::glossary);
+  }
+
+  private GlossaryPane glossary() {
+    if (glossary == null) {
+      glossary = new GlossaryPane();
+    }
+    return glossary;
+  }
+
+  /// Returns an action that opens the glossary at the term with this key.
+  public Action lookUp(String term) {
+    Supplier<String> name = () -> Glossary.term(term).name();
+    return Action.of(
+            "glossary." + term,
+            () -> {
+              showGlossary();
+              glossary().search(name.get());
+            })
+        .withText(name);
   }
 
   private void show(String titleKey, Supplier<Node> content) {

@@ -24,6 +24,10 @@ final class GlossaryPane extends VBox {
     LocalizedBindings.onLanguageChange(this, this::showMatches);
   }
 
+  void search(String text) {
+    query.setText(text);
+  }
+
   private void showMatches() {
     var rows = terms.getChildren();
     rows.clear();
