@@ -9,8 +9,8 @@ import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.NetworkChanges;
 import hearsay.journal.event.OperationSet;
-import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import java.util.List;
@@ -158,7 +158,7 @@ public final class MergeHistory {
           interrupted(it -> new Heal(it.before(), it.isUpdated(), node));
       case JournalEvent.Stepped(_, long begin) -> stepped(begin);
       case JournalEvent.ActorRenewed _ -> interrupted(it -> it);
-      case JournalEvent event when RecentEvents.changesNetwork(event) -> interrupted(it -> it);
+      case JournalEvent event when NetworkChanges.include(event) -> interrupted(it -> it);
       case JournalEvent _ -> {}
     }
   }

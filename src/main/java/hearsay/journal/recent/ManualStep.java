@@ -7,6 +7,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.JournalEvent.OperationsApplied;
+import hearsay.journal.event.NetworkChanges;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -57,7 +58,7 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
 
   /// Whether the event changes the nodes, the links or the way in which they work.
   private static boolean isSetting(JournalEvent event) {
-    return RecentEvents.changesNetwork(event)
+    return NetworkChanges.include(event)
         || event instanceof JournalEvent.NodeRemoved
         || event instanceof JournalEvent.ClockChanged
         || event instanceof JournalEvent.ConsistencyChanged

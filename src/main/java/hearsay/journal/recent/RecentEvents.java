@@ -7,6 +7,7 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.event.NetworkChanges;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.LatestUpdates;
@@ -63,19 +64,10 @@ public final class RecentEvents {
     return recent;
   }
 
-  /// Whether the event may change which local nodes can reach each other.
-  public static boolean changesNetwork(JournalEvent event) {
-    return event instanceof JournalEvent.LinkFaultsChanged
-        || event instanceof JournalEvent.TopologyChanged
-        || event instanceof JournalEvent.NodeCrashed
-        || event instanceof JournalEvent.NodeFailed
-        || (event instanceof JournalEvent.NodeStarted started && started.isLocal());
-  }
-
   public void accept(JournalEntry entry) {
     var event = entry.event();
     links.accept(event);
-    if (changesNetwork(event)) {
+    if (NetworkChanges.include(event)) {
       networkChangedAt = entry.position();
       isUpdateNewer = false;
       isRequestNewer = false;
@@ -226,7 +218,7 @@ public final class RecentEvents {
     return Optional.ofNullable(timerStarts.get(node));
   }
 
-  /// The position of the latest event that [#changesNetwork], or -1.
+  /// The position of the latest of the [NetworkChanges], or -1.
   public long networkChangedAt() {
     return networkChangedAt;
   }

@@ -3,8 +3,9 @@ package hearsay.journal.spread;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.NetworkChanges;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.recent.RecentEvents;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.Exchange.Cause;
 import java.util.Optional;
@@ -25,6 +26,10 @@ final class ExchangeChoice {
   private double clockRate;
   private boolean hasSent;
   private @Nullable Exchange chosen;
+
+  /// Whether the user has let a message arrive or dropped it, and that is still to happen. The
+  /// chosen exchange stays until then.
+  private boolean isMoving;
 
   // Both are in cluster time.
   private long readAtNanos;
@@ -55,15 +60,23 @@ final class ExchangeChoice {
     } else if (isOutdatedBy(event)) {
       chosen = null;
     }
-    if (event instanceof JournalEvent.FrameSent) {
+    if (event instanceof JournalEvent.Moved(var move)) {
+      isMoving = move instanceof Step.Deliver || move instanceof Step.Drop;
+    } else if (isEnd(event)) {
+      isMoving = false;
+    } else if (event instanceof JournalEvent.FrameSent) {
       hasSent = true;
     } else if (event instanceof JournalEvent.PaceChanged pace) {
       clockRate = pace.clockRate();
     } else if (event instanceof JournalEvent.DeliveryChanged mode) {
       isManual = mode.isManual();
-    } else if (hasSent && RecentEvents.changesNetwork(event)) {
+    } else if (hasSent && NetworkChanges.include(event)) {
       quietUntilNanos = entry.atNanos() + (long) (QUIET_NANOS * clockRate);
     }
+  }
+
+  private static boolean isEnd(JournalEvent event) {
+    return event instanceof JournalEvent.FrameDelivered || event instanceof JournalEvent.FrameLost;
   }
 
   private boolean isChosen(Exchange exchange) {
@@ -73,9 +86,7 @@ final class ExchangeChoice {
   private boolean takesOver(Exchange other, JournalEntry entry) {
     var event = entry.event();
     if (!(event instanceof JournalEvent.FrameSent) || other.legs().size() > 1) {
-      return isManual
-          ? chosen == null && !(event instanceof JournalEvent.FrameHeld)
-          : other.last().isChange() && isOutdatedBy(event);
+      return isEnd(event) && (isMoving || isOutdatedBy(event));
     }
     if (chosen == null || isRead(entry.atNanos())) {
       return isManual || other.isNews() || entry.atNanos() >= quietUntilNanos;
@@ -96,15 +107,18 @@ final class ExchangeChoice {
   private boolean isOutdatedBy(JournalEvent event) {
     if (chosen == null) {
       return false;
+    } else if (isMoving && isEnd(event)) {
+      return true;
+    } else if (event instanceof JournalEvent.Moved(var move)) {
+      return move instanceof Step.Send || move instanceof Step.Duplicate;
     } else if (event instanceof JournalEvent.FrameDelivered delivery) {
       return delivery.reception() == Reception.CHANGED
           && chosen.outcome().filter(it -> it.link().to().equals(delivery.link().to())).isPresent();
     } else if (event instanceof JournalEvent.OperationsApplied) {
       return isManual || chosen.cause() != Cause.UPDATE || !chosen.isOpen();
     }
-    return RecentEvents.changesNetwork(event)
+    return NetworkChanges.include(event)
         || event instanceof JournalEvent.NodeRemoved
-        || event instanceof JournalEvent.Moved
         || event instanceof JournalEvent.RequestStarted
         || event instanceof JournalEvent.DeliveryChanged;
   }

@@ -7,7 +7,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.recent.RecentEvents;
+import hearsay.journal.event.NetworkChanges;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.model.narration.claim.Arrival;
@@ -90,7 +90,7 @@ final class ArrivalNarrator {
     if (event instanceof JournalEvent.LinkFaultsChanged) {
       return isBuiltInCounter(now);
     }
-    return event instanceof JournalEvent.OperationsApplied || RecentEvents.changesNetwork(event);
+    return event instanceof JournalEvent.OperationsApplied || NetworkChanges.include(event);
   }
 
   private void follow(ClusterSnapshot before, List<JournalEntry> entries, ClusterSnapshot now) {

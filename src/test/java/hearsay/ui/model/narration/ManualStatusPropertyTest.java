@@ -32,6 +32,7 @@ import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.Mentions;
 import hearsay.ui.model.narration.claim.RuleValue;
+import hearsay.ui.model.narration.inside.InsideClaim;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.operations.OperationClaim;
 import hearsay.ui.model.narration.spread.CostText;
@@ -76,6 +77,7 @@ class ManualStatusPropertyTest {
     assertThat(seen)
         .contains(ManualClaim.Redundant.class.getPermittedSubclasses())
         .contains(ManualClaim.Anomaly.class.getPermittedSubclasses())
+        .contains(InsideClaim.Messages.class, InsideClaim.Lost.class, InsideClaim.Takes.class)
         .contains(ManualClaim.NotHigher.class, ManualClaim.Unconverged.class)
         .contains(
             OperationClaim.Holds.class,
@@ -103,6 +105,7 @@ class ManualStatusPropertyTest {
           run.move();
         }
         checkFrames(cluster.journal());
+        seen.addAll(InsideClaimChecker.checkAll(cluster.journal()));
       } catch (AssertionError e) {
         throw new AssertionError("seed " + seed, e);
       }

@@ -12,6 +12,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.counter.CounterClaim;
+import hearsay.ui.model.narration.inside.InsideClaim;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.verify.simulation.Schedule;
 import hearsay.verify.simulation.Simulation;
@@ -53,6 +54,25 @@ class StatusPropertyTest {
             CounterClaim.Merged.class,
             ClusterClaim.Narrated.class,
             ClusterClaim.Restarted.class);
+  }
+
+  @Test
+  void everyClaimOfTheInsideStageHolds() {
+    for (int seed = 0; seed < RUNS / 3; seed++) {
+      var rule = seed % 2 == 0 ? Rule.PN : Rule.VERSIONED;
+      var constraints = new Schedule.Constraints(3, 6, rule, InjectedBug.NONE, false);
+      var entries = Simulation.record(Schedule.generate(seed, constraints)).entries();
+      seen.addAll(InsideClaimChecker.checkAll(Journal.recorded(ClusterSnapshot.EMPTY, entries)));
+    }
+
+    assertThat(seen)
+        .contains(
+            InsideClaim.Messages.class,
+            InsideClaim.Reason.class,
+            InsideClaim.Takes.class,
+            InsideClaim.Unchanged.class,
+            InsideClaim.Crashed.class,
+            InsideClaim.Restarted.class);
   }
 
   private void playSeeds(int runs) {

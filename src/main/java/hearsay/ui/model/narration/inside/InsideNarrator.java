@@ -23,7 +23,6 @@ import hearsay.ui.model.narration.inside.InsideClaim.Unchanged;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -116,20 +115,25 @@ public final class InsideNarrator {
       // Idle nodes ask rarely, so their last round stays in the line.
       return Optional.of(exchange)
           .filter(it -> it.isPull() && !it.isOpen() && !it.isNews())
-          .map(it -> new Words(Optional.empty(), summary(it)));
+          .map(it -> new Words(Optional.empty(), new InsideClaim.LastRound(summary(it))));
     }
     var kind =
         now.isManual() ? Kind.AWAITING_USER : verdict == Kind.CONVERGED ? Kind.REMARK : verdict;
-    var waiting = waiting(exchange);
+    var waits = waits(exchange);
     var receivers =
-        exchange.first().isInFlight() && !waiting.isEmpty()
-            ? waiting.stream().map(it -> it.link().to()).distinct().toList()
-            : List.of(exchange.first().link().to());
+        waits
+            .filter(_ -> exchange.legs().size() == 1)
+            .map(it -> it.to().stream().distinct().toList())
+            .orElse(List.of(exchange.first().link().to()));
     var parts = new ArrayList<>(progress(exchange));
     if (parts.isEmpty()) {
       parts.add(new InsideClaim.Reason(exchange.cause(), exchange.first().link().from()));
     }
-    parts.addAll(waits(waiting));
+    waits.ifPresent(parts::add);
+    if (situation.audience().isFree()
+        && waits.filter(it -> it.to().size() == now.waiting().size()).isPresent()) {
+      parts.add(new ManualClaim.Invitation());
+    }
     return Optional.of(
         Words.of(
             new InsideClaim.Messages(exchange, receivers, kind),
@@ -198,38 +202,17 @@ public final class InsideNarrator {
         : new ManualClaim.NotHigher(delivery.link().to(), delivery.before().version(), received);
   }
 
-  /// The exchange's message that waits for the user and, if it is the first, the copies of it that
-  /// were sent to other nodes.
-  private List<InFlightMessage> waiting(Exchange exchange) {
-    var last = exchange.last();
-    if (!now.isManual() || !last.isInFlight()) {
-      return List.of();
-    }
-    return now.waiting().stream()
-        .filter(
-            it ->
-                it.frame().equals(last.frame())
-                    || (exchange.legs().size() == 1
-                        && it.position() >= exchange.begin()
-                        && it.link().from().equals(last.link().from())
-                        && it.message().equals(last.message())))
-        .toList();
-  }
-
-  private List<Claim> waits(List<InFlightMessage> waiting) {
-    var receivers = new LinkedHashMap<String, List<String>>();
-    for (var it : waiting) {
-      receivers
-          .computeIfAbsent(String.valueOf(it.name()), _ -> new ArrayList<>())
-          .add(it.link().to());
-    }
-    var parts = new ArrayList<Claim>();
-    receivers.forEach((name, to) -> parts.add(new ManualClaim.Waits(name, List.copyOf(to))));
-    if (!waiting.isEmpty()
-        && situation.audience().isFree()
-        && waiting.size() == now.waiting().size()) {
-      parts.add(new ManualClaim.Invitation());
-    }
-    return parts;
+  /// Says under which name the exchange's last message waits for the user, and for which nodes.
+  private Optional<ManualClaim.Waits> waits(Exchange exchange) {
+    return Optional.ofNullable(now.flights().get(exchange.last().frame()))
+        .map(InFlightMessage::name)
+        .map(
+            name ->
+                new ManualClaim.Waits(
+                    name,
+                    now.waiting().stream()
+                        .filter(it -> name.equals(it.name()))
+                        .map(it -> it.link().to())
+                        .toList()));
   }
 }
