@@ -223,9 +223,14 @@ public final class EventText {
         : summary + "; " + gossip(started.customGossip());
   }
 
-  public static String gossip(GossipSettings gossip) {
-    return TEXTS.get(
-        "cluster.gossip", gossip.fanout(), gossip.syncIntervalMillis(), gossip.maxSyncPeers());
+  private static String gossip(GossipSettings gossip) {
+    return TEXTS.get("cluster.gossip", gossip.fanout(), gossip.maxSyncPeers());
+  }
+
+  /// Includes the interval, in real time at the given cluster seconds per real second.
+  public static String gossip(GossipSettings gossip, double clockRate) {
+    var interval = FaultText.duration(gossip.syncIntervalMillis() * 1_000_000L, clockRate);
+    return TEXTS.get("cluster.gossip.interval", gossip(gossip), interval);
   }
 
   private static String operation(JournalEvent.OperationEvent event) {

@@ -189,7 +189,7 @@ final class EventFields {
           "W = %s, R = %s".formatted(level(write), level(read));
       case Requests requests -> text(context, name, requests.consistency());
       case InjectedBug bug -> InjectedBugText.name(bug);
-      case GossipSettings gossip -> EventText.gossip(gossip);
+      case GossipSettings gossip -> EventText.gossip(gossip, context.snapshot().clockRate());
       case GossipMode mode -> GossipText.of(mode);
       case Enum<?> one -> constantName(one);
       case Detail.Literal(var text) when !text.isEmpty() -> ProcessNames.verbatim(text);

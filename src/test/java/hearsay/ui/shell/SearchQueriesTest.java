@@ -58,6 +58,33 @@ class SearchQueriesTest {
       en | help | help.title
       en | cluster | nothing
       en | ash | nothing
+      en | architecture | stage.inside
+      en | discovery | stage.inside
+      en | heartbeat | stage.inside
+      en | register | stage.inside
+      en | peers | stage.inside
+      en | bytes | stage.inside
+      en | 13 bytes | lectures.inside
+      en | PUSH message | lectures.inside
+      en | PULL message | lectures.inside
+      en | blog post | lectures.inside
+      en | Part 0 | lectures.inside
+      en | sync interval | network.gossip
+      en | TCP | sockets
+      en | write-ahead log | log.with
+      en | WAL | log.with
+      en | replay | log.with
+      en | event loop | glossary.event_loop
+      en | channel | glossary.mailbox
+      en | transport | glossary.transport
+      en | contract | glossary.contract
+      en | assertion | glossary.contract
+      en | CAP | The CAP theorem
+      en | PUSH | network.gossip
+      en | PULL | network.gossip
+      de | Architektur | stage.inside
+      de | Blogbeitrag | lectures.inside
+      de | Event Loop | glossary.event_loop
       de | Layout | view.arrange
       de | 8 Knoten | Anzahl der Knoten › 8
       de | Bild exportieren | export.picture
@@ -68,6 +95,9 @@ class SearchQueriesTest {
       de | Schrift größer | text.larger
       de | dunkel | view.dark
       de | Lektion 3.4 | 3.4 Das CAP-Theorem
+      tr | keşif sunucusu | stage.inside
+      tr | 13 bayt | lectures.inside
+      tr | kanal | glossary.mailbox
       tr | yerleşim | view.arrange
       tr | 8 düğüm | Düğüm sayısı › 8
       tr | resim dışa aktar | export.picture
@@ -87,6 +117,7 @@ class SearchQueriesTest {
       stepNext command.forward | manual delivery.manual | partition partition.choose
       pick partition.choose | healAll name.healAll | concurrent name.concurrent | rule rule.pn
       consistency name.consistency | stageGraph stage.graph | stageBoth stage.both
+      stageInside stage.inside
       stageDiagram stage.diagram | startOver name.startOver | storyCopy story.copy
       restart-n2 node.restart | arrange view.arrange | race name.newRace
       tab-inspector command.inspector | tab-faults network.faults | tab-values tab.values
@@ -118,6 +149,18 @@ class SearchQueriesTest {
       }
     }
     softly.assertAll();
+  }
+
+  @Test
+  void partThatOnlyTheCodeHasOpensItsGlossaryEntry() {
+    openSearch();
+    preselected("channel");
+
+    lab.robot().type(KeyCode.ENTER);
+
+    lab.until(() -> lab.robot().lookup(".definition").tryQuery().isPresent());
+    assertThat(lab.onFx(() -> lab.robot().lookup(".definition").queryLabeled().getText()))
+        .contains("channel");
   }
 
   @Test

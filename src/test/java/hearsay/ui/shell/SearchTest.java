@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionSearch;
 import hearsay.ui.shell.help.UnlistedActions;
 import java.util.List;
@@ -151,7 +152,11 @@ class SearchTest {
 
   private ActionSearch search() {
     var search = new ActionSearch(lab.window().actions());
-    search.addMenus(new UnlistedActions(lab.viewModel()).groups());
+    search.addMenus(
+        new UnlistedActions(
+                lab.viewModel(),
+                term -> Action.of("glossary." + term, () -> {}).withText(() -> term))
+            .groups());
     return search;
   }
 }

@@ -14,13 +14,19 @@ import hearsay.ui.shell.action.ActionSearch.Result;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// What the search finds although no menu lists it: the contents of the course panel, and the
-/// sockets. JavaFX thread only.
-public record UnlistedActions(LabViewModel lab) {
+/// What the search finds although no menu lists it: the contents of the course panel, the sockets,
+/// and the parts of a node that only the glossary explains. JavaFX thread only.
+///
+/// @param lookUp gives the action that opens the glossary at a term
+public record UnlistedActions(LabViewModel lab, Function<String, Action> lookUp) {
   private static final Texts TEXTS = Texts.of(UnlistedActions.class);
   private static final Texts SEARCH = Texts.of(UnlistedActions.class, "search");
+
+  private static final List<String> TERMS =
+      List.of("contract", "event_loop", "mailbox", "transport");
 
   /// Returns the actions that need no file to be read, under the menus that they belong with.
   public List<ActionGroup> groups() {
@@ -32,7 +38,10 @@ public record UnlistedActions(LabViewModel lab) {
             ActionGroup.dynamic("lectures", () -> lectures).enabledIf(lab.lessons()::areOffered),
             ActionGroup.dynamic("lessons.practice", () -> topics)
                 .enabledIf(lab.lessons()::areOffered)),
-        ActionGroup.of("menu.network", sockets()));
+        ActionGroup.of("menu.network", sockets()),
+        ActionGroup.of(
+            "menu.help",
+            ActionGroup.dynamic("help.glossary", () -> TERMS.stream().map(lookUp).toList())));
   }
 
   /// Passes the scenes and the lessons to `found`, each once they have been read.

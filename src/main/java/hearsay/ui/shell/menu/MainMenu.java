@@ -130,7 +130,8 @@ public final class MainMenu {
                 "palette",
                 () -> {
                   overlays.closeTopmost();
-                  CommandPalette.search(stage.getScene(), actions(), new UnlistedActions(lab));
+                  CommandPalette.search(
+                      stage.getScene(), actions(), new UnlistedActions(lab, dialogs::lookUp));
                 })
             .withKeys(Shortcut.control(KeyCode.K), Shortcut.control(KeyCode.P).withShift(true)),
         Action.of("help.title", () -> overlays.helpShownProperty().set(true))

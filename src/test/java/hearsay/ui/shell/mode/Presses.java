@@ -130,7 +130,9 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
   private Map<String, Runnable> commands() {
     var found = new LinkedHashMap<String, Runnable>();
     window.actions.menus().forEach(menu -> collect(menu, "", found));
-    new UnlistedActions(window.lab).groups().forEach(group -> collect(group, "", found));
+    new UnlistedActions(window.lab, term -> Action.named(term, () -> {}))
+        .groups()
+        .forEach(group -> collect(group, "", found));
     found.put("menu.file/file.quit", this::quit);
     return found;
   }
