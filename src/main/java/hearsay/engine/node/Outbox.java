@@ -16,15 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A buffer that orders the effects of one step: log writes, observations, then sends and replies.
 final class Outbox {
-  private static final Predicate<Effect.Send> NOTHING = _ -> false;
-
   private @Nullable Effect persist;
   private List<Effect> publications = new ArrayList<>();
   private final List<Effect> actions = new ArrayList<>();
   private boolean isQuiet;
 
   /// The gossip that the current step sends although the outbox is quiet.
-  private Predicate<Effect.Send> exception = NOTHING;
+  private @Nullable Predicate<Effect.Send> exception;
 
   /// A quiet outbox discards gossip, which is every message that is not part of a quorum request.
   void setQuiet(boolean quiet) {
@@ -46,7 +44,9 @@ final class Outbox {
   }
 
   void send(PeerAddress to, Message message) {
-    if (!isQuiet || message.kind().isQuorum() || exception.test(new Effect.Send(to, message))) {
+    if (!isQuiet
+        || message.kind().isQuorum()
+        || (exception != null && exception.test(new Effect.Send(to, message)))) {
       sendEvenIfQuiet(to, message);
     }
   }
@@ -104,7 +104,7 @@ final class Outbox {
     effects.addAll(actions);
     publications = new ArrayList<>();
     actions.clear();
-    exception = NOTHING;
+    exception = null;
     return effects;
   }
 }
