@@ -79,7 +79,7 @@ record InsideArea(Band band) {
   /// @param nodes the most nodes that exist at one time
   static InsideArea phone(boolean hasServer, int nodes) {
     var panel = new Box(1, -PANEL_HEIGHT, PHONE_WIDTH - 2, PANEL_HEIGHT);
-    int rows = nodes > MAX_OPENED ? 2 : ROWS.get(nodes).size();
+    int rows = ROWS.get(Math.min(nodes, MAX_OPENED)).size();
     double height =
         (hasServer ? CALL_HEIGHT : REMARK_HEIGHT)
             + rows * (CARD.height() + ROW_GAP)

@@ -1,6 +1,7 @@
 package hearsay.ui.export.page;
 
 import hearsay.journal.Journal;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
@@ -72,6 +73,6 @@ final class PageServer {
       listed = discovery;
     }
     return Optional.of(
-        list.at(journal.find(now.position() - 1).map(it -> it.wallMillis()).orElse(0L)));
+        list.at(journal.find(now.position() - 1).map(JournalEntry::wallMillis).orElse(0L)));
   }
 }

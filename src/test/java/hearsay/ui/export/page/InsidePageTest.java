@@ -133,8 +133,11 @@ class InsidePageTest {
 
   @Test
   void aLargerClusterHasTheBandAndClosedCards() throws Exception {
-    browser.open(browser.export("nodes 5\nn1+1\njoin", "--view=inside"), "#step=1");
+    browser.open(browser.export("nodes 5\nn1+1>m1\njoin", "--view=inside"), "#step=1");
     assertThat(browser.texts(".part")).hasSize(5);
+    assertThat(browser.value("scene.insides[1].plans[0].boxes.every(it => !it || it.y > 0)"))
+        .as("the cards stay below a phone's band")
+        .isEqualTo("true");
 
     browser.press("PageDown");
 
