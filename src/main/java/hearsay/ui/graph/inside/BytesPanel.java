@@ -22,11 +22,18 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
   private static final double TITLE_OF_HEIGHT = 0.165;
 
   private static final double TITLE_OF_WIDTH = 0.036;
+
+  /// A box for smaller text than this, such as that of a view without a size, stays empty.
+  private static final double MIN_EM = 4;
+
   private static final int MAX_SPOKEN_FIELDS = 16;
 
   @Override
   public void paint(Surface surface, Box box, Palette palette) {
     var em = Math.rint(Math.min(TITLE_OF_HEIGHT * box.height(), TITLE_OF_WIDTH * box.width()));
+    if (em < MIN_EM) {
+      return;
+    }
     var at = box.center();
     surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, em / 2, 0, palette.surface());
     surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, em / 2, 1, palette.line());

@@ -52,14 +52,6 @@ public final class SeenSymbols {
     if (!shown.crossLinks(now)) {
       symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
     }
-    if (shown.areNamed()) {
-      symbols.remove(Symbol.MESSAGE); // a name explains itself
-      if (now.isManual()) {
-        symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT));
-      } else if (shown.isAll() && now.runsAntiEntropy()) {
-        symbols.addAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT));
-      }
-    }
     return symbols;
   }
 

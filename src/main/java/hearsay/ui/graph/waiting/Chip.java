@@ -33,6 +33,9 @@ record Chip(
     List<Chip> behind) {
   private static final Texts TEXTS = Texts.of(Chip.class);
 
+  /// What stands between a message's name and its type.
+  static final String SEPARATOR = "·";
+
   /// Identifies a message even after its run has been played again on another cluster.
   record Id(String name, Link link, int copy) {
     static Id of(InFlightMessage message) {

@@ -3,6 +3,7 @@ package hearsay.ui.graph.waiting;
 import hearsay.journal.description.Replicas;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.flight.BadgePainter;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
@@ -25,8 +26,10 @@ final class ChipPainter {
   private ChipPainter() {}
 
   static Box compactSize(String name, double em) {
-    return new Box(
-        0, 0, em * (CHARACTER_WIDTH * name.length() + 2 * NAME_PADDING), TITLE_HEIGHT * em);
+    // A title with a type has many narrow characters.
+    var ems =
+        name.contains(Chip.SEPARATOR) ? TextWidth.of(name, 1) : CHARACTER_WIDTH * name.length();
+    return new Box(0, 0, em * (ems + 2 * NAME_PADDING), TITLE_HEIGHT * em);
   }
 
   static Box size(String name, MessageContent content, double em) {

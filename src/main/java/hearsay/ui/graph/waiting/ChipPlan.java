@@ -31,8 +31,14 @@ final class ChipPlan {
   /// The font size of a message relative to that of the cards, and of a crowded one to the others.
   private static final double SCALE = 0.8;
 
-  /// The font size of named messages that lack room, relative to that of the cards.
+  /// The font size of named messages that lack room, relative to their usual one.
   private static final double CROWDED_SCALE = 0.7;
+
+  /// The room that a typical named message takes along its link, in em, and its largest font size
+  /// relative to that of the cards.
+  private static final double NAMED_WIDTH_EMS = 11;
+
+  private static final double MAX_NAMED_SCALE = 1.3;
 
   /// From this many cards, the area must be this many em high for three messages to fit on a link.
   private static final int CROWDED_CARDS = 5;
@@ -47,7 +53,7 @@ final class ChipPlan {
   /// The space for messages.
   ///
   /// @param areNamed whether each message is one line with its type, as on the *Inside* stage
-  /// @param scale the font size relative to that of the cards
+  /// @param scale the font size relative to that of the cards, or to the usual one of a name
   record Room(CardPlan cards, Box area, boolean isContentHidden, boolean areNamed, double scale) {
     Room(CardPlan cards, Box area, boolean isContentHidden, boolean areNamed) {
       this(cards, area, isContentHidden, areNamed, areNamed ? 1 : SCALE);
@@ -60,7 +66,10 @@ final class ChipPlan {
     /// What follows the name of a message in its title, if messages are named.
     Optional<String> label(Message message, Replicas replicas) {
       return areNamed && !isContentHidden
-          ? Optional.of("· " + MessageContent.named(message, replicas).cells().getFirst().figure())
+          ? Optional.of(
+              Chip.SEPARATOR
+                  + " "
+                  + MessageContent.named(message, replicas).cells().getFirst().figure())
           : Optional.empty();
     }
 
@@ -68,7 +77,24 @@ final class ChipPlan {
     double em() {
       var em = scale * GraphPainter.linkEm(cards.metrics());
       var fitting = cards.boxes().size() < CROWDED_CARDS ? em : area.height() / CROWDED_HEIGHT_EMS;
-      return Math.rint(Math.max(SMALLEST_EM, Math.min(em, fitting)));
+      return Math.rint(Math.max(SMALLEST_EM, areNamed ? scale * namedEm() : Math.min(em, fitting)));
+    }
+
+    /// A name is as large as the shortest link between a few cards allows.
+    private double namedEm() {
+      var em = GraphPainter.linkEm(cards.metrics());
+      var names = cards.boxes().keySet();
+      if (names.size() >= CROWDED_CARDS) {
+        return em;
+      }
+      var shortest = Double.MAX_VALUE;
+      for (var from : names) {
+        for (var to : names) {
+          var link = from.equals(to) ? Optional.<Route>empty() : route(new Link(from, to));
+          shortest = Math.min(shortest, link.map(Route::length).orElse(shortest));
+        }
+      }
+      return Math.clamp(Math.floor(shortest / NAMED_WIDTH_EMS), SCALE * em, MAX_NAMED_SCALE * em);
     }
 
     /// The visible part of a link; empty if one of its nodes has no card.

@@ -14,8 +14,6 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.legend.SeenSymbols;
-import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.ShownMessages;
@@ -54,7 +52,7 @@ class NamedMessagesTest {
   }
 
   @Test
-  void insideDrawsAndExplainsRoutineMessagesUnlessALessonHidesThem() {
+  void insideDrawsRoutineMessagesUnlessALessonHidesThem() {
     var frame = world.send("n2", "n3", HOP_NANOS);
     var now = world.snapshot();
     var journal = new Journal(() -> 0);
@@ -66,7 +64,6 @@ class NamedMessagesTest {
 
     filter.onFrame(moment, MessageFilter.Mode.CATCHING_UP, null);
     assertThat(filter.shown().has(flight)).isTrue();
-    assertThat(new SeenSymbols().drawn(now, journal, filter.shown())).contains(Symbol.DIGEST);
 
     filter.onFrame(moment, MessageFilter.Mode.NONE, null);
     assertThat(filter.shown().has(flight)).isFalse();

@@ -108,6 +108,14 @@ class BytesPanelTest {
   }
 
   @Test
+  void aBoxWithoutRoomStaysEmpty() {
+    var panel = panel(new Message.Push(new VersionedCounter(3, 3)));
+
+    assertThat(texts(panel, new Box(0, 0, 0, 130))).isEmpty();
+    assertThat(texts(panel, new Box(0, 0, 900, 0))).isEmpty();
+  }
+
+  @Test
   void aLongMessageIsFoldedButEveryByteIsCounted() {
     var entries = PnCounter.empty();
     for (int i = 1; i <= 40; i++) {
