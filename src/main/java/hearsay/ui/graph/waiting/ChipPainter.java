@@ -22,6 +22,7 @@ final class ChipPainter {
   private static final double ARROW = 0.6;
   private static final double MARGIN = 0.12;
   private static final double COUNT_SIZE = 0.75;
+  private static final double LONG_RATIO = 4.5;
 
   private ChipPainter() {}
 
@@ -55,7 +56,9 @@ final class ChipPainter {
   /// The axis of the arrowhead. It starts inside the box, so that the two form one shape.
   private static Segment arrow(Box box, Route route, double em) {
     var center = box.center();
-    var link = route.headingNear(center);
+    // On an arc, a slanted arrowhead would leave a long box at its corner.
+    var isLong = box.width() > LONG_RATIO * box.height();
+    var link = isLong ? new Segment(route.start(), route.end()) : route.headingNear(center);
     var length = Math.max(1e-9, link.length());
     var dx = (link.end().x() - link.start().x()) / length;
     var dy = (link.end().y() - link.start().y()) / length;
