@@ -119,7 +119,7 @@ public record Status(
           ? text.text() + ". " + text.detail()
           : isHeadline ? "" : text.text();
     }
-    if (headline instanceof InsideClaim it) {
+    if (lineTopic == Topic.INSIDE_DETAILS && headline instanceof InsideClaim it) {
       return it.isRoutine() ? "" : text.text() + ". " + text.detail();
     }
     var isStep = line.filter(ManualClaim.class::isInstance).isPresent();

@@ -60,6 +60,8 @@ final class StatusRules {
   private final Optional<LinkClaim> links;
   private final Optional<LabelledEvent> event;
   private final boolean hasArrival;
+
+  /// Read without lambdas, which would load the classes of *Inside* on every stage.
   private final Optional<InsideNarrator.Words> inside;
 
   private StatusRules(StatusInput situation, Map<String, Badge> badges) {
@@ -254,7 +256,7 @@ final class StatusRules {
           NewcomerClaim.alone(now)
               .filter(_ -> !kind.isWrong() && now.groups().size() <= 1)
               .map(Claim.class::cast);
-      case INSIDE -> inside.flatMap(InsideNarrator.Words::headline);
+      case INSIDE -> inside.isPresent() ? inside.get().headline() : Optional.empty();
       case NO_QUORUM -> isSound || isPartitioned ? noQuorum() : Optional.empty();
       case UNSOUND_DATA -> when(!isSound, headline);
       case FAILED_REQUEST ->
@@ -280,7 +282,7 @@ final class StatusRules {
       case VERDICT -> Optional.of(headline);
       case BOOKMARK_EDITOR, PROGRESS, QUEUED_UPDATES, CAPTION, NOTICE, BOOKMARK -> Optional.empty();
       case INSIDE_DETAILS ->
-          inside.filter(it -> it.goesWith(headline)).map(InsideNarrator.Words::line);
+          inside.isPresent() ? inside.get().lineUnder(headline) : Optional.empty();
       case NEWCOMER_DETAILS ->
           NewcomerClaim.alone(now).map(it -> it.equals(headline) ? it.line() : it);
       case STEP_EFFECT -> manual.map(it -> it.withVersion(it.line(headline)));

@@ -35,9 +35,9 @@ public final class InsideNarrator {
       return new Words(Optional.of(headline), line);
     }
 
-    /// Whether the line belongs under the headline that the bar has chosen.
-    public boolean goesWith(Claim chosen) {
-      return headline.map(chosen::equals).orElse(isIdle(chosen));
+    /// Returns the line if it belongs under the headline that the bar has chosen.
+    public Optional<Claim> lineUnder(Claim chosen) {
+      return when(headline.map(chosen::equals).orElse(isIdle(chosen)), line);
     }
 
     private static boolean isIdle(Claim headline) {
