@@ -85,6 +85,14 @@ final class PageHandout {
         isChanged = false;
       }
     }
+    // The words on the Inside stage explain its details, so they need a picture more than a
+    // question does.
+    candidates.stream()
+        .filter(it -> it.path("stage").asString().equals("inside"))
+        .filter(it -> it.path("kind").asString("").equals("ask"))
+        .limit(Math.max(0, candidates.size() - MAX_PICTURES))
+        .toList()
+        .forEach(candidates::remove);
     int count = Math.min(MAX_PICTURES, candidates.size());
     return IntStream.rangeClosed(1, count)
         .mapToObj(it -> candidates.get(it * candidates.size() / count - 1))

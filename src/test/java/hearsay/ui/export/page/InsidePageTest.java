@@ -79,7 +79,7 @@ class InsidePageTest {
 
   @Test
   void aCrashEmptiesTheMemoryAndARestartReplaysTheLogRecordByRecord() throws Exception {
-    browser.open(browser.export(SETUP + "n1+1>m1; n1+1; n1+1\ncrash n1\nrestart n1"), "#step=2");
+    browser.open(browser.export(SETUP + "n1+1\nn1+1\nn1+1\ncrash n1\nrestart n1"), "#step=4");
     assertThat(browser.texts(".down .value")).isEmpty();
     assertThat(records(1)).containsExactly("v1", "v2", "v3");
 
@@ -133,7 +133,7 @@ class InsidePageTest {
 
   @Test
   void aLargerClusterHasTheBandAndClosedCards() throws Exception {
-    browser.open(browser.export("nodes 5\nn1+1>m1\njoin", "--view=inside"), "#step=1");
+    browser.open(browser.export("nodes 5\nn1+1>m1; keep m1\njoin", "--view=inside"), "#step=1");
     assertThat(browser.texts(".part")).hasSize(5);
     assertThat(browser.value("scene.insides[1].plans[0].boxes.every(it => !it || it.y > 0)"))
         .as("the cards stay below a phone's band")
@@ -164,7 +164,7 @@ class InsidePageTest {
   }
 
   @Test
-  void theLectureHasNoTextUnderNinePixelsOnAPhone() throws Exception {
+  void theLectureIsLegibleOnAPhoneAndItsHandoutShowsTheLoneNewcomer() throws Exception {
     browser.open(browser.export(Path.of("assets/lectures/inside.story")), "");
     browser.resize(360, 640);
 
@@ -180,5 +180,6 @@ class InsidePageTest {
                 """))
         .isNotEmpty()
         .allMatch(it -> it.endsWith("true"));
+    assertThat(browser.value("byId('handout').textContent")).contains("no peers yet");
   }
 }
