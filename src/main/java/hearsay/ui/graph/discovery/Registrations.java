@@ -33,7 +33,7 @@ public record Registrations(List<Call> calls, Box server, double em) {
   /// @param line from the node to the server
   record Call(Segment line, Phase phase, String label) {}
 
-  /// @param server the place of the server's panel, above the cards
+  /// Returns the lines that lead up to the server's panel, whose place is `server`.
   public static Registrations of(ClusterSnapshot now, CardPlan plan, Box server, double em) {
     var calls =
         now.awaitingPeers().reversed().stream()

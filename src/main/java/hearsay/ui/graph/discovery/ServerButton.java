@@ -50,7 +50,7 @@ public final class ServerButton extends Button {
         });
   }
 
-  /// @param discovery null hides the button
+  /// Follows the server. Without one, the button is hidden.
   public void show(@Nullable DiscoverySnapshot discovery, String text) {
     shown = discovery;
     setVisible(discovery != null);

@@ -36,7 +36,7 @@ public final class ServerList {
   /// The wall-clock time at which the server last heard from each local node.
   private final Map<String, Long> heardMillis = new HashMap<>();
 
-  /// @param discovery that of `now`
+  /// Reads the heartbeats before `now`, whose server is `discovery`.
   public ServerList(Journal journal, ClusterSnapshot now, DiscoverySnapshot discovery) {
     this(now, discovery, Map.of());
     if (hasEntries()) {
