@@ -16,7 +16,8 @@ scene: A click becomes 13 bytes
 note: 5 minutes. The nodes are TCP servers on this computer. Their messages wait until you press, so that the class can read them.
 rule versioned; nodes 3; log on
 show inside
-say: Each node has a memory and a disk. The memory holds the counter, its version, and the node's peers.
+say: Each node has a memory, with the counter, its version and the node's peers. Below it is a log on disk.
+note: The log begins with a snapshot of the state, and gets a record for each new state. It matters after a crash.
 caption: Somebody clicks + at n1. It raises its counter and its version, and sends both to its peers in a PUSH.
 n1+1>m1; keep m1
 say: These are the bytes that crossed the socket: 1 for the type, 4 for the version and 8 for the counter.
@@ -101,6 +102,7 @@ wrong: The log of every node | The logs stay on the nodes' own disks.
 right: Its peers' addresses | With those, n4 can ask its peers for the counter.
 caption: n4 starts alone. It registers, gets the list of its peers, and then gets the counter from them.
 join
+note: The counter may come in a PULL. That also holds its sender's state, and the others ask n4 as soon as they know it.
 say: The server only introduces the nodes. The counter never passes through it.
 caption: n2 crashes, and its heartbeats stop.
 crash n2
@@ -165,7 +167,7 @@ ask: n1 restarts. What will it show before any message arrives?
 right: 3 | The log has a record for every click to which n1 said "OK".
 wrong: 1 | The log also has the clicks that no peer has heard of.
 wrong: 0 | That was so without a log.
-caption: n1 restarts, and replays its log, record by record.
+caption: n1 restarts, and replays its log, record by record. It then starts a fresh log with a snapshot of the result.
 restart n1
 caption: Only now does it talk to its peers, and they catch up.
 n1>m2; m2>n2; m2>n3

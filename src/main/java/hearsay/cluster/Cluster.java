@@ -22,6 +22,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.Event;
+import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.protocol.PeerAddress;
@@ -493,6 +494,14 @@ public final class Cluster implements Engine {
   /// @throws IllegalArgumentException if the topology would exceed the open-file limit
   public void setTopology(Topology next) {
     commands.run(() -> membership.setTopology(next));
+  }
+
+  /// Makes a running node log what it has heard from its peers, without the usual delay. It does
+  /// nothing under the bug that delays the log, and gives up on a node that is stuck.
+  public void flushLog(String node) {
+    if (settings.isLogged() && settings.bug() != InjectedBug.EARLY_ACK && isRunning(node)) {
+      var _ = members.get(node).runner().flushLog();
+    }
   }
 
   /// Starts an anti-entropy round on the node immediately.

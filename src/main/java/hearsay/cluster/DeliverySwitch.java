@@ -26,7 +26,6 @@ record DeliverySwitch(
         () -> {
           members.waitingMessages().restartNames();
           members.setManual(true);
-          tellAll(new Event.DeliveryChanged(true));
           journal.append(new JournalEvent.DeliveryChanged(true));
         });
   }
@@ -75,7 +74,7 @@ record DeliverySwitch(
   }
 
   private void afterSilence(Runnable change) {
-    tellAll(new Event.DeliveryChanged(true, /* answers= */ false));
+    tellAll(new Event.DeliveryChanged(true));
     var deadline = waits.forCluster();
     boolean isInTime = deadline.await(() -> deliverAll(deadline));
     change.run();

@@ -13,6 +13,7 @@ import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.HeldFrame;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.node.Event;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
@@ -289,6 +290,9 @@ public final class ManualDelivery {
               requireRunning(move.to());
               begin(move);
               if (messages.take(copy)) {
+                if (wantsAnswer(copy)) {
+                  receiver.offer(new Event.AnswerAllowed());
+                }
                 receiver.transport().deliver(copy.id(), copy.frame());
               }
             }
@@ -304,6 +308,18 @@ public final class ManualDelivery {
           }
         });
     settle(receiver);
+  }
+
+  /// Whether a message asks for an answer in a round that began in manual mode. One that was held
+  /// before gets none.
+  private boolean wantsAnswer(Waiting copy) {
+    if (!copy.opensExchange() && copy.frame().message().kind() != MessageKind.REQUEST) {
+      return false;
+    }
+    var now = cluster.journal().latest();
+    var since = now.environment().manualSince();
+    var flight = now.flights().get(copy.key());
+    return since != null && flight != null && flight.position() >= since;
   }
 
   private void begin(Step.OnMessage move) {

@@ -6,7 +6,6 @@ import hearsay.base.text.Detail;
 import hearsay.cluster.link.LinkEditor;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.fault.LinkFaults;
-import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.Command;
@@ -308,13 +307,8 @@ public final class StepRunner {
   /// A node logs what it receives after a delay, but in manual mode and in rounds the user's pace
   /// must not matter. The bug that acknowledges too early needs that delay.
   private void crash(String node) {
-    var settings = engine.settings();
-    if (engine instanceof Cluster
-        && (isManual() || rounds().isOn())
-        && settings.isLogged()
-        && settings.bug() != InjectedBug.EARLY_ACK
-        && engine.asCluster().isRunning(node)) {
-      var _ = engine.asCluster().member(node).runner().flushLog(); // a stuck node can still crash
+    if (engine instanceof Cluster cluster && (isManual() || rounds().isOn())) {
+      cluster.flushLog(node);
     }
     engine.crash(node);
   }

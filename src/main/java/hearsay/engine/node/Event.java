@@ -113,14 +113,10 @@ public sealed interface Event {
   /// Manual delivery was turned on or off. While it is on, the node sends only quorum messages and
   /// what [Share] asks for. It starts no rounds, suspects no peer, and never retries a request or
   /// lets it time out.
-  ///
-  /// @param answers whether the node still takes part in an anti-entropy exchange that the user
-  ///   starts
-  record DeliveryChanged(boolean isManual, boolean answers) implements Event {
-    public DeliveryChanged(boolean isManual) {
-      this(isManual, true);
-    }
-  }
+  record DeliveryChanged(boolean isManual) implements Event {}
+
+  /// In manual mode, lets the node answer the next message, which belongs to an anti-entropy round.
+  record AnswerAllowed() implements Event {}
 
   /// A request to send the whole state or, if `isWhole` is false, what the node pushes for its
   /// latest update.

@@ -19,7 +19,6 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.QuorumRequest;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;
-import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +47,7 @@ public final class NodeCore {
   private final LocalOperations localOperations;
   private final Quorums quorums;
   private boolean isManual;
-  private boolean answers = true;
+  private boolean answersNext;
 
   /// Null under the broadcast tree.
   private @Nullable RoundGossip gossip;
@@ -154,9 +153,8 @@ public final class NodeCore {
       }
       case Event.RoundRequested _ when isQuiet() -> startManualRound(nowNanos);
       case Event.RoundRequested _ -> startRound(nowNanos);
-      case Event.DeliveryChanged change -> {
-        isManual = change.isManual();
-        answers = change.answers();
+      case Event.DeliveryChanged(var manual) -> {
+        isManual = manual;
         onModeChanged(nowNanos);
       }
       case Event.GossipChanged change -> {
@@ -169,6 +167,7 @@ public final class NodeCore {
         var message = isWhole ? replication.stateMessage() : replication.updateMessage();
         receivers.forEach(receiver -> outbox.sendEvenIfQuiet(receiver, message));
       }
+      case Event.AnswerAllowed _ -> answersNext = true;
       case Event.Tick _ -> tick(nowNanos);
     }
   }
@@ -240,6 +239,7 @@ public final class NodeCore {
   private void receive(Event.FrameReceived frame, long nowNanos) {
     var before = replication.state();
     var result = handle(frame, nowNanos);
+    answersNext = false;
     outbox.publish(
         new NodeObservation.FrameHandled(
             frame.sender(),
@@ -268,7 +268,7 @@ public final class NodeCore {
       return quorums.receive(frame.sender(), peer, (Message.Quorum) frame.message(), nowNanos);
     }
     if (peer != null) {
-      if (isManual && answers && (kind.opensExchange() || kind == MessageKind.REQUEST)) {
+      if (answersNext) {
         outbox.allow(it -> it.to().equals(peer.address()) && isAnswer(it.message()));
       }
       var result = replication.receive(peer, frame.message(), nowNanos);

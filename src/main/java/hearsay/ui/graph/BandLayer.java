@@ -15,11 +15,11 @@ import hearsay.ui.graph.inside.Band;
 import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.inside.ShownBytes;
 import hearsay.ui.graph.link.GesturePane;
-import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -73,10 +73,11 @@ final class BandLayer {
     region.resizeRelocate(box.x(), box.y(), box.width(), box.height());
   }
 
-  Registrations registrations(ClusterSnapshot now, CardPlan plan, TextSize text) {
+  Registrations registrations(
+      ClusterSnapshot now, Function<String, @Nullable Box> cards, TextSize text) {
     return band == null
         ? Registrations.NONE
-        : Registrations.of(now, plan, band.server(), text.notes());
+        : Registrations.of(now, cards, band.server(), text.notes());
   }
 
   /// Repaints the panels if they have changed.

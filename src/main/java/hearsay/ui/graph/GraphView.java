@@ -440,7 +440,15 @@ public final class GraphView extends Region {
         palette(),
         model.appearance().projectorProperty().get(),
         merge.picture(palette()),
-        band == null ? Registrations.NONE : band.registrations(now.snapshot(), plan, textSize()));
+        band == null
+            ? Registrations.NONE
+            : band.registrations(now.snapshot(), this::cardOf, textSize()));
+  }
+
+  /// Returns a node's opened card if it has two.
+  private @Nullable Box cardOf(String node) {
+    var dock = places.dock();
+    return dock != null && node.equals(nodes.popover.node()) ? dock.box() : plan.find(node);
   }
 
   private void previewUpdate() {
@@ -465,7 +473,7 @@ public final class GraphView extends Region {
             selectionState.highlightProperty().get(),
             model.timeline().times()::preciseText);
     pseudoClassStateChanged(AGREED, nodes.show(now, recovery.sides(), plan, highlights));
-    if (updateSides()) {
+    if (updateSides() || (band != null && !now.snapshot().awaitingPeers().isEmpty())) {
       paintLinks();
     }
     notes.showHighlights(highlights);

@@ -27,11 +27,10 @@ public final class CaptionActions {
     this.timeline = timeline;
   }
 
-  /// Runs a caption button's action. The view handles Copy, because that action needs the
-  /// clipboard.
+  /// Runs a caption button's action.
   public void run(Caption.Action action) {
     switch (action) {
-      case Caption.Nothing _, Caption.Copy _ -> {}
+      case Caption.Nothing _ -> {}
       case Caption.Restart(var node) -> nodes.restart(node);
       case Caption.StartDiscovery _ -> discovery.startDiscovery();
       case Caption.Arrange _ -> positions.clear();

@@ -137,7 +137,7 @@ final class PageInside {
       var lines =
           list.isEmpty()
               ? Registrations.NONE
-              : Registrations.of(moment.now, plan, band.server(), PageGraph.TEXT.notes());
+              : Registrations.of(moment.now, plan::find, band.server(), PageGraph.TEXT.notes());
       calls.set(millis, pictures.add(surface -> lines.paint(surface, PagePictures.PALETTE)));
       var box = new Box(0, 0, plan.metrics().width(), plan.metrics().openedHeight());
       if (plan.metrics().isOpened()) {

@@ -8,9 +8,11 @@ import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
-import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The lines between the discovery server and the nodes that wait for their peer lists. Equal
 /// values draw the same picture.
@@ -34,21 +36,28 @@ public record Registrations(List<Call> calls, Box server, double em) {
   record Call(Segment line, Phase phase, String label) {}
 
   /// Returns the lines that lead up to the server's panel, whose place is `server`.
-  public static Registrations of(ClusterSnapshot now, CardPlan plan, Box server, double em) {
+  ///
+  /// @param cards gives a node's card, or null if it has none
+  public static Registrations of(
+      ClusterSnapshot now, Function<String, @Nullable Box> cards, Box server, double em) {
     var calls =
         now.awaitingPeers().reversed().stream()
-            .filter(node -> plan.find(node) != null)
+            .flatMap(
+                node ->
+                    Stream.ofNullable(cards.apply(node)).map(card -> call(now, node, card, server)))
             .limit(MAX_CALLS)
-            .map(node -> call(now, node, plan.box(node), server))
             .toList();
     return calls.isEmpty() ? NONE : new Registrations(calls, server, em);
   }
 
   private static Call call(ClusterSnapshot now, String node, Box card, Box server) {
-    double inset = server.width() / 6;
-    double x = Math.clamp(card.center().x(), server.x() + inset, server.right() - inset);
+    // The line leaves the card beside its badge.
+    double inset = server.width() / 20;
+    double x =
+        Math.clamp(card.right() - card.width() / 8, server.x() + inset, server.right() - inset);
     var end = new Point(x, server.bottom());
-    var line = new Segment(card.exitToward(end), end);
+    boolean isBelow = card.x() < x && x < card.right();
+    var line = new Segment(isBelow ? new Point(x, card.y()) : card.exitToward(end), end);
     var discovery = now.environment().discovery();
     if (discovery == null || now.isDiscoveryDown()) {
       return new Call(line, Phase.REFUSED, TEXTS.get("server.silent"));
@@ -81,9 +90,9 @@ public record Registrations(List<Call> calls, Box server, double em) {
 
   private void label(Surface surface, Palette palette, Call call) {
     var line = call.line();
-    var at = line.at(Math.max(0.4, 1 - 3 * em / Math.max(1, line.length())));
+    var at = line.at(Math.max(0.6, 1 - 2 * em / Math.max(1, line.length())));
     double half = TextWidth.of(call.label(), em) / 2 + 0.4 * em;
-    double x = Math.min(at.x(), server.right() - half);
+    double x = Math.min(at.x() - half - 0.7 * em, server.right() - half);
     int colour = call.phase() == Phase.REFUSED ? palette.cutText() : palette.good();
     surface.box(x, at.y(), half, 0.75 * em, 0.3 * em, 0, colour);
     surface.text(

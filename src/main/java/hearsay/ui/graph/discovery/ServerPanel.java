@@ -71,7 +71,8 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
       box(box, 0.45 * em, 1, isUp ? palette.line() : palette.cut());
       var inner = box.grown(-PADDING * em);
       var body = new Box(inner.x(), inner.y() + 1.5 * em, inner.width(), inner.height() - 1.5 * em);
-      heading(server, !panel.entries().isEmpty(), inner);
+      heading(
+          server, panel.entries().stream().anyMatch(it -> it.ageSeconds() != Entry.UNKNOWN), inner);
       if (!isUp) {
         var why = server.isStopped() ? server.state().text() : server.registeredText();
         middle(why, body, 1.6, palette.cutText());

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// The lower box of an opened card: the records of the log, or a note in their place.
 ///
-/// @param status for example "log: 4 records"
+/// @param status for example "log: 4 writes"
 /// @param older the number of records before `cells`
 /// @param marked the index of the cell that is new or is being replayed; else -1
 /// @param note lines of text, which are drawn where the cells leave room

@@ -123,10 +123,13 @@ public final class NodePainter {
     double x = isWide ? MARGIN + OFFER_WIDTH + GAP : MARGIN;
     if (isWide) {
       var status = disk.status().isEmpty() ? NODE.get("disk") : disk.status();
-      int at = hasRecords ? middleSpace(status) : status.length();
+      int at =
+          !hasRecords
+              ? status.length()
+              : status.contains(": ") ? status.indexOf(": ") : middleSpace(status);
       double y = diskTop + (hasRecords ? 1 : 0.8);
       canvas.text(status.substring(0, at), MARGIN, y, x, isLoud, colour);
-      canvas.text(status.substring(at).strip(), MARGIN, y + 1, x, isLoud, colour);
+      canvas.text(status.substring(at).replaceFirst("^:? ", ""), MARGIN, y + 1, x, isLoud, colour);
     } else {
       double y = diskTop + 0.68;
       double after = canvas.text(NODE.get("disk"), x, y, right, false, palette.muted()) + 0.3;

@@ -213,7 +213,7 @@ public final class NodePanels {
     var name = now.names().name(node.name());
     return count == 0
         ? NodeDisk.withoutCells(
-            status, Tone.PLAIN, NODE.get("cost.none"), NODE.get("cost.none.why", name))
+            status, Tone.PLAIN, NODE.get("cost.none"), NODE.get("cost.none.why"))
         : NodeDisk.withoutCells(
             status, Tone.WARNING, NODE.get("cost", count), NODE.get("cost.why", name));
   }

@@ -4,6 +4,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import java.util.List;
@@ -16,17 +17,24 @@ import org.jspecify.annotations.Nullable;
 /// @param rest the area that is left for the ordinary cards
 /// @param newest the node to open while none is selected: the last local one, or empty if none is
 public record Dock(Box box, CardMetrics metrics, Box rest, String newest) {
-  /// The greatest share of the width that the dock takes.
+  /// The greatest share of the width and of the height that the dock takes.
   private static final double MAX_SHARE = 0.3;
+
+  private static final double MAX_HEIGHT_SHARE = 0.85;
 
   /// The smallest legible font of an opened card, in pixels.
   private static final double LEGIBLE_EM = 13;
 
-  /// Returns the dock at the left of an area; null if all nodes are opened in that area.
+  /// The room below the card for its labels, in em.
+  private static final double LABEL_EMS = 1.3;
+
+  /// Returns the dock at the right of an area, below the discovery server; null if all nodes are
+  /// opened in that area.
   static @Nullable Dock of(Box area, ClusterSnapshot snapshot) {
     var names = snapshot.nodes().keySet();
     var form = CardForm.of(snapshot);
-    var side = new Box(area.x(), area.y(), MAX_SHARE * area.width(), area.height());
+    var side =
+        new Box(area.x(), area.y(), MAX_SHARE * area.width(), MAX_HEIGHT_SHARE * area.height());
     var card = OpenedLayout.plan(side, List.of("n1"), form).metrics();
     if (names.isEmpty()
         || (names.size() <= OpenedLayout.MAX_CARDS
@@ -35,11 +43,13 @@ public record Dock(Box box, CardMetrics metrics, Box rest, String newest) {
       return null;
     }
     var width = Math.min(side.width(), card.width() + 2 * OpenedLayout.MARGIN * card.em());
-    var center = new Box(area.x(), area.y(), width, area.height()).center();
+    // The card stands low, to leave room for a newcomer's line to the server.
+    var low = area.bottom() - LABEL_EMS * card.em() - card.height() / 2;
+    var center = new Point(area.right() - width / 2, Math.max(area.center().y(), low));
     return new Dock(
         Box.around(center, card.width(), card.height()).snapped(),
         card,
-        new Box(area.x() + width, area.y(), area.width() - width, area.height()),
+        new Box(area.x(), area.y(), area.width() - width, area.height()),
         snapshot.nodes().values().stream()
             .filter(node -> !node.isExternal())
             .map(NodeSnapshot::name)

@@ -90,9 +90,8 @@ public final class CardModels {
     var apart = collapsed.others(snapshot);
     var sides = sides(snapshot, groups);
     var marks = uiState.marks();
-    var isHidden = marks.isStateHidden();
-    var pies = isHidden ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
-    var unconfirmed = isHidden ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
+    var pies = marks.isStateHidden() ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
+    var unconfirmed = marks.isStateHidden() ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
     var rounds = rounds(snapshot);
     var models = HashMap.<String, CardModel>newHashMap(apart.size());
     // In a large cluster, most nodes share a value, so each number is formatted once.
@@ -111,11 +110,9 @@ public final class CardModels {
     for (var actual : apart) {
       var node = marks.shown(actual);
       var isReplaying = marks.isReplaying(node.name());
-      var tieMark =
-          tie.filter(_ -> !isReplaying).map(it -> TieMark.of(it, node)).orElse(TieMark.NONE);
-      var line = line(snapshot, node, uiState, rounds, clusterNanos);
-      line = withCorrection(withStateNote(line, node, replicas, marks), tieMark);
-      line = isReplaying ? CardLine.NONE : line;
+      var mark = tie.filter(_ -> !isReplaying).map(it -> TieMark.of(it, node)).orElse(TieMark.NONE);
+      var line = isReplaying ? CardLine.NONE : line(snapshot, node, uiState, rounds, clusterNanos);
+      line = withCorrection(isReplaying ? line : withStateNote(line, node, replicas, marks), mark);
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
       var isStateKnown = node.hasKnownValue() && !node.isTraced();
@@ -146,7 +143,7 @@ public final class CardModels {
               !snapshot.consistency().isEventual(),
               uiState.armed(node.name()),
               Unconfirmed.confirmedLoss(snapshot, node),
-              tieMark,
+              mark,
               node.name().equals(uiState.selected()),
               uiState.isReadOnly(),
               highlights.of(node.name())));

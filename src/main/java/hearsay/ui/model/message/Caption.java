@@ -27,8 +27,6 @@ public record Caption(Object content, Action action) {
 
   public record StartDiscovery() implements Action {}
 
-  public record Copy(String text) implements Action {}
-
   /// The action that restores the automatic layout of the nodes.
   public record Arrange() implements Action {
     /// The name of both the button and the menu item.
@@ -77,7 +75,6 @@ public record Caption(Object content, Action action) {
       case RestoreBookmark _ -> TEXTS.get("undo");
       case Restart(var node) -> TEXTS.get("restart", node);
       case StartDiscovery _ -> TEXTS.get("start");
-      case Copy _ -> TEXTS.get("copy");
       case Arrange _ -> Arrange.label();
       case ShowFile _ -> TEXTS.get("show");
       case Run(var label, _) -> label.toString();

@@ -3,7 +3,6 @@ package hearsay.ui.shell.status;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.GossipText;
-import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -349,8 +348,6 @@ public final class VerdictController {
       var notice = notice().orElseThrow();
       viewModel.notices().dismiss(notice);
       notice.action().run();
-    } else if (action(occupant) instanceof Caption.Copy(var text)) {
-      Clipboards.copy(text);
     } else {
       viewModel.captionActions().run(action(occupant));
     }

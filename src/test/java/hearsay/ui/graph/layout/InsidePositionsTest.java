@@ -48,7 +48,7 @@ class InsidePositionsTest {
     assertThat(plan.metrics().isOpened()).isFalse();
     assertThat(plan.boxes().values())
         .hasSize(count)
-        .allMatch(box -> INSIDE.contains(box) && box.x() > dock.box().right());
+        .allMatch(box -> INSIDE.contains(box) && box.right() < dock.box().x());
   }
 
   @Test
