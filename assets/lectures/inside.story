@@ -12,7 +12,7 @@ board: How does a new server find the others?
 board: What is left after a crash?
 say: We open the servers, or nodes, and look at what they really keep and send.
 
-scene: A click becomes 13 bytes
+scene: A click becomes bytes
 note: 5 minutes. The nodes are TCP servers on this computer. Their messages wait until you press, so that the class can read them.
 rule versioned; nodes 3; log on
 show inside
@@ -40,7 +40,7 @@ caption: n1 counts the clicks, and sends its state.
 n1+20>m3; keep m3
 say: The message is as short as before. In hexadecimal, version 22 is 16, and the counter 20 is 14.
 
-scene: A lost PUSH, and a PULL
+scene: A lost PUSH
 note: 5 minutes. TCP repeats lost packets, but only while its connection lasts. A message is also lost if the receiver's queue is full.
 rule versioned; nodes 3; log on
 show inside
@@ -69,7 +69,7 @@ caption: n2 answers too. Its version is not higher, so n3 keeps what it has.
 m2>n2; m4>n3
 say: A PUSH is fast, and the regular PULL makes sure that the update arrives. This repair is called anti-entropy.
 
-scene: A cut closes sockets
+scene: A link breaks
 note: 4 minutes. To show the real sockets, right-click a node and choose Inspect, before and after the cut.
 rule versioned; nodes 3; log on
 show inside
@@ -89,7 +89,7 @@ caption: The link is repaired, and n1 sends its state to n3. That takes a new co
 heal n1-n3; n1>m5; keep m5 to n3
 say: TCP keeps bytes in order while a connection lasts. Across connections, the nodes must repair losses themselves.
 
-scene: A newcomer finds its peers
+scene: A new node joins
 note: 3 minutes. Point at the server's list. Heartbeats run in real time, so their ages keep changing while you talk.
 rule versioned; nodes 3; log on; manual off
 show inside
@@ -109,7 +109,7 @@ crash n2
 say: The server cannot tell a crash from a delay. It removes an entry after 10 seconds without a heartbeat.
 note: Wait until n2's entry has expired.
 
-scene: A newcomer finds nobody
+scene: The discovery server fails
 note: 3 minutes. Ask first whether the discovery server is a single point of failure.
 rule versioned; nodes 3; log on; manual off
 show inside
@@ -173,7 +173,7 @@ caption: Only now does it talk to its peers, and they catch up.
 n1>m2; m2>n2; m2>n3
 say: No click is lost. The price is a write to the disk before each "OK".
 
-scene: What is still wrong
+scene: Clicks at the same moment
 note: 2 minutes. Nothing fails in this scene.
 rule versioned; nodes 3; log on
 show inside

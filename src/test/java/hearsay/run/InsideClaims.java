@@ -26,9 +26,8 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
   }
 
   private void checkBytes() {
-    var click = scenes.get("A click becomes 13 bytes");
+    var click = scenes.get("A click becomes bytes");
     var lengths = lengths(click.after(1).waiting().getFirst());
-    click.says("becomes # bytes", lengths.stream().mapToInt(it -> it).sum());
     click.says(
         "# for the type, # for the version and # for the counter", lengths.toArray(Number[]::new));
     click.says(
@@ -49,7 +48,7 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
   }
 
   private void checkPull() {
-    var pull = scenes.get("A lost PUSH, and a PULL");
+    var pull = scenes.get("A lost PUSH");
     pull.answersIf(pull.value(5, "n3") == 0 && pull.value(6, "n3") == 1, "n3 asks its peers");
     pull.says("has type #", pull.after(4).waiting().getFirst().message().kind().code());
     assertThat(pull.after(5).waiting())
@@ -61,7 +60,7 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
   }
 
   private void checkCut() {
-    var cut = scenes.get("A cut closes sockets");
+    var cut = scenes.get("A link breaks");
     var link = new Link("n1", "n3");
     assertThat(cut.after(7).link(link).orElseThrow().openSockets()).isPositive();
     assertThat(cut.after(10).link(link).orElseThrow().openSockets()).isZero();
@@ -71,13 +70,13 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
   }
 
   private void checkDiscovery() {
-    var found = scenes.get("A newcomer finds its peers");
+    var found = scenes.get("A new node joins");
     var peers = found.after(2).node("n4").orElseThrow().peers().keySet();
     found.answersIf(peers.containsAll(List.of("n1", "n2", "n3")), "Its peers' addresses");
     assertThat(found.value(2, "n4")).isOne();
     found.says("after # seconds", DiscoverySnapshot.lifetime(3).toSeconds());
 
-    var alone = scenes.get("A newcomer finds nobody");
+    var alone = scenes.get("The discovery server fails");
     alone.answersIf(alone.after(2).isAgreed() && alone.value(2, "n3") == 1, "Yes");
     alone.answers(alone.value(3, "n4"));
     assertThat(alone.after(3).awaitsPeers("n4")).isTrue();
@@ -99,7 +98,7 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
   }
 
   private void checkLostUpdate() {
-    var lost = scenes.get("What is still wrong");
+    var lost = scenes.get("Clicks at the same moment");
     lost.answers(lost.agreed() + " everywhere");
     lost.says("version #, counter #", version(lost, 2, "n3"), lost.value(2, "n3"));
     lost.says("# clicks, but all nodes agree on #", clicks(lost.end()), lost.agreed());

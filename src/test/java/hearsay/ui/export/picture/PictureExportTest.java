@@ -223,7 +223,7 @@ class PictureExportTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"GRAPH", "DIAGRAM"}) // Inside has no legend
   @Tag("long")
   void aCaptionTellsWhatAndWhenAndLeavesThePictureItsSize(View view) throws Exception {
     var options =
