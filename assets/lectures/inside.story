@@ -30,11 +30,12 @@ right: Version 2, counter 0 | Every update raises the version, even if it lowers
 wrong: Version 2, counter −1 | A PUSH holds the counter itself, and not the change.
 caption: n1 gets the click on −, and sends its state.
 n1-1>m2; keep m2
-caption: The counter is lower, but the version is higher, so n2 and n3 take it.
+caption: The PUSH arrives at n2 and n3.
 m2>n2; m2>n3
+say: The counter is lower, but the version is higher, so they take it. The version alone says what is newer.
 ask: n1 gets 20 more clicks before it sends again. How long is that PUSH?
 right: 13 bytes | It holds only the latest state, and each field has a fixed length.
-wrong: 14 bytes | The fields do not grow. They have room for very large numbers from the start.
+wrong: 33 bytes | The fields do not grow. They have room for very large numbers from the start.
 wrong: 260 bytes | That would be a message for each click. The latest state makes the earlier ones unnecessary.
 caption: n1 counts the clicks, and sends its state.
 n1+20>m3; keep m3
@@ -60,8 +61,9 @@ round at n3
 note: Here n3 asks all its peers. Left to itself, a node picks a few at random.
 caption: The PULL arrives at n1, which answers with a PUSH.
 m2>n1
-caption: Version 1 is higher than n3's version 0, so n3 takes the counter.
+caption: The answer arrives at n3.
 m3>n3
+say: Version 1 is higher than n3's version 0, so n3 takes the counter. It has caught up by asking.
 ask: The other PULL is still on its way to n2. What will n2's answer change?
 right: Nothing | n3 already has that version, so it ignores the answer.
 wrong: n3 counts the click again | A PUSH says what the counter is, and not what to add. A repeat does no harm.
@@ -83,11 +85,12 @@ wrong: TCP delivers it after the repair | TCP repeats packets within a connectio
 right: It is lost | The connection is closed, and what it had not delivered is gone.
 caption: The link breaks, and its connections close.
 cut n1-n3
+say: The PUSH for n3 is lost. TCP delivers bytes only while their connection lasts.
 caption: n2 gets the PUSH, and passes its state on to n3. The update has gone round the cut.
-m3>n2; n2>n3
-caption: The link is repaired, and n1 sends its state to n3. That takes a new connection, and so the whole address.
+m3>n2; n2>m4; m4>n3
+caption: The link is repaired, and n1 sends n3 a new PUSH. That takes a new connection, and so the whole address.
 heal n1-n3; n1>m5; keep m5 to n3
-say: TCP keeps bytes in order while a connection lasts. Across connections, the nodes must repair losses themselves.
+say: A new connection does not bring back what an old connection has lost. The nodes must repair that themselves.
 
 scene: A new node joins
 note: 3 minutes. Point at the server's list. Heartbeats run in real time, so their ages keep changing while you talk.
@@ -121,6 +124,7 @@ right: Yes | n1 has its peers in its own memory, and gossip does not pass throug
 wrong: Not until the server is back | The server only introduces nodes to each other.
 caption: n1 gets a click.
 n1+1
+say: They hear of it as before, because each node has its peers in its own memory.
 ask: Now n4 starts. What will it show?
 wrong: 1 | Its peers are running, but n4 has none of their addresses.
 right: 0 | n4 has no peer list, and no other node knows of n4.

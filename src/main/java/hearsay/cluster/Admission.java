@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /// The commands that involve the discovery server. A node that is added to a cluster with a server
 /// is a newcomer, which gets its links only once it has registered and received its peer list.
@@ -96,9 +97,10 @@ final class Admission {
     register(members.names());
   }
 
-  List<String> add(int count) throws IOException {
+  /// Adds nodes. See [#introducing] for `taken`.
+  List<String> add(int count, Consumer<List<String>> taken) throws IOException {
     scheduler.await(opened, LIMIT);
-    return introducing(() -> membership.add(count), /* isAfterRestart= */ false);
+    return introducing(() -> membership.add(count), /* isAfterRestart= */ false, taken);
   }
 
   void restart(String node) throws IOException {
@@ -109,7 +111,7 @@ final class Admission {
         };
     if (members.newcomers().contains(node)) {
       scheduler.await(opened, LIMIT);
-      introducing(restart, /* isAfterRestart= */ false);
+      introducing(restart, /* isAfterRestart= */ false, _ -> {});
     } else {
       commands.change(restart);
     }
@@ -120,10 +122,12 @@ final class Admission {
     commands.run(discovery::stop);
   }
 
-  void startServer() throws IOException {
+  void startServer(Runnable taken) throws IOException {
     requireOwnServer();
-    if (!discovery.isServing()) {
-      introducing(discovery::start, /* isAfterRestart= */ true);
+    if (discovery.isServing()) {
+      taken.run();
+    } else {
+      introducing(discovery::start, /* isAfterRestart= */ true, _ -> taken.run());
     }
   }
 
@@ -143,19 +147,28 @@ final class Admission {
   /// Makes a change, and then lets the newcomers ask for their peers.
   ///
   /// @param isAfterRestart whether the other nodes must first get back on the server's list
-  private <T> T introducing(CommandLock.Change<T> change, boolean isAfterRestart)
+  /// @param taken gets the change's result once its immediate effects are in the journal. Requests
+  ///   that travel are not among those.
+  private <T> T introducing(CommandLock.Change<T> change, boolean isAfterRestart, Consumer<T> taken)
       throws IOException {
     commandsInProgress.incrementAndGet();
     try {
       var result = commands.change(change);
+      var hop = hop();
+      if (hop.isPositive()) {
+        taken.accept(result);
+      }
       if (isAfterRestart || !members.newcomers().isEmpty()) {
-        travel();
+        scheduler.sleep(hop);
         register(isAfterRestart ? members.linkable() : List.of());
         register(members.newcomers());
         if (hasAdmissible()) {
-          travel();
+          scheduler.sleep(hop);
           admit();
         }
+      }
+      if (!hop.isPositive()) {
+        taken.accept(result);
       }
       return result;
     } finally {
@@ -163,11 +176,11 @@ final class Admission {
     }
   }
 
-  /// Gives a request or an answer the delay of a message, while messages move by themselves.
-  private void travel() {
-    if (!members.isManual() && !clock.isPaused()) {
-      scheduler.sleep(Duration.ofNanos(Math.min(clock.pace().hopNanos(), MAX_HOP_NANOS)));
-    }
+  /// A request or an answer has the delay of a message, while messages move by themselves.
+  private Duration hop() {
+    return members.isManual() || clock.isPaused()
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.min(clock.pace().hopNanos(), MAX_HOP_NANOS));
   }
 
   private void register(List<String> nodes) {

@@ -434,7 +434,11 @@ public final class Cluster implements Engine {
   /// [Admission].
   @Override
   public List<String> addNodes(int count) throws IOException {
-    return admission.add(count);
+    return admission.add(count, _ -> {});
+  }
+
+  Admission admission() {
+    return admission;
   }
 
   /// Starts an external node that joins through discovery and runs until the cluster closes.
@@ -540,7 +544,7 @@ public final class Cluster implements Engine {
   /// @throws IllegalArgumentException if the rule allows no server, or the server is external
   /// @throws IllegalStateException if the cluster is closed
   public void startDiscovery() throws IOException {
-    admission.startServer();
+    admission.startServer(() -> {});
   }
 
   /// Deregisters the nodes and stops the embedded discovery server. A replacement cluster can then

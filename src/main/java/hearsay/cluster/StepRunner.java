@@ -131,7 +131,7 @@ public final class StepRunner {
         return merge(from, to, lowest);
       }
       case Step.Join(int count, _) -> {
-        return journaled(new Step.Join(count, engine.addNodes(count)), Optional.empty());
+        return join(count);
       }
       case Step.Local(var node, _) -> requireRunning(node);
       case Step.Intercept it -> manual().intercept(it);
@@ -156,7 +156,10 @@ public final class StepRunner {
         engine.restart(node);
       }
       case Step.CrashDiscovery _ -> engine.asCluster().stopDiscovery();
-      case Step.RestartDiscovery _ -> engine.asCluster().startDiscovery();
+      case Step.RestartDiscovery _ -> {
+        engine.asCluster().admission().startServer(() -> journal(step));
+        return CompletableFuture.completedFuture(Optional.empty());
+      }
       case Step.Leave(var nodes) -> engine.removeNodes(nodes);
       case Step.SetClock(var node, long millis) -> engine.setClockOffset(node, millis);
       case Step.SetConsistency(var levels) -> engine.setConsistency(levels);
@@ -169,8 +172,21 @@ public final class StepRunner {
   }
 
   private CompletableFuture<Optional<Detail>> journaled(Step taken, Optional<Detail> failure) {
-    engine.journal().append(new JournalEvent.Stepped(taken, begin));
+    journal(taken);
     return CompletableFuture.completedFuture(failure);
+  }
+
+  private CompletableFuture<Optional<Detail>> join(int count) throws IOException {
+    if (engine instanceof Cluster cluster) {
+      cluster.admission().add(count, names -> journal(new Step.Join(count, names)));
+    } else {
+      journal(new Step.Join(count, engine.addNodes(count)));
+    }
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  private void journal(Step taken) {
+    engine.journal().append(new JournalEvent.Stepped(taken, begin));
   }
 
   /// Journals updates as a step, unless every node has refused.

@@ -107,6 +107,9 @@ class NewcomerTest {
     var linked = last(it -> it instanceof JournalEvent.TopologyChanged);
     assertThat(listed.atNanos() - started.atNanos()).isGreaterThanOrEqualTo(HOP_NANOS);
     assertThat(linked.atNanos() - listed.atNanos()).isGreaterThanOrEqualTo(HOP_NANOS);
+    assertThat(last(it -> it instanceof JournalEvent.Stepped).position())
+        .as("a lecture shows the step's words while the request travels")
+        .isLessThan(listed.position());
     var meanwhile = cluster.journal().snapshotAt(linked.position());
     assertThat(meanwhile.awaitingPeers()).containsExactly("n3");
     assertThat(Settling.isSettled(meanwhile)).isFalse();

@@ -66,7 +66,7 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
     assertThat(cut.after(10).link(link).orElseThrow().openSockets()).isZero();
     cut.answersIf(
         cut.after(8).waiting().stream().noneMatch(it -> it.link().equals(link)), "It is lost");
-    assertThat(cut.value(10, "n3")).isEqualTo(cut.value(7, "n1"));
+    assertThat(cut.value(11, "n3")).isEqualTo(cut.value(7, "n1"));
   }
 
   private void checkDiscovery() {

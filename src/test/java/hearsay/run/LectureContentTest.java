@@ -50,6 +50,10 @@ class LectureContentTest {
           .as(scene.title())
           .startsWith(Press.Kind.SCENE, Press.Kind.SAY)
           .containsSubsequence(Press.Kind.ASK, Press.Kind.STEP, Press.Kind.SAY);
+      // Otherwise, the right choice would be marked as soon as the experiment begins.
+      assertThat(presses.stream().map(Press::kind).filter(it -> it != Press.Kind.STEP).toList())
+          .as(scene.title())
+          .doesNotContainSequence(Press.Kind.ASK, Press.Kind.ASK);
       // New words at each press also mean that each changes something that the class can see.
       assertThat(presses)
           .map(Press::text)

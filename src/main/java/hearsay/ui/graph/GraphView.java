@@ -3,6 +3,7 @@ package hearsay.ui.graph;
 import hearsay.journal.event.Link;
 import hearsay.journal.file.Session;
 import hearsay.journal.merge.MergeTable;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.EventText;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.Palette;
@@ -244,6 +245,9 @@ public final class GraphView extends Region {
     now = showing;
     pseudoClassStateChanged(UPDATES_LOCKED, model.operations().isLocked());
     messages.addEffects(showing);
+    if (band != null && !showing.isJump()) {
+      openNewcomer(before, next);
+    }
     var areCardsDue = nodes.onFrame(showing);
     var isReleased = merge.isVacant() && !pointer.isClicking();
     var isRearranged = followRecovery();
@@ -299,6 +303,13 @@ public final class GraphView extends Region {
       showLegend();
     }
     paintMessages();
+  }
+
+  /// Selects a node that has just begun to wait for its peers, so that the dock opens it.
+  private void openNewcomer(ClusterSnapshot before, ClusterSnapshot next) {
+    next.awaitingPeers().stream()
+        .filter(node -> before.node(node).isEmpty())
+        .forEach(model.selection().selectedNodeProperty()::set);
   }
 
   private boolean followRecovery() {

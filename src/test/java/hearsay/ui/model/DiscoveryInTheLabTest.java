@@ -9,6 +9,7 @@ import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.DiscoverySnapshot;
+import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.setup.DiscoveryControl;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,12 +36,11 @@ class DiscoveryInTheLabTest {
     lab.until(() -> registered() == 3);
 
     lab.model().discovery().toggleDiscovery();
-    lab.until(() -> lab.caption().hasAction());
-    assertThat(lab.caption().text()).isEqualTo(LAB.text("discovery.stopped"));
+    lab.until(() -> lab.now().isDiscoveryDown());
     lab.model().operations().operate("n1", 1);
     lab.until(() -> lab.value("n3") == 1);
 
-    lab.model().captionActions().run(lab.caption().action());
+    lab.model().captionActions().run(new Caption.StartDiscovery());
     lab.until(() -> registered() == 3);
   }
 
@@ -49,7 +49,7 @@ class DiscoveryInTheLabTest {
     lab = new PulsedLab(settings(new DiscoveryChoice.Embedded(0)));
     lab.until(() -> registered() == 3);
     lab.model().discovery().toggleDiscovery();
-    lab.until(() -> lab.caption().hasAction());
+    lab.until(() -> lab.now().isDiscoveryDown());
 
     lab.model().choice().shape().addOne();
 

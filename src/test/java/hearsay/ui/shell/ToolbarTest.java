@@ -157,6 +157,8 @@ class ToolbarTest {
     lab.click("#stageDiagram");
     untilChosen(StageView.DIAGRAM, "stageDiagram");
     lab.robot().type(KeyCode.F);
+    untilChosen(StageView.INSIDE, "stageInside");
+    lab.robot().type(KeyCode.F);
     untilChosen(StageView.GRAPH, "stageGraph");
     lab.robot().type(KeyCode.F);
     untilChosen(StageView.BOTH, "stageBoth");

@@ -10,7 +10,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
@@ -55,9 +54,7 @@ public final class DiscoveryControl {
     } else if (!found.isEmbedded()) {
       captions.showText(TEXTS.phrase("discovery.elsewhere"));
     } else if (found.isRunning()) {
-      gate.take(
-          new Step.CrashDiscovery(),
-          () -> captions.offer(TEXTS.phrase("discovery.stopped"), new Caption.StartDiscovery()));
+      gate.take(new Step.CrashDiscovery());
     } else {
       startDiscovery();
     }

@@ -13,6 +13,7 @@ import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.ConsistencyText;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
@@ -121,6 +122,8 @@ public final class BarController {
     bindConsistency();
     Stream.<Observable>of(
             lab.appearance().hiddenProperty(),
+            lab.appearance().stageProperty(),
+            lab.twin().shownProperty(),
             lab.lessons().viewProperty(),
             lab.presentation().hiding(Concealed.SETUP),
             lab.setupProperty())
@@ -305,7 +308,11 @@ public final class BarController {
     Stream.of(stepNext, stepBack).forEach(button -> Visibility.set(button, hasSteps));
     Stream.of(paceBox, manualBox).forEach(box -> Visibility.set(box, !hidden.contains("pace")));
     Visibility.set(stageSwitch, !hidden.contains("stage"));
-    Visibility.set(stageInside, !hidden.contains("architecture"));
+    // A comparison adds a control, and its halves are too small for Inside or for two pictures.
+    var isCrowded = lab.twin().shownProperty().get() != null;
+    var isInside = lab.appearance().stageProperty().get() == StageView.INSIDE;
+    Visibility.set(stageBoth, !(isCrowded && isInside));
+    Visibility.set(stageInside, !hidden.contains("architecture") && (isInside || !isCrowded));
     Styles.toggle(stageDiagram, "last", !stageInside.isVisible());
     consistencyBox.setManaged(!hidden.contains("consistency"));
     // The data type warns of an injected bug, and no preset hides that.

@@ -135,6 +135,7 @@ final class InsideClaimChecker {
       }
       case InsideClaim.Standing it ->
           assertThat(it.version()).isEqualTo(node(it.node()).state().version());
+      case InsideClaim.AfterReplay(var then) -> check(then);
       case InsideClaim.LastRound(var summary) -> check(summary);
       case InsideClaim.Sentences(var parts) -> parts.forEach(this::check);
     }

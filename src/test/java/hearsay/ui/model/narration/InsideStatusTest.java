@@ -165,7 +165,9 @@ class InsideStatusTest {
     // The log begins with a snapshot, which the card shows as a record too.
     assertThat(restarted.headline()).isEqualTo(new InsideClaim.Restarted("n1", OptionalLong.of(3)));
     assertThat(restarted.line())
-        .contains(new InsideClaim.Standing("n1", BigInteger.TWO, true, false));
+        .contains(
+            new InsideClaim.AfterReplay(
+                new InsideClaim.Standing("n1", BigInteger.TWO, true, false)));
     assertThat(after(story.replace("log on; ", "")).line())
         .contains(new InsideClaim.Remains(1, false));
   }

@@ -65,6 +65,9 @@ public sealed interface InsideClaim extends Claim {
   record Standing(String node, BigInteger version, boolean isBehind, boolean catchesUp)
       implements InsideClaim {}
 
+  /// What holds once a node has replayed its log, which its card shows slowly.
+  record AfterReplay(Claim then) implements InsideClaim {}
+
   /// A round that has ended and been read.
   record LastRound(Claim summary) implements InsideClaim {}
 
@@ -112,6 +115,7 @@ public sealed interface InsideClaim extends Claim {
               : catchesUp
                   ? texts.get("standing.catching", node, version.toString())
                   : texts.get("standing.behind", node, version.toString());
+      case AfterReplay(var then) -> texts.get("after.replay", then.text());
       case LastRound(var summary) -> texts.get("last.round", summary.text());
       case Sentences(var parts) ->
           parts.stream().map(Claim::text).collect(Collectors.joining(". "));
@@ -133,6 +137,7 @@ public sealed interface InsideClaim extends Claim {
       case Restarted it -> List.of(it.node());
       case Standing it -> List.of(it.node());
       case Sentences(var parts) -> Mentions.all(parts.stream().map(Claim::nodes));
+      case AfterReplay(var then) -> then.nodes();
       case LastRound(var summary) -> summary.nodes();
       case Differ _, Remains _ -> List.of();
     };

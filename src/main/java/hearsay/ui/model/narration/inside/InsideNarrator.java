@@ -80,7 +80,9 @@ public final class InsideNarrator {
     return situation
         .restart()
         .filter(_ -> !now.environment().isAmnesiac())
-        .map(it -> Words.of(restarted(it), catchUp.orElseGet(() -> standing(it.node()))))
+        .map(
+            it ->
+                Words.of(restarted(it), afterRestart(catchUp.orElseGet(() -> standing(it.node())))))
         .or(this::crash);
   }
 
@@ -102,6 +104,10 @@ public final class InsideNarrator {
         now.environment().isLogged()
             ? OptionalLong.of(situation.recent().replayedRecords())
             : OptionalLong.empty());
+  }
+
+  private Claim afterRestart(Claim then) {
+    return now.environment().isLogged() ? new InsideClaim.AfterReplay(then) : then;
   }
 
   private Claim standing(String node) {
