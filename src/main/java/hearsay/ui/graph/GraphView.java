@@ -245,9 +245,6 @@ public final class GraphView extends Region {
     now = showing;
     pseudoClassStateChanged(UPDATES_LOCKED, model.operations().isLocked());
     messages.addEffects(showing);
-    if (band != null && !showing.isJump()) {
-      openNewcomer(before, next);
-    }
     var areCardsDue = nodes.onFrame(showing);
     var isReleased = merge.isVacant() && !pointer.isClicking();
     var isRearranged = followRecovery();
@@ -273,6 +270,9 @@ public final class GraphView extends Region {
     var areLinksDue = links.isDue(showing);
     if (isStale) {
       updateLayout();
+      if (places.dock() != null && !showing.isJump()) {
+        openNewcomer(before, next);
+      }
     } else if (before.flights() != next.flights()) {
       messages.updateFlights(next);
       showCounts();
