@@ -56,6 +56,8 @@ public sealed interface InsideClaim extends Claim {
   /// What is left of `count` crashed nodes.
   record Remains(int count, boolean isLogged) implements InsideClaim {}
 
+  /// A node is back.
+  ///
   /// @param records how many records of its log the node replayed; empty if it has no log
   record Restarted(String node, OptionalLong records) implements InsideClaim {}
 

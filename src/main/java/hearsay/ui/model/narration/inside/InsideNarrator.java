@@ -55,6 +55,8 @@ public final class InsideNarrator {
     now = situation.now();
   }
 
+  /// Returns what the bar says on this stage, if anything.
+  ///
   /// @param verdict the kind of the data's verdict
   public static Optional<Words> of(StatusInput situation, Kind verdict) {
     var narrator = new InsideNarrator(situation);
