@@ -108,7 +108,7 @@ class ArchitectureTest {
   private static final String LAB =
       "base.contract engine.crdt engine.protocol engine.node engine.fault base.text base.file"
           + " base.concurrent journal cluster story run teach.lesson verify.simulation teach.vote"
-          + " teach.classroom teach.practice base.platform";
+          + " teach.classroom teach.practice teach.course base.platform";
   private static final String VIEW = LAB + " ui.model ui.draw ui.control";
 
   static Stream<Room> rooms() {
@@ -178,6 +178,7 @@ class ArchitectureTest {
             "teach.practice",
             "base engine.crdt engine.rule engine.protocol engine.node journal cluster story"
                 + " run teach.lesson"),
+        Room.of("teach.course", "base story teach.practice"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract base.text ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model ui.draw"),

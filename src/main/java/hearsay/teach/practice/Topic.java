@@ -10,36 +10,29 @@ import java.util.stream.Stream;
 
 /// What a problem is about. A keyword is part of its problems' seed, so it never changes.
 public enum Topic {
-  LAMPORT("lamport", Rule.PN, EventLabels.LAMPORT, "lamport-clocks"),
-  VECTOR("vector", Rule.PN, EventLabels.VECTOR, "vector-clocks"),
-  MERGE("merge", Rule.PN, EventLabels.STATE, "merge-maximum"),
-  VERSION_VECTORS("version-vectors", Rule.SIBLINGS, EventLabels.VERSION, "version-vectors"),
-  OR_SET("or-set", Rule.OR_SET, EventLabels.STATE, "or-set"),
-  FIFO("fifo", Rule.OPERATIONS_FIFO, EventLabels.VERSION, "overtaken"),
-  CAUSAL("causal", Rule.OPERATIONS_CAUSAL, EventLabels.VERSION, "two-senders");
+  LAMPORT("lamport", Rule.PN, EventLabels.LAMPORT),
+  VECTOR("vector", Rule.PN, EventLabels.VECTOR),
+  MERGE("merge", Rule.PN, EventLabels.STATE),
+  VERSION_VECTORS("version-vectors", Rule.SIBLINGS, EventLabels.VERSION),
+  OR_SET("or-set", Rule.OR_SET, EventLabels.STATE),
+  FIFO("fifo", Rule.OPERATIONS_FIFO, EventLabels.VERSION),
+  CAUSAL("causal", Rule.OPERATIONS_CAUSAL, EventLabels.VERSION);
 
   private static final Texts TEXTS = Texts.of(Topic.class);
 
   private final String keyword;
   private final Rule rule;
   private final EventLabels labels;
-  private final String lesson;
 
-  Topic(String keyword, Rule rule, EventLabels labels, String lesson) {
+  Topic(String keyword, Rule rule, EventLabels labels) {
     this.keyword = keyword;
     this.rule = rule;
     this.labels = labels;
-    this.lesson = lesson;
   }
 
   /// Parses a [#keyword], ignoring case.
   public static Optional<Topic> parse(String text) {
     return Stream.of(values()).filter(it -> it.keyword.equalsIgnoreCase(text)).findFirst();
-  }
-
-  /// Returns the topic that the lesson with this ID teaches.
-  public static Optional<Topic> ofLesson(String id) {
-    return Stream.of(values()).filter(it -> it.lesson.equals(id)).findFirst();
   }
 
   /// Returns the topic that explains these labels. Clocks are the same under every rule, and

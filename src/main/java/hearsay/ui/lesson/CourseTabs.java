@@ -1,14 +1,12 @@
 package hearsay.ui.lesson;
 
 import hearsay.base.text.Texts;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.model.lesson.Practice;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.Observable;
 import javafx.beans.property.IntegerProperty;
@@ -22,8 +20,8 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 
-/// The three parts of the course panel: Present, Learn and Practise. Each is rebuilt only when its
-/// own contents change, so that loading the lessons takes no click or focus from a scene.
+/// The two tabs of the course panel: Present and Study. Each is rebuilt only when its own contents
+/// change, so that loading the lessons takes no click or focus from a scene.
 final class CourseTabs {
   private static final Texts TEXTS = Texts.of(CourseTabs.class);
 
@@ -36,12 +34,13 @@ final class CourseTabs {
             List.of(
                 tab(
                     "present",
-                    new LectureList(course, files)::rows,
-                    course.scenesProperty(),
-                    course.titlesProperty(),
-                    course.recentFiles()),
-                tab("learn", new LessonList(lessons, files.open())::rows, lessons.viewProperty()),
-                tab("practise", () -> topics(lessons.practice()), course.solvedProblems())),
+                    () ->
+                        list(
+                            new LectureList(course, files)::rows,
+                            course.scenesProperty(),
+                            course.titlesProperty(),
+                            course.recentFiles())),
+                tab("study", () -> study(lessons, files))),
             course.tabProperty());
     // The tabs wrap if the panel is too narrow for their names.
     var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
@@ -70,39 +69,46 @@ final class CourseTabs {
     key.consume();
   }
 
-  private static PaneTabs.Tab tab(String id, Supplier<List<Node>> rows, Observable... sources) {
+  private static PaneTabs.Tab tab(String id, Supplier<Node> content) {
     return new PaneTabs.Tab(
-        () -> TEXTS.get("course." + id),
-        id,
-        () -> list(rows, sources),
-        new SimpleBooleanProperty(true));
+        () -> TEXTS.get("course." + id), id, content, new SimpleBooleanProperty(true));
+  }
+
+  private static Node study(Lessons lessons, LessonPane.FileActions files) {
+    var list = new StudyList(lessons, new SimpleBooleanProperty(), files.open());
+    Observable[] sources = {
+      lessons.study().planProperty(), lessons.viewProperty(), list.showsMore()
+    };
+    // The view also changes with each page of a lesson, while the list is not shown.
+    Supplier<List<Node>> rows =
+        () -> lessons.viewProperty().get() instanceof Lessons.View.Choice ? list.rows() : List.of();
+    var panel = new BorderPane(list(rows, sources));
+    panel.setTop(column("study-header", () -> List.of(list.header()), sources));
+    return panel;
   }
 
   private static Node list(Supplier<List<Node>> rows, Observable... sources) {
-    var column = FormControls.column("lesson-choice");
-    Runnable fill = () -> column.getChildren().setAll(rows.get());
-    for (var source : sources) {
-      source.addListener(_ -> fill.run());
-    }
-    LocalizedBindings.onLanguageChange(column, fill);
-    var scrollPane = new ScrollPane(column);
+    var scrollPane = new ScrollPane(column("lesson-choice", rows, sources));
     scrollPane.setFitToWidth(true);
     scrollPane.getStyleClass().add("lesson-middle");
     return scrollPane;
   }
 
-  private static List<Node> topics(Practice practice) {
-    var rows = new ArrayList<Node>();
-    rows.add(PageParts.label(TEXTS.get("choice.practice.about"), "course-about"));
-    for (var topic : Topic.values()) {
-      rows.add(
-          PageParts.entry(
-              "practice-" + topic.keyword(),
-              topic.title(),
-              TEXTS.get("choice.solved", practice.solved(topic)),
-              new Region(),
-              () -> practice.open(topic)));
+  /// A rebuilt row takes over the focus of the row that it replaces.
+  private static Node column(String style, Supplier<List<Node>> rows, Observable... sources) {
+    var column = FormControls.column(style);
+    Runnable fill =
+        () -> {
+          var focused = column.isFocusWithin() ? column.getScene().getFocusOwner() : null;
+          column.getChildren().setAll(rows.get());
+          Optional.ofNullable(focused)
+              .map(it -> column.lookup("#" + it.getId()))
+              .ifPresent(Node::requestFocus);
+        };
+    for (var source : sources) {
+      source.addListener(_ -> fill.run());
     }
-    return rows;
+    LocalizedBindings.onLanguageChange(column, fill);
+    return column;
   }
 }

@@ -238,13 +238,7 @@ public final class LessonPane extends BorderPane {
   /// Finds the control to focus, trying the CSS selectors in `before` ahead of the default ones.
   private Optional<Node> focusTarget(List<String> before) {
     var usual =
-        Stream.of(
-            ".answer",
-            ".answer-number",
-            ".vote-hands",
-            "#lessonNext",
-            "#lessonFollowing",
-            "#lessonOthers");
+        Stream.of(".answer", ".answer-number", ".vote-hands", "#lessonNext", "#lessonContinue");
     return Stream.concat(before.stream(), usual)
         .flatMap(wanted -> lookupAll(wanted).stream())
         .filter(node -> !node.isDisabled())

@@ -19,6 +19,7 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.Study;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.binding.Bindings;
@@ -278,7 +279,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   Region footer() {
     var back = button("lessonBack", TEXTS.get("back"), lessons::back);
     back.setDisable(playing.progress().shownPage() == 0);
-    var forward = isSummary() ? nextLesson() : isAsking() ? submit() : next();
+    var forward = isSummary() ? proceed() : isAsking() ? submit() : next();
     HBox.setHgrow(forward, Priority.ALWAYS);
     if (forward.getText().length() > MAX_BUTTON_CHARACTERS) {
       forward.getStyleClass().add("long");
@@ -287,6 +288,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     turning.getStyleClass().add("page-turning");
     var footer = FormControls.column("lesson-footer", turning);
     if (isSummary()) {
+      footer.getChildren().addFirst(label(lessons.study().describeNext(), "next-thing"));
       footer.getChildren().addFirst(new HandInView(lessons.handIn(), files.saveAnswers()));
     }
     footer.setMinHeight(Region.USE_PREF_SIZE);
@@ -298,11 +300,8 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     return phase() == Phase.ASKING && !vote().hasStarted();
   }
 
-  private Button nextLesson() {
-    var button =
-        lessons.after(playing.lesson()).isPresent()
-            ? wide("lessonFollowing", TEXTS.get("next.lesson"), lessons::startNextLesson)
-            : wide("lessonOthers", TEXTS.get("others"), lessons::choose);
+  private Button proceed() {
+    var button = wide("lessonContinue", Study.continueText(), lessons.study()::proceed);
     FormControls.ignoreSecondClick(button);
     return button;
   }

@@ -4,13 +4,14 @@ import static hearsay.ui.lesson.PageParts.label;
 import static hearsay.ui.lesson.PageParts.link;
 
 import hearsay.base.text.Texts;
+import hearsay.teach.course.CourseTopic;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.SummarySection;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.ScoreText;
+import hearsay.ui.model.lesson.Study;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
@@ -25,7 +26,9 @@ record SummaryView(Lessons lessons, View.Playing playing) {
     var summary = playing.lesson().summary();
     var parts = new ArrayList<Node>();
     lessons.score(playing).map(this::score).ifPresent(parts::add);
-    Topic.ofLesson(playing.lesson().id()).map(this::practice).ifPresent(parts::add);
+    if (lessons.score(playing).isPresent()) {
+      lessons.study().topicOfLesson().map(this::standing).ifPresent(parts::add);
+    }
     parts.add(label(TEXTS.get("idea"), "quiet"));
     parts.add(label(lessons.text(playing.lesson().idea()), "lesson-idea"));
     if (!summary.question().isEmpty()) {
@@ -49,7 +52,11 @@ record SummaryView(Lessons lessons, View.Playing playing) {
 
   private Node score(Score score) {
     var text = new ScoreText(score);
-    var box = FormControls.column("lesson-score", PageParts.verdict(text.headline(), true));
+    var headline =
+        Study.isPassed(playing)
+            ? PageParts.verdict(text.headline(), true)
+            : label(text.headline(), "lesson-question");
+    var box = FormControls.column("lesson-score", headline);
     if (!score.isFull()) {
       var pages = new FlowPane(label(TEXTS.get("revise"), "entry-title"));
       for (int page : score.missedPages()) {
@@ -64,9 +71,10 @@ record SummaryView(Lessons lessons, View.Playing playing) {
     return box;
   }
 
-  private Node practice(Topic topic) {
-    var text = TEXTS.get("practice", topic.title());
-    return link("lessonPractice", text, () -> lessons.practice().open(topic));
+  private Node standing(CourseTopic topic) {
+    var text = label(lessons.study().describe(topic), "lesson-hint");
+    text.setId("lessonStanding");
+    return text;
   }
 
   private Node exam() {

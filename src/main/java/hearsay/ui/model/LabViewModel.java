@@ -27,6 +27,7 @@ import hearsay.ui.model.lesson.LessonComparison;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.lesson.TeacherNotes;
+import hearsay.ui.model.lesson.TopicScenes;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notices;
@@ -221,7 +222,8 @@ public final class LabViewModel implements AutoCloseable {
     captionActions = new CaptionActions(nodes, discovery, positions, timeline);
     notes = new TeacherNotes(settings.notes());
     var whatIf = new LessonComparison(timeline, sessions, twin);
-    lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity);
+    var scenes = new TopicScenes(run, activity, run()::watch);
+    lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity, scenes);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
     storyPlayer.setOnOpened(

@@ -1,6 +1,7 @@
 package hearsay.ui.model;
 
 import hearsay.story.BundledLecture;
+import hearsay.teach.course.CourseTopic;
 import hearsay.ui.model.lesson.CourseContents;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
@@ -79,6 +80,18 @@ public record RunCommands(LabViewModel lab) {
             Path.of(bundled.fileName()),
             _ -> {
               var lecture = bundled.read();
+              return () -> lab.storyPlayer().playFrom(lecture, scene, lab::resetView, opened);
+            });
+  }
+
+  /// Plays a topic's scenes from one of them, counted from 0. Unlike [#present], it stays in the
+  /// window.
+  void watch(CourseTopic topic, int scene, Runnable opened) {
+    lab.sessions()
+        .open(
+            Path.of(topic.scenes().get(scene).lecture().fileName()),
+            _ -> {
+              var lecture = topic.readScenes();
               return () -> lab.storyPlayer().playFrom(lecture, scene, lab::resetView, opened);
             });
   }

@@ -190,8 +190,7 @@ class AllPagesTest {
             "lessonCommit",
             "lessonBack",
             "lessonNext",
-            "lessonFollowing",
-            "lessonOthers")
+            "lessonContinue")
         .filter(id -> pane.lookup("#" + id) instanceof Node button && !isIn(button, scene))
         .toList();
   }

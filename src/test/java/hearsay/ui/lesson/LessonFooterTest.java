@@ -32,7 +32,7 @@ class LessonFooterTest {
   @BeforeEach
   void openPane() {
     lab.run(() -> lab.viewModel().lessons().choose());
-    lab.until(() -> lab.isShown("#lesson-one-click"));
+    lab.until(() -> lab.isShown("#try-replicas"));
   }
 
   @Test
@@ -49,8 +49,8 @@ class LessonFooterTest {
     assertThat(bounds("#lessonNext")).isEqualTo(place);
     show(lesson, 3, Phase.FINISHED, UNANSWERED);
     lab.click("#handIn");
-    lab.until(() -> lab.isShown("#handInSave") && lab.areApart("#handInSave", "#lessonFollowing"));
-    assertThat(bounds("#lessonFollowing")).isEqualTo(place);
+    lab.until(() -> lab.isShown("#handInSave") && lab.areApart("#handInSave", "#lessonContinue"));
+    assertThat(bounds("#lessonContinue")).isEqualTo(place);
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package hearsay.ui.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.CartNames;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.expression.Value;
@@ -35,10 +36,11 @@ record Student(LabOnScreen lab) {
   ClosedViews openList() {
     var pages = new ClosedViews();
     lab.run(lessons()::choose);
-    lab.until(() -> find("#lesson-one-click") != null);
+    press("#studyMore");
+    lab.until(() -> find("#lesson-corner") != null);
     lab.run(
         () -> {
-          pages.watch("list", find("#lesson-one-click"));
+          pages.watch("list", find("#lesson-corner"));
           var list = ((BorderPane) find("#lessonPane")).getCenter();
           ((BorderPane) list.getParent())
               .centerProperty()
@@ -52,6 +54,11 @@ record Student(LabOnScreen lab) {
                   });
         });
     return pages;
+  }
+
+  /// Returns the selector of a lesson's button in the course panel.
+  static String entry(String id) {
+    return Course.ofLesson(id).map(topic -> "#try-" + topic.id()).orElse("#lesson-" + id);
   }
 
   private static String describe(View view) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Value;
@@ -11,7 +12,6 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.LessonRun;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.RunReport;
-import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.settings.DetailLevel;
@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Takes every lesson in one window, going on from each to the next as a student does. The correct
-/// answers come from the grader's model solutions, and tasks are solved with *Show me*.
+/// Takes every lesson in one window, opening each from the course panel. The correct answers come
+/// from the grader's model solutions, and tasks are solved with *Show me*.
 @Tag("long")
 class WholeCourseTest {
   /// With this seed, an answer in `lamport-clocks` is 11.
@@ -70,22 +70,18 @@ class WholeCourseTest {
     var pages = student.openList();
 
     var scores = new HashMap<String, String>();
-    var next = Course.LESSONS.getFirst();
     for (var id : Course.LESSONS) {
-      // Next lesson skips optional lessons on the core path, so the student picks those.
-      boolean leavesCore = !id.equals(next);
-      next = Course.after(id).orElse("");
-      if (leavesCore) {
+      if (!scores.isEmpty()) {
         student.press("#lessonAll");
       }
-      student.press(scores.isEmpty() || leavesCore ? "#lesson-" + id : "#lessonFollowing");
+      student.press(Student.entry(id));
       scores.put(id, take(id, models.get(id).get()));
     }
-    student.press("#lessonOthers");
+    student.press("#lessonAll");
 
     assertThat(typedNumbers).contains("11");
-    lab.until(() -> student.find("#lesson-one-click") != null);
-    scores.forEach((id, score) -> assertThat(listedScore(id)).as(id).isEqualTo(score));
+    lab.until(() -> student.find("#lesson-corner") != null);
+    scores.forEach((id, score) -> assertThat(listed(id)).as(id).contains(score));
     student.press("#lessonClose");
     pages.assertAllCollected();
   }
@@ -138,11 +134,15 @@ class WholeCourseTest {
     }
   }
 
-  private String listedScore(String id) {
+  /// A topic's lesson that has been passed has a tick instead of its score.
+  private String listed(String id) {
     return lab.onFx(
         () -> {
-          var entry = (Labeled) student.find("#lesson-" + id);
-          return ((Labeled) entry.getGraphic().lookup(".entry-score")).getText();
+          var entry = student.find(Student.entry(id));
+          var best = student.lessons().bestScore(id).orElseThrow();
+          return entry.getStyleClass().contains("done")
+              ? ScoreText.points(best.total(), best.total())
+              : entry.getAccessibleText();
         });
   }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.Cluster;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.play.LessonPlayer;
 import hearsay.teach.lesson.play.LessonStage;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
-import hearsay.ui.model.lesson.Course;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -67,7 +67,7 @@ class CoursePanelTest {
             lab.isShown(PARTITIONS)
                 && lab.node("#recent-0").getAccessibleText().startsWith("First week"));
     lab.robot().type(KeyCode.RIGHT, KeyCode.RIGHT);
-    lab.until(() -> lab.isShown("#practice-vector"));
+    lab.until(() -> lab.isShown("#practise-vector"));
     lab.robot().type(KeyCode.DOWN, KeyCode.DOWN, KeyCode.ENTER);
 
     lab.until(() -> lab.viewModel().modes().get().isSolving());

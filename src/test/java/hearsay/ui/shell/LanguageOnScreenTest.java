@@ -115,10 +115,10 @@ class LanguageOnScreenTest {
     see("a question", () -> Prompts.ask(model, () -> {}));
     lab.run(model.gate().confirmation()::dismiss);
     lab.run(model.lessons()::choose);
-    lab.until(() -> lab.isShown("#lesson-one-click"));
+    lab.until(() -> lab.isShown("#try-replicas"));
     see("lessons", () -> {});
     see("lessons beside panes", () -> looks.levelProperty().set(DetailLevel.EXPLORE));
-    lab.run(() -> press("#lesson-one-click"));
+    lab.run(() -> press("#try-replicas"));
     lab.until(() -> lab.isShown("#lessonNext"));
     see("a lesson", () -> {});
 

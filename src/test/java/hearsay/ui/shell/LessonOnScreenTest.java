@@ -3,12 +3,12 @@ package hearsay.ui.shell;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.format.CurrentLanguage;
-import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import java.util.List;
@@ -65,7 +65,7 @@ class LessonOnScreenTest {
     lab.robot().type(KeyCode.F2);
     lab.until(() -> lab.node("#tab-present").isFocused());
     lab.robot().type(KeyCode.RIGHT);
-    lab.until(() -> lab.isShown("#lesson-one-click"));
+    lab.until(() -> lab.isShown("#try-replicas"));
     var choice = (View.Choice) lab.onFx(() -> lab.viewModel().lessons().viewProperty().get());
     var listed = choice.lessons().getFirst();
     assertThat(lab.node("#lesson-" + listed.id()).getAccessibleText())
@@ -75,7 +75,7 @@ class LessonOnScreenTest {
     lab.until(
         () -> {
           lab.robot().type(KeyCode.DOWN);
-          return lab.node("#lesson-one-click").isFocused();
+          return lab.node("#try-replicas").isFocused();
         });
     lab.robot().type(KeyCode.ENTER);
     lab.until(() -> isPlaying("one-click"));
@@ -228,8 +228,8 @@ class LessonOnScreenTest {
   @Test
   void whatALessonSaysChangesItsLanguageAtOnce() {
     lab.robot().type(KeyCode.F2);
-    lab.click("#tab-learn");
-    lab.until(() -> lab.isShown("#lesson-one-click"));
+    lab.click("#tab-study");
+    lab.until(() -> lab.isShown("#try-replicas"));
     var before = lab.text("#openLesson");
 
     lab.run(() -> CurrentLanguage.set(Locale.GERMAN));

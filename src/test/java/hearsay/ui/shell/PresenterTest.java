@@ -49,7 +49,7 @@ class PresenterTest {
   void onAProjectorBesideALessonThePauseCoversNoCard() {
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
     lab.run(() -> lab.viewModel().lessons().choose());
-    lab.until(() -> lab.isShown("#tab-learn"));
+    lab.until(() -> lab.isShown("#tab-study"));
 
     lab.run(() -> lab.viewModel().pace().togglePause());
 

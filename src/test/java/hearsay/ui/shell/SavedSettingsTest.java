@@ -9,6 +9,7 @@ import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.SavedStudy;
 import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.settings.WindowPreset;
 import java.io.IOException;
@@ -183,7 +184,8 @@ class SavedSettingsTest {
         false,
         false,
         null,
-        new LabSettings.Activity(files, lessons, List.of(), List.of(), List.of(), List.of()));
+        new LabSettings.Activity(
+            files, lessons, List.of(), List.of(), List.of(), List.of(), SavedStudy.NONE));
   }
 
   private StartedLab open(LabOptions options) throws IOException {

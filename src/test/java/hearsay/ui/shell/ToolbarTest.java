@@ -71,7 +71,7 @@ class ToolbarTest {
 
   @Test
   void editStoryIsListedButDisabledDuringALesson() {
-    lab.run(lab.viewModel().lessons()::startNextLesson);
+    lab.run(() -> lab.viewModel().lessons().startBuiltIn("one-click"));
     lab.until(lab.viewModel().lessons()::isPlaying);
 
     var items =
@@ -225,7 +225,7 @@ class ToolbarTest {
     enter("waiting", () -> model.operations().operate("n1", 1), check);
     enter("history", model.steps()::back, check);
     enter("story", () -> assertThat(TypedStory.open(model, "n1+1>m1 m1>n2")).isEmpty(), check);
-    lab.run(model.lessons()::startNextLesson);
+    lab.run(() -> model.lessons().startBuiltIn("one-click"));
     lab.until(model.lessons()::isPlaying); // loading its file does not make the model busy
     enter("lesson", () -> {}, check);
   }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import javafx.beans.Observable;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -16,8 +15,10 @@ import javafx.collections.ObservableList;
 /// Application thread only.
 public final class CourseContents {
   public static final int PRESENT_TAB = 0;
-  public static final int LEARN_TAB = 1;
-  public static final int PRACTISE_TAB = 2;
+  public static final int STUDY_TAB = 1;
+
+  /// The name of each tab in the settings.
+  private static final List<String> TABS = List.of("present", "study");
 
   private final UserActivity activity;
   private final LessonLoader loader;
@@ -31,14 +32,14 @@ public final class CourseContents {
   CourseContents(UserActivity activity, LessonLoader loader) {
     this.activity = activity;
     this.loader = loader;
-    if (!activity.completedLessons().isEmpty()) {
-      tab.set(LEARN_TAB);
-    } else if (activity.recentProblems().findAny().isPresent()) {
-      tab.set(PRACTISE_TAB);
-    }
+    int saved = TABS.indexOf(activity.study().tab());
+    boolean hasProgress =
+        !activity.completedLessons().isEmpty() || activity.recentProblems().findAny().isPresent();
+    tab.set(saved >= 0 ? saved : hasProgress ? STUDY_TAB : PRESENT_TAB);
+    tab.subscribe((_, now) -> activity.changeStudy(it -> it.withTab(TABS.get(now.intValue()))));
   }
 
-  /// The tab last used. At start-up, the user's saved progress chooses it.
+  /// The tab last used, even before this launch.
   public IntegerProperty tabProperty() {
     return tab;
   }
@@ -70,10 +71,5 @@ public final class CourseContents {
 
   public ObservableList<Path> recentFiles() {
     return activity.recentFiles();
-  }
-
-  /// Changes whenever [Practice#solved] does.
-  public Observable solvedProblems() {
-    return activity.solvedProblems();
   }
 }

@@ -8,6 +8,7 @@ import hearsay.cluster.settings.Capability;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.RunController;
 import hearsay.run.Scene;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task.Question;
@@ -85,6 +86,7 @@ public final class Lessons {
   private final Practice practice;
   private final CourseContents contents;
   private final LessonBoxes boxes;
+  private final Study study;
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper mistake = new ReadOnlyStringWrapper("");
@@ -116,7 +118,8 @@ public final class Lessons {
       LessonComparison comparison,
       Captions captions,
       Notices notices,
-      UserActivity activity) {
+      UserActivity activity,
+      TopicScenes scenes) {
     this.activity = activity;
     this.run = run;
     this.modes = modes;
@@ -130,14 +133,12 @@ public final class Lessons {
     practice = new Practice(activity, modes);
     contents = new CourseContents(activity, loader);
     boxes = new LessonBoxes(stage::journal, this::commit);
+    study = new Study(this, scenes, activity, confirmation);
     modes.modeProperty().subscribe(this::follow);
   }
 
   /// A lesson ends when the mode no longer includes it, and waits while it is covered.
   private void follow(WindowMode before, WindowMode now) {
-    if (now instanceof WindowMode.Practising && now.lesson().isEmpty()) {
-      contents.tabProperty().set(CourseContents.PRACTISE_TAB);
-    }
     if (now.lesson().isEmpty()) {
       if (lesson != null) {
         leave();
@@ -178,7 +179,7 @@ public final class Lessons {
     return Language.current().getLanguage();
   }
 
-  /// The IDs of the lessons of the [Course] that have a tick.
+  /// The IDs of the lessons of the [Course] that were played to the end.
   public Set<String> completed() {
     return Collections.unmodifiableSet(activity.completedLessons());
   }
@@ -198,19 +199,48 @@ public final class Lessons {
         : Optional.empty();
   }
 
-  /// Returns the ID of the lesson after the current one on the student's path. Outside a lesson,
-  /// returns the first that has not been played to the end.
-  public Optional<String> nextLesson() {
-    return player != null ? after(requireNonNull(lesson)) : Course.firstOpen(completed()::contains);
+  /// Names the open lesson: the ID of a bundled lesson, or the path of a teacher's file.
+  public Optional<String> key() {
+    return Optional.ofNullable(lesson).map(Lesson::id);
   }
 
-  public Optional<String> after(Lesson shown) {
-    return Course.after(shown.id());
+  /// Returns the title of the lesson with a [#key], if it has been begun but not finished.
+  public Optional<String> unfinishedTitle(String key) {
+    return unsavedAttempts().stream()
+        .filter(it -> it.lesson().id().equals(key) && !it.progress().isComplete(it.lesson()))
+        .findFirst()
+        .map(it -> text(it.lesson().title()));
   }
 
-  /// Starts [#nextLesson], or shows the lesson chooser if there is none.
-  public void startNextLesson() {
-    nextLesson().filter(_ -> areOffered()).ifPresentOrElse(this::startBuiltIn, this::choose);
+  /// Opens the lesson with a [#key] where it was left.
+  public void resume(String key) {
+    unsaved(key).ifPresentOrElse(this::start, () -> startBuiltIn(key));
+  }
+
+  /// Starts a bundled lesson on its first page.
+  public void retake(String id) {
+    loader.loadBuiltIn(
+        id,
+        found ->
+            request(
+                found,
+                /* isAfresh= */ false,
+                () -> {
+                  begin(found);
+                  handIn.forget(id);
+                  handIn.setSeed(loader.seedOf(found));
+                }));
+  }
+
+  /// Ends any lesson, forgets all answers and the student's name, and then runs `then`.
+  void forgetAnswers(Runnable then) {
+    close();
+    run.submit(
+        () -> {
+          handIn.keptAttempts().forEach(it -> handIn.forget(it.lesson().id()));
+          handIn.studentProperty().set("");
+          then.run();
+        });
   }
 
   /// Loads and starts a lesson of the [Course].
@@ -237,6 +267,10 @@ public final class Lessons {
 
   public CourseContents contents() {
     return contents;
+  }
+
+  public Study study() {
+    return study;
   }
 
   public Practice practice() {
@@ -386,7 +420,7 @@ public final class Lessons {
 
   /// Ends the current lesson and shows the list of lessons.
   public void choose() {
-    contents.tabProperty().set(CourseContents.LEARN_TAB);
+    contents.tabProperty().set(CourseContents.STUDY_TAB);
     showCourse();
   }
 
@@ -521,7 +555,6 @@ public final class Lessons {
   }
 
   private void playNow(Lesson wanted) {
-    contents.tabProperty().set(CourseContents.LEARN_TAB);
     lesson = wanted;
     stage.markUnwatched();
     var kept = handIn.find(wanted.id()).orElse(null);
@@ -539,6 +572,7 @@ public final class Lessons {
     loader.onFrame();
     votes.onFrame();
     practice.onFrame();
+    study.scenes().onFrame();
     pulseNanos = realNanos;
     if (isCovered()) {
       return;

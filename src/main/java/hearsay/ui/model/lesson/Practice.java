@@ -10,6 +10,7 @@ import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.settings.SavedProblem;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.task.BackgroundWork;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -77,14 +78,23 @@ public final class Practice {
 
   /// Returns how many different problems of a topic were solved without help.
   public long solved(Topic wanted) {
-    return activity.solvedProblems().stream()
-        .filter(id -> id.startsWith(wanted.keyword() + " "))
-        .count();
+    return count(activity.solvedProblems(), wanted);
+  }
+
+  static long count(Collection<String> problemIds, Topic wanted) {
+    return problemIds.stream().filter(id -> id.startsWith(wanted.keyword() + " ")).count();
+  }
+
+  /// Drops the open problem and its answers.
+  void forget() {
+    requests++;
+    series = Collections.emptyIterator();
+    show(null);
   }
 
   /// Shows the open problem again. If there is none yet, it returns to the last topic.
   public void open() {
-    if (requests == 0) {
+    if (attempt.get() == null && !isLoading()) {
       open(
           activity
               .recentProblems()

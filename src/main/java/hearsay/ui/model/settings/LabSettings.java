@@ -167,8 +167,8 @@ public record LabSettings(
   /// What the user has opened and completed.
   ///
   /// @param recentFiles absolute paths, most recent first
-  /// @param completedLessons the IDs of the lessons with a tick. A tick from a release that kept no
-  ///   scores has no entry in `lessonScores`.
+  /// @param completedLessons the IDs of the lessons that were played to the end. Those of a release
+  ///   that kept no scores have no entry in `lessonScores`.
   /// @param lessonScores newest first. Windows that were open together may each have added a score
   ///   for the same lesson.
   /// @param solvedProblems the IDs of the practice problems that were solved without help
@@ -180,9 +180,11 @@ public record LabSettings(
       List<LessonScore> lessonScores,
       List<String> solvedProblems,
       List<String> followedHints,
-      List<SavedProblem> recentProblems) {
+      List<SavedProblem> recentProblems,
+      SavedStudy study) {
     public static final Activity NONE =
-        new Activity(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        new Activity(
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), SavedStudy.NONE);
 
     public Activity {
       recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();

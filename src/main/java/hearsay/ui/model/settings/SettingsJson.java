@@ -114,6 +114,9 @@ final class SettingsJson {
     ObjectNode tree = MAPPER.valueToTree(LabSettings.DEFAULT);
     overlay(tree.withObject("/looks"), file.deepCopy()); // older files have these at the top level
     overlay(tree, file);
+    if (!file.path("activity").has("study")) {
+      passFullScores(tree.withObject("/activity"));
+    }
     if (!file.path("start").path("cluster").hasNonNull("count")) {
       var cluster = tree.withObject("/start/cluster");
       Rule.parse(cluster.path("rule").asString(""))
@@ -142,6 +145,16 @@ final class SettingsJson {
         value = value.isArray() ? value.path(step.getIndex()) : value.path(name);
       }
       throw invalid(name, value);
+    }
+  }
+
+  /// Earlier releases did not record hints, so their full scores count as passed.
+  private static void passFullScores(ObjectNode activity) {
+    var passed = activity.withArray("/study/passedLessons");
+    for (var score : activity.path("lessonScores")) {
+      if (score.path("lesson").isString() && score.path("points").equals(score.path("total"))) {
+        passed.add(score.path("lesson"));
+      }
     }
   }
 

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.collections.ObservableMap;
@@ -33,6 +36,8 @@ public final class UserActivity {
       FXCollections.observableSet(new TreeSet<String>());
   private final ObservableList<SavedProblem> recentProblems = FXCollections.observableArrayList();
 
+  private final ObjectProperty<SavedStudy> study;
+
   private @Nullable Path directory;
 
   public UserActivity(LabSettings.Activity saved) {
@@ -44,6 +49,7 @@ public final class UserActivity {
     solvedProblems.addAll(saved.solvedProblems());
     followedHints.addAll(saved.followedHints());
     recentProblems.addAll(saved.recentProblems());
+    study = new SimpleObjectProperty<>(saved.study());
   }
 
   /// Skips a path that is invalid here, as in settings copied from another operating system.
@@ -118,9 +124,35 @@ public final class UserActivity {
     return followedHints;
   }
 
+  public SavedStudy study() {
+    return study.get();
+  }
+
+  public void changeStudy(UnaryOperator<SavedStudy> change) {
+    var next = change.apply(study.get());
+    if (!next.equals(study.get())) {
+      study.set(next);
+    }
+  }
+
+  /// Forgets all results and answers. The recent files and the hints stay.
+  public void forgetProgress() {
+    recentProblems.clear();
+    solvedProblems.clear();
+    completedLessons.clear();
+    scores.clear();
+    changeStudy(it -> SavedStudy.NONE.withTab(it.tab()));
+  }
+
   public Stream<Observable> savedProperties() {
     return Stream.of(
-        recentFiles, completedLessons, scores, solvedProblems, followedHints, recentProblems);
+        recentFiles,
+        completedLessons,
+        scores,
+        solvedProblems,
+        followedHints,
+        recentProblems,
+        study);
   }
 
   public LabSettings.Activity toSettings() {
@@ -130,6 +162,7 @@ public final class UserActivity {
         List.copyOf(scores.values()),
         solvedProblems.stream().toList(),
         followedHints.stream().toList(),
-        List.copyOf(recentProblems));
+        List.copyOf(recentProblems),
+        study.get());
   }
 }

@@ -3,9 +3,9 @@ package hearsay.ui.shell.help;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonLibrary;
-import hearsay.ui.model.lesson.Course;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionSearch.Result;
@@ -52,7 +52,7 @@ final class LessonSearch {
     return new Result(
         Action.named(title, () -> lessons.startBuiltIn(id)).enabledIf(lessons::areOffered),
         TEXTS.get("menu.course"),
-        Course.number(id).orElseThrow() + " " + Direction.isolated(title),
+        Direction.isolated(title),
         TEXTS.get("menu.lessons"),
         Course.summary(id));
   }

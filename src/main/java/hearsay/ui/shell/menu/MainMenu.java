@@ -101,8 +101,9 @@ public final class MainMenu {
             Action.of(KeyCommand.LESSONS, this::toggleLessons)
                 .enabledIf(lessons::areOffered)
                 .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
-            Action.of("lessons.next", lessons::startNextLesson).enabledIf(lessons::areOffered),
+            Action.of("lessons.next", lessons.study()::proceed).enabledIf(lessons::areOffered),
             restart,
+            Action.of("lessons.forget", lessons.study()::askToForget),
             SEPARATOR,
             Action.of(KeyCommand.NOTES, lab.notes()::toggle)
                 .checkedIf(lab.notes().shownProperty()::get))

@@ -23,12 +23,12 @@ class CourseContentsTest {
   }
 
   @Test
-  void savedProgressOpensLearn() {
+  void savedProgressOpensStudy() {
     var activity = new UserActivity(LabSettings.Activity.NONE);
     activity.completedLessons().add("one-click");
 
     assertThat(new CourseContents(activity, /* loader= */ null).tabProperty().get())
-        .isEqualTo(CourseContents.LEARN_TAB);
+        .isEqualTo(CourseContents.STUDY_TAB);
   }
 
   @Test
@@ -44,10 +44,11 @@ class CourseContentsTest {
       lessons.close();
       lessons.toggle();
       lab.until(() -> lessons.viewProperty().get() instanceof Lessons.View.Choice);
-      assertThat(tab.get()).isEqualTo(CourseContents.LEARN_TAB);
+      assertThat(tab.get()).isEqualTo(CourseContents.STUDY_TAB);
 
+      tab.set(CourseContents.PRESENT_TAB);
       lessons.practice().open();
-      lab.until(() -> tab.get() == CourseContents.PRACTISE_TAB);
+      lab.until(() -> tab.get() == CourseContents.STUDY_TAB);
       lab.model().run().present(BundledLecture.TIME, 0);
       lab.until(() -> tab.get() == CourseContents.PRESENT_TAB);
     }

@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.LessonDriver;
@@ -16,31 +17,6 @@ class CourseTest {
     assertThat(Course.LESSONS)
         .containsExactlyInAnyOrderElementsOf(LessonLibrary.open().ids())
         .allSatisfy(id -> assertThat(Course.summary(id)).hasSizeBetween(10, 45));
-  }
-
-  @Test
-  void numbersAndOrderContinueAcrossUnits() {
-    assertThat(Course.number("same-version")).contains("1.3");
-    assertThat(Course.after("same-version").flatMap(Course::number)).contains("2.1");
-    assertThat(Course.after(Course.LESSONS.getLast())).isEmpty();
-    assertThat(Course.after("my-lesson")).isEmpty();
-  }
-
-  @Test
-  void skippingThroughALessonCompletesItAndLeadsToTheNext() throws IOException {
-    try (var user = new LessonDriver("one-click")) {
-      user.skipTo(1);
-      assertThat(user.lessons.bestScore("one-click")).isEmpty();
-      user.skipTo(user.view().lesson().pages().size());
-
-      user.lessons.startNextLesson();
-      user.until(() -> user.lessons.isPlaying() && user.view().lesson().id().equals("two-at-once"));
-      user.lessons.close();
-
-      assertThat(user.lessons.completed()).containsExactly("one-click");
-      assertThat(user.lessons.bestScore("one-click").orElseThrow().points()).isZero();
-      assertThat(user.lessons.nextLesson()).contains("two-at-once");
-    }
   }
 
   @Test

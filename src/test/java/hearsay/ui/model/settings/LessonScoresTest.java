@@ -57,7 +57,8 @@ class LessonScoresTest {
                 List.of(new LessonScore("a", 1, 2)),
                 List.of(),
                 List.of(),
-                List.of()));
+                List.of(),
+                saved.activity().study()));
   }
 
   @Test

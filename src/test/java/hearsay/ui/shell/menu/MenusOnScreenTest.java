@@ -41,7 +41,7 @@ class MenusOnScreenTest {
                     .action()
                     .run(),
             () -> model.sessions().show(model.sessions().current(), "recording"),
-            model.lessons()::startNextLesson)) {
+            () -> model.lessons().startBuiltIn("one-click"))) {
       lab.until(() -> !lab.isShown("#firstScreen") && !model.isBusy());
       lab.run(open);
       lab.until(() -> lab.isShown("#firstScreen") && !model.isBusy());

@@ -1,0 +1,2 @@
+/// The course for students: its topics in order, and the further lessons.
+package hearsay.teach.course;

@@ -1,0 +1,197 @@
+package hearsay.ui.model.lesson;
+
+import hearsay.base.text.Texts;
+import hearsay.teach.course.Course;
+import hearsay.teach.course.CourseTopic;
+import hearsay.teach.course.CourseTopic.Part;
+import hearsay.teach.lesson.grade.Score;
+import hearsay.teach.lesson.play.PageVisit;
+import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.StudyPlan.Next;
+import hearsay.ui.model.message.Confirmation;
+import hearsay.ui.model.settings.SavedStudy.Place;
+import hearsay.ui.model.settings.UserActivity;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
+
+/// View model of *Study* and of every *Continue* button. It opens the parts of the [Course], and
+/// records what the student shows in them. Application thread only.
+public final class Study {
+  private static final Texts TEXTS = Texts.of(Study.class, "study");
+
+  private final Lessons lessons;
+  private final TopicScenes scenes;
+  private final UserActivity activity;
+  private final Confirmation confirmation;
+  private final ReadOnlyObjectWrapper<StudyPlan> plan = new ReadOnlyObjectWrapper<>();
+
+  Study(Lessons lessons, TopicScenes scenes, UserActivity activity, Confirmation confirmation) {
+    this.lessons = lessons;
+    this.scenes = scenes;
+    this.activity = activity;
+    this.confirmation = confirmation;
+    plan.set(StudyPlan.of(activity.toSettings(), lessons::unfinishedTitle));
+    activity.savedProperties().forEach(it -> it.addListener(_ -> update()));
+    scenes.topicProperty().subscribe((_, now) -> now.ifPresent(it -> visit(it, Part.WATCH)));
+    lessons.viewProperty().subscribe((_, view) -> followLesson(view));
+    lessons.practice().attemptProperty().subscribe((_, attempt) -> followProblem(attempt));
+  }
+
+  public ReadOnlyObjectProperty<StudyPlan> planProperty() {
+    return plan.getReadOnlyProperty();
+  }
+
+  public TopicScenes scenes() {
+    return scenes;
+  }
+
+  private void update() {
+    var now = StudyPlan.of(activity.toSettings(), lessons::unfinishedTitle);
+    if (!now.equals(plan.get())) {
+      plan.set(now);
+    }
+  }
+
+  private void visit(CourseTopic topic, Part part) {
+    activity.changeStudy(it -> it.at(new Place(topic.id(), part.name(), "")));
+    lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
+  }
+
+  private void followLesson(View view) {
+    if (view instanceof View.Playing playing) {
+      var key = lessons.key().orElseThrow();
+      var topic = Course.ofLesson(key);
+      if (topic.isPresent()) {
+        visit(topic.get(), Part.TRY);
+      } else {
+        activity.changeStudy(it -> it.at(new Place(it.place().topic(), it.place().part(), key)));
+        lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
+      }
+      if (Course.LESSONS.contains(key) && isPassed(playing)) {
+        activity.changeStudy(it -> it.withPassed(key));
+      }
+    }
+    update();
+  }
+
+  /// Whether an attempt is complete, without a mistake or help. Hints cost no point, but are help.
+  public static boolean isPassed(View.Playing attempt) {
+    var visits = attempt.progress().visits();
+    return attempt.progress().isComplete(attempt.lesson())
+        && Score.of(attempt.lesson(), visits).isFull()
+        && visits.stream().mapToInt(PageVisit::hints).sum() == 0;
+  }
+
+  /// Whether a bundled lesson has ever been passed without a mistake or help.
+  public boolean hasPassed(String lesson) {
+    return activity.study().passedLessons().contains(lesson);
+  }
+
+  /// A row of unaided problems is recorded before the next problem can break it.
+  private void followProblem(Practice.@Nullable Attempt attempt) {
+    for (var standing : plan.get().topics()) {
+      if (standing.problemsInARow() == StudyPlan.PROBLEMS_IN_A_ROW) {
+        activity.changeStudy(it -> it.withPractised(standing.topic().id()));
+      }
+    }
+    if (attempt != null && attempt.handout().problem() != null) {
+      visit(Course.ofProblems(lessons.practice().topic()), Part.PRACTISE);
+    }
+  }
+
+  /// Opens the next thing, or the course panel once every topic is ready.
+  public void proceed() {
+    switch (plan.get().next()) {
+      case Next.InTopic(var topic, var part) when asksAgain(topic, part) ->
+          lessons.retake(topic.lesson());
+      case Next.InTopic(var topic, var part) -> open(topic, part);
+      case Next.OtherLesson(var key, _) -> lessons.resume(key);
+      case Next.Done _ -> lessons.choose();
+    }
+  }
+
+  private boolean asksAgain(CourseTopic topic, Part part) {
+    return part == Part.TRY
+        && activity.completedLessons().contains(topic.lesson())
+        && lessons.unfinishedTitle(topic.lesson()).isEmpty();
+  }
+
+  /// Opens a part where it was left.
+  public void open(CourseTopic topic, Part part) {
+    switch (part) {
+      case WATCH ->
+          scenes.open(topic, plan.get().of(topic).firstUnwatched() % topic.scenes().size());
+      case TRY -> lessons.resume(topic.lesson());
+      case PRACTISE -> {
+        lessons.practice().open(topic.problems().orElseThrow());
+        visit(topic, part); // the problem may be the one that was open before
+      }
+    }
+  }
+
+  /// Opens the scene that explains the open problem.
+  public void explainProblem() {
+    var topic = Course.ofProblems(lessons.practice().topic());
+    scenes.open(topic, topic.scenes().size() - 1);
+  }
+
+  /// Says what [#proceed] opens, such as "Watch: Lost updates".
+  public String describeNext() {
+    return switch (plan.get().next()) {
+      case Next.InTopic(var topic, var part) when asksAgain(topic, part) ->
+          TEXTS.get("next.again", topic.title());
+      case Next.InTopic(var topic, var part) -> TEXTS.get("next", name(part), topic.title());
+      case Next.OtherLesson(_, var title) -> TEXTS.get("next", name(Part.TRY), title);
+      case Next.Done _ -> TEXTS.get("next.done");
+    };
+  }
+
+  /// The text of every *Continue* button.
+  public static String continueText() {
+    return TEXTS.get("continue");
+  }
+
+  public static String name(Part part) {
+    return switch (part) {
+      case WATCH -> TEXTS.get("watch");
+      case TRY -> TEXTS.get("try");
+      case PRACTISE -> TEXTS.get("practise");
+    };
+  }
+
+  /// Says that a topic is ready, or what it still needs.
+  public String describe(CourseTopic topic) {
+    var standing = plan.get().of(topic);
+    return standing.isReady()
+        ? TEXTS.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size())
+        : standing.isPassed() || (!standing.isDone(Part.PRACTISE) && isPractising())
+            ? TEXTS.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow())
+            : TEXTS.get("needs.lesson");
+  }
+
+  private boolean isPractising() {
+    return activity.study().place().part().equals(Part.PRACTISE.name());
+  }
+
+  /// The topic of the open lesson, unless that is a further lesson or a teacher's file.
+  public Optional<CourseTopic> topicOfLesson() {
+    return lessons.key().flatMap(Course::ofLesson);
+  }
+
+  /// Forgets all answers and progress, once the user has agreed.
+  public void askToForget() {
+    confirmation.ask(
+        TEXTS.phrase("forget"),
+        TEXTS.phrase("forget.yes"),
+        () ->
+            lessons.forgetAnswers(
+                () -> {
+                  lessons.practice().forget();
+                  scenes.forget();
+                  activity.forgetProgress();
+                  lessons.choose();
+                }));
+  }
+}
