@@ -171,7 +171,7 @@ ask: n1 restarts. What will it show before any message arrives?
 right: 3 | The log has a record for every click to which n1 said "OK".
 wrong: 1 | The log also has the clicks that no peer has heard of.
 wrong: 0 | That was so without a log.
-caption: n1 restarts, and replays its log, record by record. It then starts a fresh log with a snapshot of the result.
+caption: n1 restarts, and replays its log, record by record. A snapshot of the result starts a fresh log.
 restart n1
 caption: Only now does it talk to its peers, and they catch up.
 n1>m2; m2>n2; m2>n3
