@@ -8,6 +8,7 @@ import hearsay.ui.model.lesson.Lessons;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.application.Platform;
 import javafx.beans.Observable;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -82,12 +83,31 @@ final class CourseTabs {
     // The view also changes with each page of a lesson, while the list is not shown.
     Supplier<List<Node>> rows =
         () -> lessons.viewProperty().get() instanceof Lessons.View.Choice ? list.rows() : List.of();
-    var panel = new BorderPane(list(rows, sources));
+    var topics = list(rows, sources);
+    // Deferred, because the scroll pane adjusts its own position when its content grows.
+    topics
+        .getContent()
+        .layoutBoundsProperty()
+        .subscribe((_, _) -> Platform.runLater(() -> showCurrent(topics)));
+    var panel = new BorderPane(topics);
     panel.setTop(column("study-header", () -> List.of(list.header()), sources));
     return panel;
   }
 
-  private static Node list(Supplier<List<Node>> rows, Observable... sources) {
+  /// Scrolls a list that is at its top to the topic that *Continue* opens, if that is out of sight.
+  private static void showCurrent(ScrollPane list) {
+    var current = list.getContent().lookup(".suggested");
+    double height = list.getViewportBounds().getHeight();
+    if (current != null
+        && list.getVvalue() == 0
+        && current.getBoundsInParent().getMaxY() > height) {
+      double hidden = list.getContent().getLayoutBounds().getHeight() - height;
+      list.setVvalue(
+          Math.clamp((current.getBoundsInParent().getCenterY() - height / 2) / hidden, 0, 1));
+    }
+  }
+
+  private static ScrollPane list(Supplier<List<Node>> rows, Observable... sources) {
     var scrollPane = new ScrollPane(column("lesson-choice", rows, sources));
     scrollPane.setFitToWidth(true);
     scrollPane.getStyleClass().add("lesson-middle");

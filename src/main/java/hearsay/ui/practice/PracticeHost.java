@@ -2,7 +2,9 @@ package hearsay.ui.practice;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
+import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.settings.Appearance;
@@ -21,6 +23,7 @@ public final class PracticeHost {
   private static final Texts TEXTS = Texts.of(PracticeHost.class);
 
   private final Practice practice;
+  private final Study study;
   private final Appearance appearance;
   private final BorderPane room;
   private final Pane banners;
@@ -37,13 +40,14 @@ public final class PracticeHost {
   /// @param firstScreen creates the button that leads to the first screen
   public PracticeHost(
       ModeSwitch modes,
-      Practice practice,
+      Lessons lessons,
       Appearance appearance,
       BorderPane room,
       Pane banners,
       Node home,
       Supplier<Node> firstScreen) {
-    this.practice = practice;
+    practice = lessons.practice();
+    study = lessons.study();
     this.appearance = appearance;
     this.room = room;
     this.banners = banners;
@@ -61,7 +65,7 @@ public final class PracticeHost {
 
   private void show(WindowMode mode) {
     if (pane == null) {
-      pane = new PracticePane(practice, appearance, firstScreen.get());
+      pane = new PracticePane(practice, study, appearance, firstScreen.get());
       ((StackPane) room.getParent()).getChildren().add(1, pane);
     }
     banners.getChildren().remove(banner);

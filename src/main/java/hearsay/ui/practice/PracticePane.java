@@ -1,6 +1,8 @@
 package hearsay.ui.practice;
 
 import hearsay.base.text.Texts;
+import hearsay.teach.course.Course;
+import hearsay.teach.course.CourseTopic.Part;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Marking;
 import hearsay.teach.practice.Problem;
@@ -11,6 +13,7 @@ import hearsay.ui.control.MenuItems;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.spacetime.ExerciseDiagram;
 import java.util.List;
@@ -42,6 +45,7 @@ public final class PracticePane extends BorderPane {
   private static final PseudoClass MISTAKE = PseudoClass.getPseudoClass("mistake");
 
   private final Practice practice;
+  private final Study study;
   private final ExerciseDiagram diagram;
   private final MenuButton topics = new MenuButton();
   private final MenuButton difficulties = new MenuButton();
@@ -54,16 +58,27 @@ public final class PracticePane extends BorderPane {
   private final Label rules = label("practiceRules");
   private final Label headline = label("practiceHeadline");
   private final Label detail = label("practiceDetail");
-  private final VBox result = FormControls.column("practice-result", headline, detail);
+  private final Label nextThing = label("practiceNext");
+  private final Button proceed;
+  private final Button scene;
+  private final VBox onward = FormControls.column("practice-onward");
+  private final HBox result = new HBox();
 
-  public PracticePane(Practice practice, Appearance appearance, Node firstScreen) {
+  /// Whether the open problem was still needed for its topic. Otherwise the student is revising.
+  private boolean isNeeded;
+
+  public PracticePane(Practice practice, Study study, Appearance appearance, Node firstScreen) {
     this.practice = practice;
+    this.study = study;
     setId("practice");
     getStyleClass().add("practice");
     var sheet = PracticePane.class.getResource("/hearsay/assets/styles/practice.css");
     getStylesheets().add(Objects.requireNonNull(sheet).toExternalForm());
     diagram = new ExerciseDiagram(appearance.darkProperty());
     another = button("another", practice::another);
+    proceed = FormControls.button(Study::continueText, "practice-continue", study::proceed);
+    scene = button("scene", study::explainProblem);
+    fillResult();
     seedRow = seedRow();
     HBox.setHgrow(task, Priority.ALWAYS);
     var heading = FormControls.column("practice-heading", new HBox(task, seedRow), rules, pairs);
@@ -82,6 +97,21 @@ public final class PracticePane extends BorderPane {
           pairs.show(practice.attemptProperty().get());
           diagram.show(practice.attemptProperty().get());
         });
+  }
+
+  private void fillResult() {
+    proceed.getStyleClass().add("accent");
+    FormControls.ignoreSecondClick(proceed);
+    scene.getStyleClass().addAll("flat", "link");
+    scene.setMinWidth(USE_PREF_SIZE);
+    HBox.setHgrow(headline, Priority.ALWAYS);
+    headline.setMaxWidth(Double.MAX_VALUE);
+    var verdict = FormControls.column("practice-verdict", new HBox(headline, scene), detail);
+    HBox.setHgrow(verdict, Priority.ALWAYS);
+    onward.setMinWidth(USE_PREF_SIZE);
+    onward.getChildren().addAll(nextThing, proceed);
+    result.getChildren().addAll(verdict, onward);
+    result.getStyleClass().add("practice-result");
   }
 
   private HBox seedRow() {
@@ -150,6 +180,8 @@ public final class PracticePane extends BorderPane {
   }
 
   private void show(Practice.@Nullable Attempt attempt) {
+    var standing = study.planProperty().get().of(Course.ofProblems(practice.topic()));
+    isNeeded = !standing.isDone(Part.PRACTISE);
     showTexts();
     pairs.show(attempt);
     diagram.show(attempt);
@@ -164,13 +196,13 @@ public final class PracticePane extends BorderPane {
     }
   }
 
-  /// Focuses the box that needs the student next, or else *Another problem*.
+  /// Focuses the box that needs the student next, or else the button that leads on.
   @Override
   public void requestFocus() {
     var attempt = practice.attemptProperty().get();
     var marking = practice.markingProperty().get();
     if (attempt == null || (marking != null && marking.isSolved())) {
-      another.requestFocus();
+      (onward.isVisible() && isNeeded ? proceed : another).requestFocus();
     } else if (marking != null && marking.box() >= attempt.handout().exercise().boxes().size()) {
       pairs.focus(marking.box() - attempt.handout().exercise().boxes().size());
     } else if (getScene() != null) {
@@ -187,6 +219,11 @@ public final class PracticePane extends BorderPane {
     showChoices(handout != null && handout.problem() == null ? handout.name() : null);
     result.pseudoClassStateChanged(SOLVED, marking != null && marking.isSolved());
     result.pseudoClassStateChanged(MISTAKE, marking != null && marking.hasMistake());
+    boolean isGenerated = handout != null && handout.problem() != null;
+    boolean leadsOn = isGenerated && marking != null && marking.isSolved();
+    Visibility.set(scene, isGenerated && !leadsOn);
+    Visibility.set(onward, leadsOn);
+    nextThing.setText(study.describeNext());
     if (handout == null) {
       var failure = practice.failureProperty().get();
       headline.setText(TEXTS.get(failure.isEmpty() ? "loading" : "failed"));
@@ -201,7 +238,7 @@ public final class PracticePane extends BorderPane {
     Visibility.set(rules, !isComparing);
     task.setText(isComparing ? exercise.pairTask() : exercise.task());
     rules.setText(exercise.rules());
-    Visibility.set(seedRow, handout.problem() != null);
+    Visibility.set(seedRow, isGenerated);
     if (!seed.getText().equals(handout.name())) {
       seed.setText(handout.name());
     }
@@ -209,8 +246,11 @@ public final class PracticePane extends BorderPane {
     headline.setText(marking == null ? TEXTS.get("start") : marking.headline());
     detail.setText(
         marking == null
-            ? exercise.format() + " " + TEXTS.get("start.keys")
-            : marking.isSolved() ? TEXTS.get("next") : marking.detail());
+            ? String.join(
+                " ", TEXTS.get("start.diagram"), exercise.format(), TEXTS.get("start.keys"))
+            : leadsOn && isNeeded
+                ? study.describe(Course.ofProblems(practice.topic()), Part.PRACTISE)
+                : marking.isSolved() ? TEXTS.get("next") : marking.detail());
   }
 
   /// @param story the name of a teacher's story, or null

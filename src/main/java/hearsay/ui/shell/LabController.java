@@ -91,7 +91,7 @@ public final class LabController {
     middle.setTop(banners);
     new PracticeHost(
         viewModel.modes(),
-        viewModel.lessons().practice(),
+        viewModel.lessons(),
         viewModel.appearance(),
         room,
         banners,

@@ -42,7 +42,8 @@ public final class Practice {
   /// The problems that [#another] shows before it draws random ones.
   private Iterator<Problem> series = Collections.emptyIterator();
 
-  /// Whether the student has watched the open problem, or has been shown a mistake in it.
+  /// Whether the student has watched the open problem before solving it, or has been shown a
+  /// mistake in it.
   private boolean isHelped;
 
   /// Counts the requests for a problem, of which only the latest is shown.
@@ -248,7 +249,7 @@ public final class Practice {
   public void watch() {
     var open = attempt.get();
     if (open != null) {
-      isHelped = true;
+      isHelped |= !isSolved();
       save();
       modes.practise(open.handout);
     }

@@ -34,7 +34,6 @@ public final class Study {
     this.confirmation = confirmation;
     plan.set(StudyPlan.of(activity.toSettings(), lessons::unfinishedTitle));
     activity.savedProperties().forEach(it -> it.addListener(_ -> update()));
-    scenes.topicProperty().subscribe((_, now) -> now.ifPresent(it -> visit(it, Part.WATCH)));
     lessons.viewProperty().subscribe((_, view) -> followLesson(view));
     lessons.practice().attemptProperty().subscribe((_, attempt) -> followProblem(attempt));
   }
@@ -51,6 +50,12 @@ public final class Study {
     var now = StudyPlan.of(activity.toSettings(), lessons::unfinishedTitle);
     if (!now.equals(plan.get())) {
       plan.set(now);
+    }
+    // A later mistake does not take back a row of unaided problems.
+    for (var standing : now.topics()) {
+      if (standing.problemsInARow() == StudyPlan.PROBLEMS_IN_A_ROW) {
+        activity.changeStudy(it -> it.withPractised(standing.topic().id()));
+      }
     }
   }
 
@@ -69,7 +74,7 @@ public final class Study {
         activity.changeStudy(it -> it.at(new Place(it.place().topic(), it.place().part(), key)));
         lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
       }
-      if (Course.LESSONS.contains(key) && isPassed(playing)) {
+      if (Course.LESSONS.contains(key) && isPassed(playing) && !lessons.votes().isInUse()) {
         activity.changeStudy(it -> it.withPassed(key));
       }
     }
@@ -89,13 +94,7 @@ public final class Study {
     return activity.study().passedLessons().contains(lesson);
   }
 
-  /// A row of unaided problems is recorded before the next problem can break it.
   private void followProblem(Practice.@Nullable Attempt attempt) {
-    for (var standing : plan.get().topics()) {
-      if (standing.problemsInARow() == StudyPlan.PROBLEMS_IN_A_ROW) {
-        activity.changeStudy(it -> it.withPractised(standing.topic().id()));
-      }
-    }
     if (attempt != null && attempt.handout().problem() != null) {
       visit(Course.ofProblems(lessons.practice().topic()), Part.PRACTISE);
     }
@@ -120,20 +119,19 @@ public final class Study {
 
   /// Opens a part where it was left.
   public void open(CourseTopic topic, Part part) {
+    visit(topic, part);
     switch (part) {
       case WATCH ->
           scenes.open(topic, plan.get().of(topic).firstUnwatched() % topic.scenes().size());
       case TRY -> lessons.resume(topic.lesson());
-      case PRACTISE -> {
-        lessons.practice().open(topic.problems().orElseThrow());
-        visit(topic, part); // the problem may be the one that was open before
-      }
+      case PRACTISE -> lessons.practice().open(topic.problems().orElseThrow());
     }
   }
 
-  /// Opens the scene that explains the open problem.
+  /// Opens the scene that explains the open problem. *Continue* then returns to the problem.
   public void explainProblem() {
     var topic = Course.ofProblems(lessons.practice().topic());
+    visit(topic, Part.PRACTISE);
     scenes.open(topic, topic.scenes().size() - 1);
   }
 
@@ -161,18 +159,15 @@ public final class Study {
     };
   }
 
-  /// Says that a topic is ready, or what it still needs.
-  public String describe(CourseTopic topic) {
+  /// Says at the end of a part that its topic is ready, or what that still needs.
+  public String describe(CourseTopic topic, Part ended) {
     var standing = plan.get().of(topic);
-    return standing.isReady()
-        ? TEXTS.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size())
-        : standing.isPassed() || (!standing.isDone(Part.PRACTISE) && isPractising())
-            ? TEXTS.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow())
-            : TEXTS.get("needs.lesson");
-  }
-
-  private boolean isPractising() {
-    return activity.study().place().part().equals(Part.PRACTISE.name());
+    if (standing.isReady()) {
+      return TEXTS.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size());
+    }
+    return standing.isPassed() || (ended == Part.PRACTISE && !standing.isDone(ended))
+        ? TEXTS.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow())
+        : TEXTS.get("needs.lesson");
   }
 
   /// The topic of the open lesson, unless that is a further lesson or a teacher's file.

@@ -83,13 +83,14 @@ public record StudyPlan(List<Standing> topics, Next next) {
         topic, (int) watched, study.passedLessons().contains(topic.lesson()), inARow);
   }
 
-  /// Counts back to the last problem that needed help. Without one, all unaided problems count,
-  /// including those of releases that kept no order.
+  /// Counts back to the last problem that needed help. If there has been none, all unaided problems
+  /// count, including those of releases that kept no order.
   private static int problemsInARow(Topic kind, Activity activity) {
     var recent =
         activity.recentProblems().stream().filter(it -> it.topic().equals(kind.keyword())).toList();
     long count =
         recent.stream().anyMatch(SavedProblem::isHelped)
+                || activity.recentProblems().size() >= SavedProblem.MAX_KEPT
             ? recent.stream().takeWhile(it -> !it.isHelped()).filter(it -> it.isSolved()).count()
             : Practice.count(activity.solvedProblems(), kind);
     return (int) Math.min(count, PROBLEMS_IN_A_ROW);

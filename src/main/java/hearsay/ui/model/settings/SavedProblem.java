@@ -16,6 +16,9 @@ public record SavedProblem(
     List<String> answers,
     boolean isHelped,
     boolean isSolved) {
+  /// The settings keep only the latest problems.
+  public static final int MAX_KEPT = 50;
+
   /// No answer is longer, and a pasted text must not fill the settings file.
   private static final int MAX_ANSWER_CHARS = 200;
 
