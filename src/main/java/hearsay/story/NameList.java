@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Reads the `names` command. It refuses any name that a later step could not tell from the rest of
-/// the notation.
-final class NameList {
+/// Reads the names of the nodes in a story or a lesson. It refuses any name that a later step could
+/// not tell from the rest of the notation.
+public final class NameList {
   static final String VERB = "names";
 
   /// The words, other than verbs and items, that may stand where a node does.
@@ -25,8 +25,8 @@ final class NameList {
 
   private NameList() {}
 
-  /// Reads what follows the verb, which is separated by spaces or commas.
-  static ProcessNames parse(String text, List<String> verbs) throws StoryException {
+  /// Reads names that are separated by spaces or commas.
+  public static ProcessNames parse(String text) throws StoryException {
     var names = List.of(text.strip().split("[\\h,]+", -1));
     if (names.contains("") || names.size() > Story.MAX_NODES) {
       throw StoryException.of(
@@ -34,7 +34,7 @@ final class NameList {
     }
     var used = new HashSet<String>();
     for (var name : names) {
-      check(name, verbs);
+      check(name);
       if (!used.add(ShortNotation.lowerCase(name))) {
         throw StoryException.of(ErrorKind.SYNTAX, "story.names.twice", name);
       }
@@ -68,11 +68,11 @@ final class NameList {
     return word.matches("(?i)[nm]\\d+");
   }
 
-  private static void check(String name, List<String> verbs) throws StoryException {
+  private static void check(String name) throws StoryException {
     checkSpelling(name);
     var alone = new ProcessNames(List.of(name));
     var items = Stream.of(Item.values()).map(Item::keyword).toList();
-    var reserved = Stream.of(verbs, KEYWORDS, items).flatMap(List::stream);
+    var reserved = Stream.of(StoryParser.RESERVED, KEYWORDS, items).flatMap(List::stream);
     if (isId(name) || reserved.anyMatch(it -> alone.node(it).isPresent())) {
       throw StoryException.of(ErrorKind.SYNTAX, "story.names.taken", name);
     }

@@ -35,7 +35,7 @@ final class StoryParser {
           .toList();
 
   /// The verbs that cannot name a process.
-  private static final List<String> RESERVED =
+  static final List<String> RESERVED =
       VERBS.stream().filter(it -> !it.equals(GossipNotation.VERB) && !it.equals(SHOW)).toList();
 
   /// Where `gossip` is a command even if a process has that name.
@@ -263,7 +263,7 @@ final class StoryParser {
     if (!steps.isEmpty() || !opening.accepts(NameList.VERB)) {
       throw StoryException.of(ErrorKind.MISPLACED, "story.opening", Printable.shortened(command));
     }
-    opening.read(NameList.parse(command.substring(NameList.VERB.length()), RESERVED), line);
+    opening.read(NameList.parse(command.substring(NameList.VERB.length())), line);
   }
 
   /// Whether a text goes on with the last short step, as `+1` does after `n1`.

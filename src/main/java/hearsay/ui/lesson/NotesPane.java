@@ -145,7 +145,8 @@ public final class NotesPane extends ScrollPane {
       return Optional.empty();
     }
     return Optional.ofNullable(playing.progress().visits().get(shown).outcome())
-        .map(outcome -> new ValueText(question, lessons::text).of(outcome.key().right()));
+        .map(outcome -> new ValueText(question, lessons::text).of(outcome.key().right()))
+        .map(lessons.cluster().names()::in);
   }
 
   /// Formats the vote counts, one line per finished round. Results hidden from students are

@@ -117,9 +117,11 @@ public record Expression(String text, Term term) {
   ///
   /// @param isDetailed whether to also say which updates are missing and what to do about it
   public String explainUnmet(Snapshots snapshots, String language, boolean isDetailed) {
-    return holds(snapshots)
-        ? ""
-        : new UnmetGoalExplainer(language, isDetailed).explain(term, new Evaluator(snapshots, ""));
+    if (holds(snapshots)) {
+      return "";
+    }
+    var explainer = new UnmetGoalExplainer(language, isDetailed);
+    return snapshots.now().names().in(explainer.explain(term, new Evaluator(snapshots, "")));
   }
 
   private List<String> functions(Predicate<ClusterFunction> isWanted) {

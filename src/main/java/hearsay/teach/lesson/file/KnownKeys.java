@@ -12,7 +12,7 @@ enum KnownKeys {
       "kind misconception teacher needs vary claims wrong show terms exam reference harm"),
   TERM("term definition", ""),
   EXAM("question answer", ""),
-  NEEDS("", "rule delivery nodes topology log hop gossip seed"),
+  NEEDS("", "rule delivery nodes names topology log hop gossip seed"),
   STEP("say", "unlock do until turn ask highlight hide-status labels"),
   TURN("goal", "hints solution not-enough mistakes"),
   ASK("form reveal", "text vote options answer why-literal"),

@@ -6,6 +6,8 @@ import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Topology;
+import hearsay.story.NameList;
+import hearsay.story.StoryException;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
@@ -176,11 +178,13 @@ final class LessonReader {
           var rule = rule(needs).orElse(defaults.rule());
           int maxNodes = Math.min(MAX_NODES, rule.maxNodes());
           asksForLog = needs.isOn("log");
+          var names = needs.get("names", List.<String>of(), this::names);
+          int usualNodes = names.isEmpty() ? rule.defaultNodes() : names.size();
           var setup =
               defaults
                   .withRule(rule)
-                  .withNodes(
-                      needs.get("nodes", rule.defaultNodes(), nodes -> nodes.integer(1, maxNodes)))
+                  .withNodes(needs.get("nodes", usualNodes, nodes -> nodes.integer(1, maxNodes)))
+                  .withNames(names)
                   .withTopology(needs.get("topology", defaults.topology(), LessonReader::topology))
                   .withLog(asksForLog && rule.supportsLog())
                   .withGossipMode(needs.get("gossip", GossipMode.TREE, mode -> gossip(mode, rule)))
@@ -188,6 +192,20 @@ final class LessonReader {
                   .withHopNanos(needs.get("hop", DEFAULT_HOP_NANOS, this::hopNanos));
           return context.recordPlace(setup, value.place());
         });
+  }
+
+  private List<String> names(YamlValue value) {
+    var words = value.list().stream().map(YamlValue::text).toList();
+    try {
+      var names = NameList.parse(String.join(" ", words)).list();
+      if (words.size() == 1 || names.size() == words.size()) {
+        return names;
+      }
+      context.fail(value.place(), "a name has several words: write it as one, such as New_York");
+    } catch (StoryException refused) {
+      context.fail(value.place(), String.valueOf(refused.getMessage()));
+    }
+    return List.of();
   }
 
   private GossipMode gossip(YamlValue value, Rule rule) {

@@ -97,6 +97,7 @@ final class AnswersFile {
             .map(Page::task)
             .filter(Task.Question.class::isInstance)
             .map(task -> TypedAnswer.to((Task.Question) task, lesson.setup().nodes()))
+            .map(parser -> parser.withNames(lesson.setup().names()))
             .toList();
     var hasSeed = !seeds().isEmpty();
     return numbered.stream()
@@ -136,7 +137,7 @@ final class AnswersFile {
   private Criterion mark(Lesson lesson, int page, AnswerKey key) {
     var question = (Task.Question) lesson.pages().get(page - 1).task();
     var name = "page " + page;
-    var parser = TypedAnswer.to(question, key);
+    var parser = TypedAnswer.to(question, key).withNames(lesson.setup().names());
     var written =
         numbered.stream().filter(line -> line.page() == page && !line.text().isEmpty()).toList();
     if (written.isEmpty()) {

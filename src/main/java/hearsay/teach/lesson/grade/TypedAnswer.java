@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 ///
 /// @param options the option texts of a multiple-choice or ordering question
 /// @param vectorSize the number of entries that an answer to a vector question must have
-/// @param processes what the entries of a vector may be called, besides n1, n2 and so on
+/// @param processes what nodes and the entries of a vector may be called, besides n1, n2 and so on
 public record TypedAnswer(
     Form form, List<LocalizedText> options, int vectorSize, ProcessNames processes) {
   private static final Pattern REMARK =
@@ -72,6 +72,14 @@ public record TypedAnswer(
   static TypedAnswer to(Page.Task.Question question, int vectorSize) {
     return new TypedAnswer(
         question.form(), question.options().stream().map(Page.Option::text).toList(), vectorSize);
+  }
+
+  /// Returns a parser that also accepts these names for n1, n2 and so on. Options are matched by
+  /// their text, in which a name must stay as it is.
+  TypedAnswer withNames(List<String> names) {
+    return !options.isEmpty()
+        ? this
+        : new TypedAnswer(form, options, vectorSize, new ProcessNames(names));
   }
 
   /// Returns the parser for answers of the same kind as a number, a cart or a vector.

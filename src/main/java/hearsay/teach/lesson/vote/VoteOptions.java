@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.vote;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Step;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /// The answers that a class can vote for. They are the options of a multiple-choice question, the
 /// running nodes, or every cart of the items in play.
-public record VoteOptions(Question question, List<Value> answers) {
+public record VoteOptions(Question question, List<Value> answers, ProcessNames names) {
   public VoteOptions {
     answers = List.copyOf(answers);
   }
@@ -31,7 +32,7 @@ public record VoteOptions(Question question, List<Value> answers) {
   /// Lists the options of a question that passes [#isVotable], using the cluster's current nodes.
   public static VoteOptions of(Question question, ClusterSnapshot cluster) {
     if (question.form() == Page.Form.CART) {
-      return new VoteOptions(question, carts(question, cluster));
+      return new VoteOptions(question, carts(question, cluster), cluster.names());
     }
     return new VoteOptions(
         question,
@@ -39,7 +40,8 @@ public record VoteOptions(Question question, List<Value> answers) {
             ? cluster.running().stream().<Value>map(node -> new Value.Node(node.name())).toList()
             : IntStream.rangeClosed(1, question.options().size())
                 .<Value>mapToObj(number -> new Value.Count(BigInteger.valueOf(number)))
-                .toList());
+                .toList(),
+        cluster.names());
   }
 
   /// Returns every set of the items that were updated so far, or that the reveal will update.
@@ -67,7 +69,7 @@ public record VoteOptions(Question question, List<Value> answers) {
   public List<String> texts(String language) {
     return question.form() == Page.Form.CHOICE
         ? question.options().stream().map(option -> option.text().in(language)).toList()
-        : answers.stream().map(Value::label).toList();
+        : answers.stream().map(answer -> names.in(answer.label())).toList();
   }
 
   public List<Boolean> right(AnswerKey key) {

@@ -1,5 +1,6 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
@@ -90,8 +91,9 @@ public record LessonSpeech(Lesson lesson, String language) {
       }
     }
     var values = new ValueText(question, this::text);
+    var names = new ProcessNames(lesson.setup().names());
     if (visit.answer() != null) {
-      lines.add(say("said", values.of(visit.answer().prediction())));
+      lines.add(say("said", names.in(values.of(visit.answer().prediction()))));
     }
     var outcome = visit.outcome();
     if (outcome != null) {
@@ -100,7 +102,7 @@ public record LessonSpeech(Lesson lesson, String language) {
         lines.add(say("right"));
         lines.add(because);
       } else {
-        lines.add(say("happened", values.of(outcome.key().right())));
+        lines.add(say("happened", names.in(values.of(outcome.key().right()))));
         lines.add(because.isEmpty() ? "" : say("because", because));
       }
       lines.add(text(question.reveal().text()));
