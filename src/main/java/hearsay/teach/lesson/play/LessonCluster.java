@@ -18,10 +18,16 @@ public interface LessonCluster {
     return null;
   }
 
-  /// Returns the time that an audience needs to see one move of manual delivery.
-  default long movePauseNanos() {
-    return 0;
+  /// Whether somebody watches, so that the steps of a page must play one at a time.
+  default boolean hasAudience() {
+    return false;
   }
+
+  /// Stops messages and timers until [#releaseTime]. Unlike a pause, this is neither journalled nor
+  /// shown. Further calls change nothing.
+  default void holdTime() {}
+
+  default void releaseTime() {}
 
   /// Queues a command. The caller must handle [Command.Remember] and [Command.Wait] itself.
   void perform(Command command);

@@ -80,8 +80,11 @@ public final class LessonPlayer {
   /// Whether the lesson has turned manual delivery on.
   private boolean isManual;
 
-  /// How long the script waits before its next move, so that an audience sees the last one.
-  private long movePauseNanos;
+  /// The latest step of the current list of commands; null if none has been shown.
+  private @Nullable PlayedStep played;
+
+  /// How long the script waits before its next command, so that an audience sees the latest step.
+  private long stepPauseNanos;
 
   private boolean isModelAnswerShown;
 
@@ -140,8 +143,8 @@ public final class LessonPlayer {
       waitedNanos = 0; // rounds are bounded by their number, not by time
     }
     pulseNanos = nanos;
-    if (!isInManualRound(now)) {
-      movePauseNanos = Math.max(0, movePauseNanos - elapsedNanos);
+    if (cluster.isIdle() && !isInManualRound(now)) {
+      stepPauseNanos = Math.max(0, stepPauseNanos - elapsedNanos);
     }
     snapshots = snapshots.at(now, cluster.journal());
     runScript();
@@ -158,6 +161,7 @@ public final class LessonPlayer {
     if (phase == Phase.TURN
         && page().task() instanceof Task.Turn turn
         && !script.contains(new Instruction.Recovered())
+        && !isBetweenSteps()
         && turn.goal().holds(snapshots)) {
       setPhase(Phase.READY);
     }
@@ -205,6 +209,13 @@ public final class LessonPlayer {
     while (!script.isEmpty() && tryRun(script.element())) {
       script.remove();
     }
+    if (cluster.isIdle() && (!isBetweenSteps() || cluster.snapshot().waitsForUser())) {
+      cluster.releaseTime();
+    }
+  }
+
+  private boolean isBetweenSteps() {
+    return script.peek() instanceof Instruction.Perform;
   }
 
   /// Tries to run an instruction. Returns false if the instruction cannot complete yet.
@@ -236,24 +247,42 @@ public final class LessonPlayer {
     return true;
   }
 
+  /// Commands in a row take effect before any message arrives. So the cluster's time stands still
+  /// while an audience sees them one by one, unless the messages wait anyway.
   private boolean tryPerform(Command command) {
-    if (command instanceof Step.SetManual(boolean isOn)) {
-      isManual = isOn;
-    } else if (isManual && isMove(command) && !isHurried()) {
-      if (movePauseNanos > 0) {
+    if (isPaced()) {
+      if (!isManual) {
+        cluster.holdTime();
+      }
+      if (stepPauseNanos > 0) {
         return false;
       }
-      movePauseNanos = cluster.movePauseNanos();
-      waitedNanos = 0;
+      if (PlayedStep.isStep(command)) {
+        int before = played == null ? 0 : played.number();
+        played = new PlayedStep(command, before + 1, before + stepsLeft());
+        stepPauseNanos = played.nanos(cluster.snapshot());
+        waitedNanos = 0;
+      }
+    }
+    if (command instanceof Step.SetManual(boolean isOn)) {
+      isManual = isOn;
     }
     cluster.perform(command);
     return true;
   }
 
-  private boolean isMove(Command command) {
-    return command.moves() > 0
-        || (lesson.hasRounds()
-            && (command instanceof Step.Round || command instanceof Step.SetGossip));
+  private int stepsLeft() {
+    return (int)
+        script.stream()
+            .filter(it -> it instanceof Instruction.Perform(var step) && PlayedStep.isStep(step))
+            .count();
+  }
+
+  /// The commands that set up a hunt are its secret.
+  private boolean isPaced() {
+    return cluster.hasAudience()
+        && !isHurried()
+        && (lesson.kind() != Lesson.Kind.HUNT || phase == Phase.REVEALING);
   }
 
   private boolean isHurried() {
@@ -335,7 +364,8 @@ public final class LessonPlayer {
 
   private void enqueue(Collection<Command> commands) {
     script.addAll(Instruction.of(commands));
-    movePauseNanos = 0;
+    played = null;
+    stepPauseNanos = 0;
     runScript();
   }
 
@@ -478,7 +508,7 @@ public final class LessonPlayer {
     var now = snapshots.now();
     var isStill =
         cluster.isIdle()
-            && !(script.peek() instanceof Instruction.Perform)
+            && !isBetweenSteps()
             && (now.isPaused()
                 ? !recovery().isPausedByUser(now)
                 : Expression.SETTLED.holds(snapshots));
@@ -576,7 +606,7 @@ public final class LessonPlayer {
   }
 
   /// Takes the next step on a page that is not complete, and stays on that page. An open question
-  /// is revealed and a task is solved, and both count as skipped. A script makes its next move at
+  /// is revealed and a task is solved, and both count as skipped. A script takes its next step at
   /// once. A wait is given up only if it is overdue or the solution has failed. See also
   /// [#offersRound].
   public void pass() {
@@ -598,7 +628,7 @@ public final class LessonPlayer {
       skipStep();
     } else {
       resume();
-      movePauseNanos = 0;
+      stepPauseNanos = 0;
       if (isInManualRound(cluster.snapshot())) {
         cluster.finishRound();
       }
@@ -641,6 +671,11 @@ public final class LessonPlayer {
         shownPage, phase, visits, waitedNanos > Page.WAIT_TIMEOUT.toNanos(), isModelAnswerShown);
   }
 
+  /// Returns the step that the audience is watching, if there is one.
+  public Optional<PlayedStep> playedStep() {
+    return Optional.ofNullable(played).filter(_ -> stepPauseNanos > 0 && isPaced());
+  }
+
   public Snapshots snapshots() {
     return snapshots;
   }
@@ -670,7 +705,7 @@ public final class LessonPlayer {
     if (!phase.isWaiting() && phase != Phase.TURN) {
       return "";
     }
-    var trouble = cluster.failure();
+    var trouble = cluster.snapshot().names().in(cluster.failure());
     var unmet =
         trouble.isEmpty() ? awaited().explainUnmet(snapshots, language, isDetailed) : trouble;
     return hasSolutionFailed

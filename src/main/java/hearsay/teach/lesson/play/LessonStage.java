@@ -1,7 +1,9 @@
 package hearsay.teach.lesson.play;
 
+import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.StepRunner;
+import hearsay.cluster.clock.ClusterClock;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.gossip.GossipMode;
@@ -16,6 +18,7 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Control;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Submits a lesson's commands to a [RunController], with or without a window. They act on the
@@ -24,6 +27,7 @@ public final class LessonStage implements LessonCluster, AutoCloseable {
   private final RunController run;
   private final boolean hasAudience;
   private final Runnable onReset;
+  private final Set<ClusterClock> held = new HashSet<>();
   private String failure = "";
 
   /// The journal position from which to check whether the user has used a locked control.
@@ -61,8 +65,23 @@ public final class LessonStage implements LessonCluster, AutoCloseable {
   }
 
   @Override
-  public long movePauseNanos() {
-    return hasAudience ? snapshot().hopNanos() : 0;
+  public boolean hasAudience() {
+    return hasAudience;
+  }
+
+  @Override
+  public void holdTime() {
+    for (var engine : run.engines()) {
+      if (engine instanceof Cluster cluster && held.add(cluster.clock())) {
+        cluster.clock().freeze();
+      }
+    }
+  }
+
+  @Override
+  public void releaseTime() {
+    held.forEach(ClusterClock::unfreeze);
+    held.clear();
   }
 
   @Override
