@@ -14,6 +14,7 @@ import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.narration.SpokenEvents;
 import hearsay.ui.model.presentation.ChoiceText;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.Prediction;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.rule.RuleStatus;
 import hearsay.ui.model.rule.RuleVerdict;
@@ -60,7 +61,7 @@ public final class Announcer {
 
   /// Announces a story's words and choices when their press is reached, even if they were also the
   /// last thing said. A board is announced when it changes.
-  void follow(Presentation shown, Scene scene) {
+  void follow(Presentation shown, Optional<Prediction> prediction, Scene scene) {
     var heading = shown.words().filter(it -> it.kind() == Press.Kind.SCENE);
     var now = shown.press().<Object>map(it -> List.of(it, scene, heading));
     if (!now.equals(pressShown) && shown.press().isPresent()) {
@@ -70,7 +71,10 @@ public final class Announcer {
           .words()
           .filter(_ -> heading.isPresent() || !press.shownText().isEmpty())
           .ifPresent(it -> waiting.add(it.text()));
-      shown.question().ifPresent(it -> waiting.addAll(ChoiceText.spoken(it, press.kind())));
+      prediction
+          .map(it -> ChoiceText.spoken(it, press.kind()))
+          .or(() -> shown.question().map(it -> ChoiceText.spoken(it, press.kind())))
+          .ifPresent(waiting::addAll);
       if (!shown.board().lines().equals(boardShown)) {
         shown.board().lines().stream().filter(it -> !it.isEmpty()).forEach(waiting::add);
       }
@@ -80,6 +84,19 @@ public final class Announcer {
     }
     boardShown = shown.board().lines();
     pressShown = now;
+  }
+
+  /// Announces a new pick in the question that is shown.
+  void follow(Prediction before, Prediction now) {
+    if (now.question().equals(before.question()) && !now.pick().equals(before.pick())) {
+      announce(now.prompt());
+    }
+  }
+
+  /// Announces a text, even if it was also the last thing said.
+  void announce(String text) {
+    line.set("");
+    waiting.add(text);
   }
 
   void announce(Score score) {

@@ -26,6 +26,7 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.ShownPage;
+import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.lesson.TopicScenes;
 import hearsay.ui.model.message.Caption;
@@ -69,6 +70,7 @@ import hearsay.ui.model.setup.EngineChoice;
 import hearsay.ui.model.setup.ShownSetup;
 import hearsay.ui.model.steps.AfterLastStep;
 import hearsay.ui.model.steps.DeliveryMode;
+import hearsay.ui.model.steps.Picks;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.util.List;
@@ -124,6 +126,7 @@ public final class LabViewModel implements AutoCloseable {
   private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
   private final StoryEditor editor;
+  private final Picks picks;
   private final Steps steps;
   private final RuleFiles rules;
   private final Lessons lessons;
@@ -222,14 +225,16 @@ public final class LabViewModel implements AutoCloseable {
     captionActions = new CaptionActions(nodes, discovery, positions, timeline);
     notes = new TeacherNotes(settings.notes());
     var whatIf = new LessonComparison(timeline, sessions, twin);
-    var scenes = new TopicScenes(run, activity, run()::watch);
+    var presenting = appearance.presenting();
+    var scenes = new TopicScenes(run, modes, presenting, activity, this::frameNanos, run()::watch);
+    picks = new Picks(run, presentation, presenting);
     lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity, scenes);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
     storyPlayer.setOnOpened(
         new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
-    steps = new Steps(run, modes, presentation, afterLast, lessons, editor::keepingClicks);
+    steps = new Steps(run, modes, presentation, afterLast, lessons, picks, editor::keepingClicks);
     var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.addStill(_ -> presets.onFrame());
@@ -244,6 +249,7 @@ public final class LabViewModel implements AutoCloseable {
     followLessons();
     new PracticePlayback(this);
     announceLessonsAndRules();
+    announceScenes();
   }
 
   private Timeline createTimeline() {
@@ -278,6 +284,26 @@ public final class LabViewModel implements AutoCloseable {
     lessons.practice().attemptProperty().subscribe((_, now) -> announcer.announce(now));
     lessons.practice().markingProperty().subscribe((_, now) -> announcer.announce(now));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
+  }
+
+  private void announceScenes() {
+    picks
+        .shownProperty()
+        .subscribe(
+            (before, now) -> before.ifPresent(a -> now.ifPresent(b -> announcer.follow(a, b))));
+    steps.setOnUnanswered(
+        () -> picks.shownProperty().get().ifPresent(it -> announcer.announce(it.prompt())));
+    var study = lessons.study();
+    study
+        .scenes()
+        .watchingProperty()
+        .map(it -> it.filter(now -> now.forward() == TopicScenes.Forward.CONTINUE).isPresent())
+        .subscribe(
+            isOver -> {
+              if (isOver) {
+                announcer.announce(Study.continueText() + ". " + study.describeNext());
+              }
+            });
   }
 
   private void resetWindow() {
@@ -348,6 +374,7 @@ public final class LabViewModel implements AutoCloseable {
     return run.isBusy()
         || rules.isLoading()
         || lessons.practice().isLoading()
+        || lessons.study().scenes().isPausing()
         || arrivals.isHolding();
   }
 
@@ -437,6 +464,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public Races races() {
     return races;
+  }
+
+  public Picks picks() {
+    return picks;
   }
 
   public Steps steps() {
@@ -691,7 +722,8 @@ public final class LabViewModel implements AutoCloseable {
     }
     if (updater != null) {
       updater.update();
-      announcer.follow(presentation.get(), timeline.run().scene());
+      picks.onFrame();
+      announcer.follow(presentation.get(), picks.shownProperty().get(), timeline.run().scene());
     }
     verdict.coveredProperty().set(presentation.get().words().isPresent());
   }

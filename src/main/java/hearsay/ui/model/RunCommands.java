@@ -87,12 +87,17 @@ public record RunCommands(LabViewModel lab) {
   /// Plays a topic's scenes from one of them, counted from 0. Unlike [#present], it stays in the
   /// window.
   void watch(CourseTopic topic, int scene, Runnable opened) {
+    Runnable prepare =
+        () -> {
+          lab.resetView();
+          lab.appearance().projectorProperty().set(false);
+        };
     lab.sessions()
         .open(
             Path.of(topic.scenes().get(scene).lecture().fileName()),
             _ -> {
               var lecture = topic.readScenes();
-              return () -> lab.storyPlayer().playFrom(lecture, scene, lab::resetView, opened);
+              return () -> lab.storyPlayer().playFrom(lecture, scene, prepare, opened);
             });
   }
 

@@ -14,7 +14,9 @@ import hearsay.ui.shell.menu.EngineBanner;
 import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.pane.StagePane;
 import hearsay.ui.shell.status.ChoiceBar;
+import hearsay.ui.shell.status.WatchControls;
 import hearsay.ui.shell.status.WordsBar;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
 import javafx.css.PseudoClass;
@@ -30,12 +32,15 @@ import org.jspecify.annotations.Nullable;
 /// The stage and the message bar of the main cluster and, during a comparison, those of a second
 /// cluster beside them. Headings name the setting in which the two clusters differ. One strip runs
 /// across the whole width, between the stages and the message bars, and so do a story's words and
-/// choices, and the result of a race. While presenting, the bars stand above the stages. JavaFX
-/// thread only.
+/// choices, and the result of a race. While presenting, the bars stand above the stages. A
+/// student's [WatchControls] stand to their right. JavaFX thread only.
 final class TwinFrame extends Region {
   private static final Texts TEXTS = Texts.of(TwinFrame.class);
 
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
+
+  /// The most of the width that the [WatchControls] take.
+  private static final double CONTROLS_SHARE = 0.35;
 
   private final Twin twin;
   private final ClusterMenus menus;
@@ -56,6 +61,9 @@ final class TwinFrame extends Region {
   private @Nullable Region twinVerdict;
   private Subscription sharedLabels = Subscription.EMPTY;
 
+  /// Created when a student first watches a topic's scenes.
+  private @Nullable WatchControls controls;
+
   TwinFrame(
       BorderPane view, Region strip, LabViewModel viewModel, FileMenu files, ClusterMenus menus) {
     this.twin = viewModel.twin();
@@ -72,7 +80,7 @@ final class TwinFrame extends Region {
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(mainColumn, viewModel);
     words = new WordsBar(viewModel.presentation(), viewModel.appearance().barTextSize());
-    choices = new ChoiceBar(viewModel.presentation(), viewModel.appearance().barTextSize());
+    choices = new ChoiceBar(viewModel);
     statusBar = (Region) mainVerdict.lookup(".status-bar");
     isLineBorrowed =
         viewModel
@@ -90,6 +98,16 @@ final class TwinFrame extends Region {
     setMinSize(0, 0);
     twin.shownProperty().subscribe(this::show);
     viewModel.appearance().presenting().subscribe(_ -> orderBars());
+    var watching = viewModel.lessons().study().scenes().watchingProperty();
+    watching.map(Optional::isPresent).subscribe(this::showControls);
+  }
+
+  private void showControls(boolean isWatching) {
+    if (isWatching && controls == null) {
+      controls = new WatchControls(first);
+      getChildren().add(controls);
+    }
+    requestLayout();
   }
 
   private void orderBars() {
@@ -114,14 +132,19 @@ final class TwinFrame extends Region {
                 Stream.of(mainVerdict),
                 Stream.ofNullable(right == null || isShared ? null : twinVerdict))
             .toList();
-    var barHeight = bars.stream().mapToDouble(bar -> bar.prefHeight(barWidth)).reduce(0, Math::max);
+    var beside =
+        controls == null || !controls.isVisible()
+            ? 0
+            : snapSizeX(Math.min(controls.prefWidth(-1), CONTROLS_SHARE * getWidth()));
+    var barHeight =
+        bars.stream().mapToDouble(bar -> bar.prefHeight(barWidth - beside)).reduce(0, Math::max);
     var stripHeight = snapSizeY(strip.prefHeight(getWidth()));
     var choicesHeight = choices.prefHeight(getWidth());
     var isAbove = first.appearance().presenting().get();
     for (var bar : bars) {
       bar.setMinHeight(barHeight);
-      VBox.setMargin(
-          bar, new Insets(isAbove ? 0 : stripHeight, width - barWidth, choicesHeight, 0));
+      var margin = width - barWidth + (bar.equals(bars.getLast()) ? beside : 0);
+      VBox.setMargin(bar, new Insets(isAbove ? 0 : stripHeight, margin, choicesHeight, 0));
     }
     var barBottom = isAbove ? snapSizeY(barHeight) : getHeight() - choicesHeight;
     var stripTop = (isAbove ? getHeight() : barBottom - snapSizeY(barHeight)) - stripHeight;
@@ -133,7 +156,11 @@ final class TwinFrame extends Region {
     }
     strip.resizeRelocate(0, stripTop, getWidth(), stripHeight);
     var wordsHeight = snapSizeY(statusBar.prefHeight(width));
-    words.cover(getWidth(), isAbove ? wordsHeight : barBottom, wordsHeight, isLineBorrowed.get());
+    var wordsWidth = getWidth() - beside;
+    words.cover(wordsWidth, isAbove ? wordsHeight : barBottom, wordsHeight, isLineBorrowed.get());
+    if (controls != null) {
+      controls.resizeRelocate(wordsWidth, barBottom - barHeight, beside, barHeight);
+    }
     choices.resizeRelocate(0, barBottom, getWidth(), choicesHeight);
   }
 

@@ -6,6 +6,7 @@ import hearsay.story.Press;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The choices of a question as plain text, for the presenter and for screen readers.
 public final class ChoiceText {
@@ -36,7 +37,24 @@ public final class ChoiceText {
         .toList();
   }
 
-  private static String lettered(Press.Question question, int index) {
+  /// Returns the choices and the prompt at the question's own press, and the explanations when the
+  /// answer is revealed.
+  public static List<String> spoken(Prediction prediction, Press.Kind kind) {
+    if (prediction.question().isRevealed()) {
+      return prediction.explanations().stream()
+          .flatMap(it -> Stream.of(it.judgement(), it.choice(), it.why()))
+          .filter(it -> !it.isEmpty())
+          .toList();
+    }
+    return kind == Press.Kind.ASK
+        ? Stream.concat(
+                spoken(prediction.question(), kind).stream(), Stream.of(prediction.prompt()))
+            .toList()
+        : List.of();
+  }
+
+  /// Returns a choice with its letter, as in "B: No like yet".
+  public static String lettered(Press.Question question, int index) {
     return Direction.labelled(
         Cue.Choice.letter(index) + ": ", question.choices().get(index).text());
   }

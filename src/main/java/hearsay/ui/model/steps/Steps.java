@@ -12,6 +12,9 @@ import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.TeacherNotes;
+import hearsay.ui.model.lesson.TopicScenes;
+import hearsay.ui.model.lesson.TopicScenes.Forward;
+import hearsay.ui.model.lesson.TopicScenes.Watching;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
@@ -42,6 +45,8 @@ public final class Steps {
   private final ShownPresentation presentation;
   private final Consumer<Runnable> keepingEdits;
   private final Lessons lessons;
+  private final TopicScenes topic;
+  private final Picks picks;
   private final Captions captions;
   private final ReadOnlyObjectWrapper<StepList> list =
       new ReadOnlyObjectWrapper<>(StepList.empty(false));
@@ -51,6 +56,8 @@ public final class Steps {
   /// What [#list] was made from, so that an idle frame need not make it again.
   private List<Object> listed = List.of();
 
+  private Runnable onUnanswered = () -> {};
+
   /// @param keepingEdits runs a move that discards improvised steps, but keeps those of the editor
   public Steps(
       RunController run,
@@ -58,6 +65,7 @@ public final class Steps {
       ShownPresentation presentation,
       AfterLastStep afterLast,
       Lessons lessons,
+      Picks picks,
       Consumer<Runnable> keepingEdits) {
     this.modes = modes;
     this.presentation = presentation;
@@ -68,7 +76,14 @@ public final class Steps {
     this.afterLast = afterLast;
 
     this.lessons = lessons;
+    topic = lessons.study().scenes();
+    this.picks = picks;
     captions = afterLast.captions();
+  }
+
+  /// Sets what hears that *Next* has stayed at a question, because nothing is picked.
+  public void setOnUnanswered(Runnable listener) {
+    onUnanswered = listener;
   }
 
   public ReadOnlyObjectProperty<StepList> listProperty() {
@@ -100,7 +115,7 @@ public final class Steps {
           WindowMode.Viewing _ -> {
         if (isSecret()) {
           captions.showText(TEXTS.phrase("back.secret"));
-        } else {
+        } else if (topic.now().filter(Watching::isAtStart).isEmpty()) {
           captions.clear();
           run.back();
         }
@@ -122,10 +137,17 @@ public final class Steps {
     }
   }
 
-  /// Plays the next step. In a lesson, it turns the page.
+  /// Plays the next step. In a lesson, it turns the page, and after a topic's scenes it goes on
+  /// with the course.
   public void next() {
+    if (topic.isPausing()) {
+      return;
+    }
     if (lessons.isPlaying()) {
       lessons.next();
+    } else if (topic.now().filter(it -> it.forward() == Forward.CONTINUE).isPresent()) {
+      topic.pause();
+      lessons.study().proceed();
     } else {
       gate.press(this::nextNow);
     }
@@ -139,10 +161,28 @@ public final class Steps {
           WindowMode.Presenting _,
           WindowMode.InLesson _,
           WindowMode.Practising _,
-          WindowMode.Viewing _ -> {
-        leaveMoment();
-        keepingEdits.accept(() -> run.next(() -> afterLast.play(run::showEnd)));
+          WindowMode.Viewing _ ->
+          topic.now().ifPresentOrElse(this::nextInTopic, this::playNext);
+    }
+  }
+
+  private void playNext() {
+    leaveMoment();
+    keepingEdits.accept(() -> run.next(() -> afterLast.play(run::showEnd)));
+  }
+
+  /// A student answers each question. A press that was made before the end appeared does nothing.
+  private void nextInTopic(Watching now) {
+    switch (now.forward()) {
+      case NEXT -> {
+        if (picks.isAwaited()) {
+          onUnanswered.run();
+        } else {
+          playNext();
+        }
       }
+      case RETURN -> returnToStory();
+      case WAIT, CONTINUE -> {}
     }
   }
 

@@ -237,6 +237,7 @@ public final class LabKeys {
   /// story, unless the user is typing, or moving through a menu or a panel with the keyboard.
   private boolean isForRemote(Scene scene, KeyCode code) {
     if (!followsRemote()
+        || picksChoice(code)
         || isComposing
         || panels.keyRebinder().isWaiting()
         || StoryPane.needs(scene.getFocusOwner(), code)) {
@@ -293,7 +294,7 @@ public final class LabKeys {
                 ? forwardToGraph(scene, event)
                 : runAction(scene, event, code, isRepeat);
     if (isHandled) {
-      if (option(event, code) > 0) {
+      if (option(event, code) > 0 || (picksChoice(code) && !Modifiers.isShortcut(event))) {
         strip.answered(event, code);
       } else {
         strip.pressed(event, code, actions, update(event));
@@ -409,6 +410,9 @@ public final class LabKeys {
   }
 
   private Optional<Runnable> action(Scene scene, KeyEvent event, KeyCode code) {
+    if (picksChoice(code)) {
+      return Optional.of(() -> viewModel.picks().pick(code.getCode() - KeyCode.A.getCode()));
+    }
     if (isLetterOf(code, lessonPage().upcomingChoices())) {
       return Optional.of(() -> {}); // an early answer must not run the letter's command
     }
@@ -438,6 +442,12 @@ public final class LabKeys {
             && viewModel.lessons().answer().isAskedFor(Form.CHOICE)
             && isLetterOf(code, lessonPage().optionCount());
     return isChoice ? code.getCode() - KeyCode.A.getCode() + 1 : 0;
+  }
+
+  /// Whether the key is a letter of a story's open question. A late pick must not run the letter's
+  /// command either.
+  private boolean picksChoice(KeyCode code) {
+    return isLetterOf(code, viewModel.picks().openChoices());
   }
 
   private ShownPage lessonPage() {

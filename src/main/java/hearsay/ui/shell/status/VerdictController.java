@@ -118,6 +118,7 @@ public final class VerdictController {
             viewModel.hints().dueProperty(),
             viewModel.editor().shownProperty(),
             viewModel.lessons().viewProperty(),
+            viewModel.lessons().study().scenes().watchingProperty(),
             viewModel.appearance().projectorProperty(),
             viewModel.appearance().presenting(),
             viewModel.appearance().controlsShownProperty(),
@@ -291,6 +292,9 @@ public final class VerdictController {
   /// A presenter is told the way back to the story. A hint for new users needs the graph and the
   /// whole toolbar, and is not meant for a class or beside a lesson.
   private String hintText() {
+    if (viewModel.lessons().study().scenes().watchingProperty().get().isPresent()) {
+      return ""; // the buttons beside the bar say what comes next
+    }
     if (viewModel.presentation().get().next() == Presentation.Next.RETURNS
         && !isLecturing()
         && !viewModel.editor().shownProperty().get()) { // the editor keeps what is clicked

@@ -1,0 +1,95 @@
+package hearsay.ui.shell.status;
+
+import hearsay.base.text.Texts;
+import hearsay.teach.course.Course;
+import hearsay.ui.control.FormControls;
+import hearsay.ui.control.LocalizedBindings;
+import hearsay.ui.control.Tooltips;
+import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.Study;
+import hearsay.ui.model.lesson.TopicScenes.Forward;
+import hearsay.ui.model.lesson.TopicScenes.Watching;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/// The buttons with which a student moves through the scenes of a topic, beside their words. JavaFX
+/// thread only.
+public final class WatchControls extends VBox {
+  private static final Texts TEXTS = Texts.of(WatchControls.class, "watch");
+  private static final PseudoClass WAITING = PseudoClass.getPseudoClass("waiting");
+
+  private final LabViewModel lab;
+  private final Study study;
+  private final Button topic = new Button();
+  private final Button back;
+  private final Label hint = new Label();
+
+  /// *Next* and *Continue* are one button, so that it keeps the focus.
+  private final Button forward = new Button();
+
+  public WatchControls(LabViewModel lab) {
+    this.lab = lab;
+    study = lab.lessons().study();
+    setId("watchControls");
+    getStyleClass().add("watch-controls");
+    styleProperty().bind(lab.appearance().barTextSize().map(it -> "-fx-font-size: " + it + "px;"));
+    topic.setId("sceneTopic");
+    topic.getStyleClass().addAll("flat", "watch-topic");
+    topic.setOnAction(_ -> lab.lessons().choose());
+    Tooltips.describe(topic, () -> TEXTS.get("topic.tip"));
+    back = FormControls.button(() -> TEXTS.get("back"), "sceneBack", lab.steps()::back);
+    back.setMinWidth(USE_PREF_SIZE);
+    forward.getStyleClass().add("accent");
+    forward.setMaxWidth(Double.MAX_VALUE);
+    forward.setOnAction(_ -> lab.steps().next());
+    forward.accessibleHelpProperty().bind(hint.textProperty());
+    // A double click counts once, but somebody who keeps clicking still gets on.
+    forward.addEventFilter(
+        MouseEvent.MOUSE_PRESSED,
+        event -> {
+          if (event.getClickCount() % 2 == 0) {
+            event.consume();
+          }
+        });
+    HBox.setHgrow(forward, Priority.ALWAYS);
+    hint.setId("sceneHint");
+    hint.getStyleClass().add("watch-hint");
+    var buttons = new HBox(back, forward);
+    buttons.getStyleClass().add("watch-buttons");
+    getChildren().addAll(topic, buttons, hint);
+    lab.picks().shownProperty().subscribe(this::update);
+    study.planProperty().subscribe(this::update);
+    study.scenes().watchingProperty().subscribe(_ -> update());
+    LocalizedBindings.onLanguageChange(this, this::update);
+  }
+
+  private void update() {
+    var now = study.scenes().watchingProperty().get();
+    setVisible(now.isPresent());
+    forward.setId(null);
+    now.ifPresent(this::show);
+  }
+
+  private void show(Watching now) {
+    int number = Course.TOPICS.indexOf(now.topic()) + 1;
+    topic.setText(TEXTS.get("topic", number, now.topic().title()));
+    back.setDisable(now.isAtStart());
+    boolean isOver = now.forward() == Forward.CONTINUE;
+    forward.setId(isOver ? "sceneContinue" : "sceneNext");
+    forward.setText(isOver ? Study.continueText() : TEXTS.get("next"));
+    boolean needsPick = now.forward() == Forward.NEXT && lab.picks().isAwaited();
+    pseudoClassStateChanged(WAITING, needsPick);
+    hint.setText(
+        switch (now.forward()) {
+          case NEXT -> needsPick ? TEXTS.get("hint.pick") : TEXTS.get("hint.keys");
+          case RETURN -> TEXTS.get("hint.return");
+          case WAIT -> "";
+          case CONTINUE -> study.describeNext();
+        });
+  }
+}
