@@ -104,7 +104,7 @@ final class TwinFrame extends Region {
 
   private void showControls(boolean isWatching) {
     if (isWatching && controls == null) {
-      controls = new WatchControls(first);
+      controls = new WatchControls(first, getScene().getRoot());
       getChildren().add(controls);
     }
     requestLayout();
@@ -139,7 +139,7 @@ final class TwinFrame extends Region {
     var barHeight =
         bars.stream().mapToDouble(bar -> bar.prefHeight(barWidth - beside)).reduce(0, Math::max);
     var stripHeight = snapSizeY(strip.prefHeight(getWidth()));
-    var choicesHeight = choices.prefHeight(getWidth());
+    var choicesHeight = choices.prefHeight(getWidth() - beside);
     var isAbove = first.appearance().presenting().get();
     for (var bar : bars) {
       bar.setMinHeight(barHeight);
@@ -159,9 +159,9 @@ final class TwinFrame extends Region {
     var wordsWidth = getWidth() - beside;
     words.cover(wordsWidth, isAbove ? wordsHeight : barBottom, wordsHeight, isLineBorrowed.get());
     if (controls != null) {
-      controls.resizeRelocate(wordsWidth, barBottom - barHeight, beside, barHeight);
+      controls.resizeRelocate(wordsWidth, barBottom - barHeight, beside, barHeight + choicesHeight);
     }
-    choices.resizeRelocate(0, barBottom, getWidth(), choicesHeight);
+    choices.resizeRelocate(0, barBottom, wordsWidth, choicesHeight);
   }
 
   /// The result of a race concerns both clusters, so the main one's bar spans the whole width.

@@ -57,6 +57,6 @@ public record Prediction(Press.Question question, OptionalInt pick, boolean isFi
     }
     return pick.isPresent()
         ? QUESTION.get("pick.made", Cue.Choice.letter(pick.getAsInt()))
-        : QUESTION.get("pick.prompt", Cue.Choice.letter(question.choices().size() - 1));
+        : QUESTION.get("pick.prompt");
   }
 }

@@ -60,7 +60,6 @@ public final class Picks {
 
   /// Picks a choice of the question shown, counted from 0, unless it is too late.
   public void pick(int choice) {
-    fixPassed(); // Next may have been pressed since the last frame
     if (answer != null && !answer.isFixed && choice < openChoices()) {
       var picked = OptionalInt.of(choice);
       answer.pick = picked;

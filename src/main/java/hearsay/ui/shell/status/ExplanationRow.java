@@ -16,8 +16,8 @@ final class ExplanationRow extends Region {
   private static final PseudoClass CORRECT = PseudoClass.getPseudoClass("correct");
 
   // Sizes in ems of the message bar
-  private static final double TEXT_EM = 1.1;
-  private static final double LINE_EM = 1.4;
+  private static final double TEXT_EM = 1.05;
+  private static final double LINE_EM = 1.35;
   private static final double PADDING_EM = 0.3;
   private static final double INDENT_EM = 1;
   private static final double GAP_EM = 0.5;

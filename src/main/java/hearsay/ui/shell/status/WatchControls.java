@@ -1,67 +1,59 @@
 package hearsay.ui.shell.status;
 
 import hearsay.base.text.Texts;
-import hearsay.teach.course.Course;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
-import hearsay.ui.control.Tooltips;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TopicScenes.Forward;
 import hearsay.ui.model.lesson.TopicScenes.Watching;
+import hearsay.ui.shell.menu.DoubleClickGuard;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The buttons with which a student moves through the scenes of a topic, beside their words. JavaFX
-/// thread only.
+/// The buttons with which a student moves through the scenes of a topic, beside their words. They
+/// keep their place from scene to scene, so the pointer can rest there. JavaFX thread only.
 public final class WatchControls extends VBox {
   private static final Texts TEXTS = Texts.of(WatchControls.class, "watch");
   private static final PseudoClass WAITING = PseudoClass.getPseudoClass("waiting");
 
   private final LabViewModel lab;
   private final Study study;
-  private final Button topic = new Button();
   private final Button back;
   private final Label hint = new Label();
 
   /// *Next* and *Continue* are one button, so that it keeps the focus.
   private final Button forward = new Button();
 
-  public WatchControls(LabViewModel lab) {
+  /// @param root that of the window
+  public WatchControls(LabViewModel lab, Node root) {
     this.lab = lab;
     study = lab.lessons().study();
     setId("watchControls");
     getStyleClass().add("watch-controls");
     styleProperty().bind(lab.appearance().barTextSize().map(it -> "-fx-font-size: " + it + "px;"));
-    topic.setId("sceneTopic");
-    topic.getStyleClass().addAll("flat", "watch-topic");
-    topic.setOnAction(_ -> lab.lessons().choose());
-    Tooltips.describe(topic, () -> TEXTS.get("topic.tip"));
     back = FormControls.button(() -> TEXTS.get("back"), "sceneBack", lab.steps()::back);
     back.setMinWidth(USE_PREF_SIZE);
     forward.getStyleClass().add("accent");
     forward.setMaxWidth(Double.MAX_VALUE);
     forward.setOnAction(_ -> lab.steps().next());
     forward.accessibleHelpProperty().bind(hint.textProperty());
-    // A double click counts once, but somebody who keeps clicking still gets on.
-    forward.addEventFilter(
-        MouseEvent.MOUSE_PRESSED,
-        event -> {
-          if (event.getClickCount() % 2 == 0) {
-            event.consume();
-          }
-        });
+    // A second click would skip the next words, or hit whatever Continue has opened.
+    var secondClick = new DoubleClickGuard(System::nanoTime);
+    secondClick.watchMenu(forward);
+    secondClick.protect(root);
     HBox.setHgrow(forward, Priority.ALWAYS);
+    hint.setWrapText(true);
     hint.setId("sceneHint");
     hint.getStyleClass().add("watch-hint");
     var buttons = new HBox(back, forward);
     buttons.getStyleClass().add("watch-buttons");
-    getChildren().addAll(topic, buttons, hint);
+    getChildren().addAll(hint, buttons);
     lab.picks().shownProperty().subscribe(this::update);
     study.planProperty().subscribe(this::update);
     study.scenes().watchingProperty().subscribe(_ -> update());
@@ -76,8 +68,6 @@ public final class WatchControls extends VBox {
   }
 
   private void show(Watching now) {
-    int number = Course.TOPICS.indexOf(now.topic()) + 1;
-    topic.setText(TEXTS.get("topic", number, now.topic().title()));
     back.setDisable(now.isAtStart());
     boolean isOver = now.forward() == Forward.CONTINUE;
     forward.setId(isOver ? "sceneContinue" : "sceneNext");

@@ -3,6 +3,8 @@ package hearsay.ui.shell.steps;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
+import hearsay.teach.course.Course;
+import hearsay.teach.course.CourseTopic;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.FormControls;
@@ -11,6 +13,7 @@ import hearsay.ui.control.MouseClicks;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.TopicScenes.Watching;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.steps.Chip;
 import hearsay.ui.model.steps.StepList;
@@ -19,7 +22,9 @@ import hearsay.ui.model.steps.StoryPlayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -31,7 +36,8 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The strip below the stage with the lists of steps and scenes. Its height does not depend on the
-/// steps, so the cards stay where they are. JavaFX thread only.
+/// steps, so the cards stay where they are. A student who watches a topic sees its name in place of
+/// the steps. JavaFX thread only.
 public final class StepStrip {
   private static final Texts TEXTS = Texts.of(StepStrip.class);
   private static final String SHEET = "/hearsay/assets/styles/steps.css";
@@ -67,6 +73,8 @@ public final class StepStrip {
         @Override
         public void requestFocus() {}
       };
+  private final ObservableValue<Optional<CourseTopic>> watched;
+  private final Button topic = new Button();
   private final Button copy;
   private final Button retry;
   private final Button returnToStory;
@@ -78,6 +86,11 @@ public final class StepStrip {
     this.appearance = appearance;
     this.steps = steps;
     this.lessons = lessons;
+    watched = lessons.study().scenes().watchingProperty().map(it -> it.map(Watching::topic));
+    topic.setId("sceneTopic");
+    topic.getStyleClass().addAll("flat", "link");
+    topic.setOnAction(_ -> lessons.choose());
+    Tooltips.describe(topic, () -> TEXTS.get("topic.tip"));
     copy = button("copy", "copy.tip", "storyCopy", () -> player.copy(Clipboards::copy));
     copy.getStyleClass().add("flat");
     retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
@@ -98,7 +111,7 @@ public final class StepStrip {
     scroll.setMinSize(0, 0);
     scroll.setPrefSize(0, 0);
     HBox.setHgrow(scroll, Priority.ALWAYS);
-    var row = new HBox(scroll, returnToStory, count, copy, retry, scenes);
+    var row = new HBox(topic, scroll, returnToStory, count, copy, retry, scenes);
     row.getStyleClass().addAll("step-row", "step-line");
     strip = new VBox(row);
     strip.setId("stepStrip");
@@ -123,6 +136,7 @@ public final class StepStrip {
     steps.listProperty().subscribe((_, _) -> view.update());
     steps.scenesProperty().subscribe((_, _) -> view.update());
     lessons.viewProperty().subscribe((_, _) -> view.update());
+    view.watched.subscribe((_, _) -> view.update());
     LocalizedBindings.onLanguageChange(view.strip, view::update);
     return view.strip;
   }
@@ -139,7 +153,10 @@ public final class StepStrip {
     int total = list.steps().size();
     shareWidth();
     var sceneList = steps.scenesProperty().get();
-    Visibility.set(returnToStory, sceneList.canReturn());
+    boolean isWatching = watched.getValue().isPresent();
+    Visibility.set(topic, isWatching);
+    topic.setText(watched.getValue().map(StepStrip::heading).orElse(""));
+    Visibility.set(returnToStory, sceneList.canReturn() && !isWatching);
     // The count could answer a question, or be taken for that of the scenes.
     Visibility.set(
         count,
@@ -153,7 +170,12 @@ public final class StepStrip {
             && it.lesson().kind() == Lesson.Kind.CHALLENGE);
     count.setText(TEXTS.get("count", list.taken(), total));
     hint.setText(TEXTS.get(list.isManual() && !sceneList.isBoardOnly() ? "hint.manual" : "hint"));
-    chips.getChildren().setAll(chips(list));
+    chips.getChildren().setAll(isWatching ? List.of() : chips(list));
+  }
+
+  private static String heading(CourseTopic topic) {
+    int number = Course.TOPICS.indexOf(topic) + 1;
+    return TEXTS.get("topic", number, Course.TOPICS.size(), topic.title());
   }
 
   private void shareWidth() {
@@ -164,7 +186,8 @@ public final class StepStrip {
         strip.getWidth() - titleWidth >= WIDTH_FOR_COPY_EM * count.getFont().getSize();
     boolean hasSteps = !steps.listProperty().get().steps().isEmpty();
     boolean isProjected = appearance.projectorProperty().get();
-    Visibility.set(copy, hasRoom && !isProjected && hasSteps && !lessons.isPlaying());
+    boolean isStudying = lessons.isPlaying() || watched.getValue().isPresent();
+    Visibility.set(copy, hasRoom && !isProjected && hasSteps && !isStudying);
   }
 
   private List<Label> chips(StepList list) {
