@@ -61,7 +61,8 @@ class AnsweringTest {
     assertThat(headline()).isEqualTo(ScoreText.headline(2, 2));
     assertThat(lab.isShown(".lesson-score .lesson-tick")).isTrue();
     showList();
-    assertThat(lab.onFx(() -> listEntry().lookup(".lesson-tick"))).isNotNull();
+    assertThat(lab.onFx(() -> listEntry().getStyleClass())).contains("done");
+    assertThat(lab.isShown("#topic-replicas .topic-ready")).isTrue();
     student.press("#lessonClose");
     pages.assertAllCollected();
   }
@@ -74,7 +75,7 @@ class AnsweringTest {
     answer(11);
 
     assertThat(headline()).isEqualTo(ScoreText.headline(1, 2));
-    assertThat(lab.isShown(".lesson-score .lesson-tick")).isTrue();
+    assertThat(lab.isShown(".lesson-score .lesson-tick")).isFalse();
     assertThat(lab.isShown("#lessonRevise2")).isFalse();
     var score = new ScoreText(new Score(2, List.of(1), false)).spoken();
     lab.until(() -> spoken.stream().anyMatch(line -> score.stream().allMatch(line::contains)));
@@ -83,7 +84,7 @@ class AnsweringTest {
   }
 
   @Test
-  void skippedQuestionsCompleteTheLessonWithoutPoints() {
+  void skippedQuestionsEarnNoPointsAndNoTick() {
     student.press("#lessonSkip");
     student.until(now -> now.shownPage() == 1);
     student.press("#lessonSkip");
@@ -91,9 +92,9 @@ class AnsweringTest {
 
     assertThat(headline()).isEqualTo(ScoreText.headline(0, 2));
     showList();
-    assertThat(lab.onFx(() -> listEntry().lookup(".lesson-tick"))).isNotNull();
-    assertThat(lab.onFx(() -> student.find("#lesson-one-click").getAccessibleText()))
-        .contains(ScoreText.points(0, 2));
+    assertThat(lab.onFx(() -> listEntry().getStyleClass())).doesNotContain("done");
+    assertThat(lab.isShown(".topic-ready")).isFalse();
+    assertThat(lab.onFx(() -> listEntry().getAccessibleText())).contains(ScoreText.points(0, 2));
   }
 
   @Test
@@ -120,10 +121,10 @@ class AnsweringTest {
 
   private void showList() {
     student.press("#lessonAll");
-    lab.until(() -> student.find("#lesson-one-click") != null);
+    lab.until(() -> listEntry() != null);
   }
 
   private Node listEntry() {
-    return ((Labeled) student.find("#lesson-one-click")).getGraphic();
+    return student.find(Student.entry("one-click"));
   }
 }

@@ -3,7 +3,8 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.story.Press;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.course.Course;
+import hearsay.ui.model.settings.SavedStudy.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,12 +67,26 @@ class CoursePanelTest {
         () ->
             lab.isShown(PARTITIONS)
                 && lab.node("#recent-0").getAccessibleText().startsWith("First week"));
-    lab.robot().type(KeyCode.RIGHT, KeyCode.RIGHT);
-    lab.until(() -> lab.isShown("#practise-vector"));
-    lab.robot().type(KeyCode.DOWN, KeyCode.DOWN, KeyCode.ENTER);
+    lab.robot().type(KeyCode.RIGHT);
+    lab.until(() -> lab.isShown("#studyContinue"));
+    lab.robot().type(KeyCode.DOWN, KeyCode.ENTER);
 
-    lab.until(() -> lab.viewModel().modes().get().isSolving());
-    assertThat(lab.onFx(lab.viewModel().lessons().practice()::topic)).isEqualTo(Topic.VECTOR);
+    lab.until(() -> sceneTitle().equals(Course.TOPICS.getFirst().scenes().getFirst().title()));
+    assertThat(lab.onFx(lab.viewModel().appearance().projectorProperty()::get)).isFalse();
+  }
+
+  @Test
+  void studyShowsTheTopicThatContinueOpens() {
+    var last = Course.TOPICS.getLast();
+    lab.run(
+        () -> {
+          lab.viewModel().activity().changeStudy(it -> it.at(new Place(last.id(), "TRY", "")));
+          lab.viewModel().lessons().choose();
+        });
+
+    var row = "#topic-" + last.id();
+    lab.until(() -> lab.isShown(row) && bounds(".lesson-middle").contains(bounds(row)));
+    assertThat(lab.node("#studyContinue").getAccessibleText()).contains(last.title());
   }
 
   private String sceneTitle() {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.event.Event;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
@@ -66,15 +67,17 @@ class LessonOnScreenTest {
     lab.until(() -> lab.node("#tab-present").isFocused());
     lab.robot().type(KeyCode.RIGHT);
     lab.until(() -> lab.isShown("#try-replicas"));
+    lab.run(() -> ((ButtonBase) lab.node("#studyMore")).fire());
+    lab.until(() -> lab.isShown("#lesson-same-version"));
     var choice = (View.Choice) lab.onFx(() -> lab.viewModel().lessons().viewProperty().get());
-    var listed = choice.lessons().getFirst();
+    var listed = choice.lessons().getLast();
     assertThat(lab.node("#lesson-" + listed.id()).getAccessibleText())
         .as("its summary, and not what is to be predicted")
         .contains(Course.summary(listed.id()))
         .doesNotContain(listed.idea().in(Lessons.language()));
     lab.until(
         () -> {
-          lab.robot().type(KeyCode.DOWN);
+          lab.robot().type(KeyCode.TAB);
           return lab.node("#try-replicas").isFocused();
         });
     lab.robot().type(KeyCode.ENTER);

@@ -61,7 +61,7 @@ class PracticeOnScreenTest {
 
     enter(ANSWERS);
 
-    untilFocused("#practice-another");
+    untilFocused("#practice-continue");
     lab.run(practice()::check);
     assertThat(lab.onFx(() -> lab.viewModel().activity().toSettings().solvedProblems()))
         .containsExactly("lamport easy 1");
@@ -88,7 +88,7 @@ class PracticeOnScreenTest {
             lab.viewModel().announcer().lineProperty().get().contains(lab.text("#practiceDetail")));
     lab.run(() -> ((TextField) lab.node("#box-2")).clear());
     enter(ANSWERS.subList(1, ANSWERS.size()));
-    untilFocused("#practice-another");
+    untilFocused("#practice-continue");
     assertThat(lab.onFx(() -> practice().solved(Topic.LAMPORT))).isZero();
   }
 
@@ -144,7 +144,7 @@ class PracticeOnScreenTest {
       int place = List.of(Pair.Order.values()).indexOf(problem.pairs().get(pair).answer());
       lab.robot().type(KeyCode.RIGHT, place).type(KeyCode.ENTER);
     }
-    untilFocused("#practice-another");
+    untilFocused("#practice-continue");
     assertThat(lab.isShown("#pair-3:right")).isTrue();
     assertThat(lab.onFx(() -> practice().solved(Topic.VECTOR))).isOne();
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// View model of *Study* and of every *Continue* button. It opens the parts of the [Course], and
 /// records what the student shows in them. Application thread only.
 public final class Study {
-  private static final Texts TEXTS = Texts.of(Study.class, "study");
+  private static final Texts STUDY = Texts.of(Study.class, "study");
 
   private final Lessons lessons;
   private final TopicScenes scenes;
@@ -139,23 +139,23 @@ public final class Study {
   public String describeNext() {
     return switch (plan.get().next()) {
       case Next.InTopic(var topic, var part) when asksAgain(topic, part) ->
-          TEXTS.get("next.again", topic.title());
-      case Next.InTopic(var topic, var part) -> TEXTS.get("next", name(part), topic.title());
-      case Next.OtherLesson(_, var title) -> TEXTS.get("next", name(Part.TRY), title);
-      case Next.Done _ -> TEXTS.get("next.done");
+          STUDY.get("next.again", topic.title());
+      case Next.InTopic(var topic, var part) -> STUDY.get("next", name(part), topic.title());
+      case Next.OtherLesson(_, var title) -> STUDY.get("next", name(Part.TRY), title);
+      case Next.Done _ -> STUDY.get("next.done");
     };
   }
 
   /// The text of every *Continue* button.
   public static String continueText() {
-    return TEXTS.get("continue");
+    return STUDY.get("continue");
   }
 
   public static String name(Part part) {
     return switch (part) {
-      case WATCH -> TEXTS.get("watch");
-      case TRY -> TEXTS.get("try");
-      case PRACTISE -> TEXTS.get("practise");
+      case WATCH -> STUDY.get("watch");
+      case TRY -> STUDY.get("try");
+      case PRACTISE -> STUDY.get("practise");
     };
   }
 
@@ -163,11 +163,11 @@ public final class Study {
   public String describe(CourseTopic topic, Part ended) {
     var standing = plan.get().of(topic);
     if (standing.isReady()) {
-      return TEXTS.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size());
+      return STUDY.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size());
     }
     return standing.isPassed() || (ended == Part.PRACTISE && !standing.isDone(ended))
-        ? TEXTS.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow())
-        : TEXTS.get("needs.lesson");
+        ? STUDY.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow())
+        : STUDY.get("needs.lesson");
   }
 
   /// The topic of the open lesson, unless that is a further lesson or a teacher's file.
@@ -178,8 +178,8 @@ public final class Study {
   /// Forgets all answers and progress, once the user has agreed.
   public void askToForget() {
     confirmation.ask(
-        TEXTS.phrase("forget"),
-        TEXTS.phrase("forget.yes"),
+        STUDY.phrase("forget"),
+        STUDY.phrase("forget.yes"),
         () ->
             lessons.forgetAnswers(
                 () -> {

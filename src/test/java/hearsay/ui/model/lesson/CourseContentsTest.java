@@ -32,6 +32,17 @@ class CourseContentsTest {
   }
 
   @Test
+  void tabLastUsedOutlastsTheWindowWhateverTheProgress() {
+    var activity = new UserActivity(LabSettings.Activity.NONE);
+    activity.completedLessons().add("one-click");
+    new CourseContents(activity, /* loader= */ null).tabProperty().set(CourseContents.PRESENT_TAB);
+
+    var later = new CourseContents(new UserActivity(activity.toSettings()), /* loader= */ null);
+
+    assertThat(later.tabProperty().get()).isEqualTo(CourseContents.PRESENT_TAB);
+  }
+
+  @Test
   void panelOpensOnThePartLastUsed() throws IOException {
     try (var lab = new PulsedLab()) {
       var lessons = lab.model().lessons();
