@@ -7,6 +7,7 @@ import hearsay.base.text.Language;
 import hearsay.cli.RootCommand;
 import hearsay.story.BundledLecture;
 import hearsay.story.StoryException;
+import hearsay.teach.course.Course;
 import hearsay.ui.model.lesson.LectureScene;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,6 +58,7 @@ public final class Site {
         folder.resolve("index.html"),
         Files.readString(Path.of("src/deploy/site/index.html"))
             .replace("{{lectures}}", lectures)
+            .replace("{{topics}}", topics())
             .replace("{{downloads}}", downloads(addresses)));
   }
 
@@ -84,6 +86,12 @@ public final class Site {
     }
     return "<section>\n<h3>%s</h3>\n<ul>\n%s</ul>\n</section>\n"
         .formatted(link(page, lecture.title()), items);
+  }
+
+  private static String topics() {
+    return Course.TOPICS.stream()
+        .map(topic -> "<li>%s</li>".formatted(escaped(topic.title())))
+        .collect(joining("\n"));
   }
 
   /// Lists only the files that the release has.

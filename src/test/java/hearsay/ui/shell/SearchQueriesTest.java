@@ -3,6 +3,8 @@ package hearsay.ui.shell;
 import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.shell.action.ActionSearch.Result;
@@ -53,7 +55,7 @@ class SearchQueriesTest {
       en | dark mode | view.dark
       en | bigger text | text.larger
       en | queue -1 | Queue −1 on every node
-      en | lesson 8.3 | 8.3 Three values
+      en | lesson three values | Three values
       en | full screen | name.projector
       en | help | help.title
       en | cluster | nothing
@@ -79,7 +81,9 @@ class SearchQueriesTest {
       en | transport | glossary.transport
       en | contract | glossary.contract
       en | assertion | glossary.contract
-      en | CAP | The CAP theorem
+      en | CAP | Quorums and the CAP theorem
+      en | the CAP theorem | The CAP theorem
+      en | causal delivery | Causal delivery
       en | PUSH | network.gossip
       en | PULL | network.gossip
       de | Architektur | stage.inside
@@ -94,7 +98,7 @@ class SearchQueriesTest {
       de | speichern | file.save_story
       de | Schrift größer | text.larger
       de | dunkel | view.dark
-      de | Lektion 3.4 | 3.4 Das CAP-Theorem
+      de | Lektion CAP | Das CAP-Theorem
       tr | keşif sunucusu | stage.inside
       tr | 13 bayt | lectures.inside
       tr | kanal | glossary.mailbox
@@ -242,7 +246,10 @@ class SearchQueriesTest {
   /// Opens the search, and waits until it has read the scenes and the lessons.
   private void openSearch() {
     lab.run(() -> lab.window().actions().get("palette").run());
-    lab.until(() -> isListed("8.3 ") && isListed("(The ocean cable fails)"));
+    var lesson = LessonLibrary.open().find("three-truths", 1).orElseThrow().lesson().orElseThrow();
+    lab.until(
+        () ->
+            isListed(lesson.title().in(Lessons.language())) && isListed("(The ocean cable fails)"));
   }
 
   private boolean isListed(String text) {

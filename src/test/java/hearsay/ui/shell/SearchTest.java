@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
+import hearsay.teach.course.Course;
+import hearsay.teach.course.CourseTopic.Part;
+import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionSearch;
@@ -29,17 +32,17 @@ class SearchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"en", "de", "tr"})
-  void capOpensItsLesson(String language) {
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().setLanguage(language);
-          lab.window().actions().get("palette").run();
-          ((TextField) lab.node("#commandQuery")).setText("CAP");
-        });
-    ListView<?> results = lab.onFx(() -> (ListView<?>) lab.node("#commandResults"));
-    lab.until(
-        () -> ((ActionSearch.Result) results.getItems().getFirst()).title().startsWith("3.4"));
-    lab.run(() -> results.getSelectionModel().selectFirst());
+  void titleOpensItsLesson(String language) {
+    var title =
+        LessonLibrary.open()
+            .find("cant-have-it-all", 1)
+            .orElseThrow()
+            .lesson()
+            .orElseThrow()
+            .title()
+            .in(language);
+    lab.run(() -> lab.viewModel().appearance().setLanguage(language));
+    selectFirstResult(title);
 
     lab.robot().type(KeyCode.ENTER);
 
@@ -47,6 +50,32 @@ class SearchTest {
         () ->
             lab.viewModel().lessons().viewProperty().get() instanceof Lessons.View.Playing playing
                 && playing.lesson().id().equals("cant-have-it-all"));
+  }
+
+  @Test
+  void titleOpensItsTopicRatherThanALessonOrProblemsOfThatName() {
+    selectFirstResult(Course.withId("vector").orElseThrow().title());
+
+    lab.robot().type(KeyCode.ENTER);
+
+    var activity = lab.viewModel().sessions().activity();
+    lab.until(() -> activity.study().place().topic().equals("vector"));
+    assertThat(lab.onFx(() -> activity.study().place().part())).isEqualTo(Part.WATCH.name());
+  }
+
+  /// Searches for a title, and waits until the lessons have been read and it is the best match.
+  private void selectFirstResult(String title) {
+    lab.run(() -> lab.window().actions().get("palette").run());
+    ListView<?> results = lab.onFx(() -> (ListView<?>) lab.node("#commandResults"));
+    var summary = Course.summary("corner");
+    lab.until(
+        () ->
+            results.getItems().stream()
+                .anyMatch(it -> ((ActionSearch.Result) it).summary().equals(summary)));
+    lab.run(() -> ((TextField) lab.node("#commandQuery")).setText(title));
+    assertThat(lab.onFx(() -> ((ActionSearch.Result) results.getItems().getFirst()).title()))
+        .isEqualTo(title);
+    lab.run(() -> results.getSelectionModel().selectFirst());
   }
 
   @ParameterizedTest

@@ -44,7 +44,7 @@ public record UnlistedActions(LabViewModel lab, Function<String, Action> lookUp)
             ActionGroup.dynamic("help.glossary", () -> TERMS.stream().map(lookUp).toList())));
   }
 
-  /// Passes the scenes and the lessons to `found`, each once they have been read.
+  /// Passes the scenes, topics and lessons to `found`, each once they have been read.
   void load(Consumer<List<Result>> found) {
     lab.lessons()
         .contents()

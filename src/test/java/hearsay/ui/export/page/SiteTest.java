@@ -3,6 +3,8 @@ package hearsay.ui.export.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.docs.Site;
+import hearsay.teach.course.Course;
+import hearsay.teach.course.CourseTopic;
 import hearsay.ui.model.lesson.LectureScene;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -47,6 +49,11 @@ class SiteTest {
       assertThat(browser.list("[...document.links].map(it => it.href)"))
           .filteredOn(it -> it.startsWith(FILES))
           .containsExactly(FILES + "windows-x86_64.zip", FILES + "osx-aarch_64.zip");
+
+      assertThat(
+              browser.list(
+                  "[...document.querySelectorAll('#topics li')].map(it => it.textContent)"))
+          .isEqualTo(Course.TOPICS.stream().map(CourseTopic::title).toList());
 
       var scenes = LectureScene.readAll().stream().filter(LectureScene::hasConcept).toList();
       var links = "[...document.querySelectorAll('#lectures li a')]";
