@@ -17,9 +17,9 @@ import hearsay.teach.lesson.record.LessonRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,30 +48,34 @@ public final class LessonCommand {
 
     @Override
     public Integer call() {
-      var library = LessonLibrary.open();
-      var lessons =
-          Stream.concat(Course.LESSONS.stream(), library.ids().stream())
-              .distinct()
-              .flatMap(id -> library.find(id, ANY_SEED).stream())
-              .flatMap(result -> result.lesson().stream())
-              .toList();
-      int widest = lessons.stream().mapToInt(lesson -> lesson.id().length()).max().orElse(0);
-      for (var lesson : lessons) {
-        spec.commandLine().getOut().println(line(lesson, widest));
+      var places = new LinkedHashMap<String, String>();
+      for (var topic : Course.TOPICS) {
+        places.put(
+            topic.lesson(), CommandTexts.get("lesson.topic", places.size() + 1, topic.title()));
       }
+      Course.MORE.forEach(group -> group.lessons().forEach(id -> places.put(id, group.title())));
+      var library = LessonLibrary.open();
+      int widest = places.keySet().stream().mapToInt(String::length).max().orElse(0);
+      places.forEach(
+          (id, place) -> {
+            var lesson = library.find(id, ANY_SEED).orElseThrow().lesson().orElseThrow();
+            spec.commandLine().getOut().println(line(lesson, widest, place));
+          });
       return ExitCode.OK;
     }
 
-    /// The title shares the last column with the idea, because scripts rely on the three columns.
-    private static String line(Lesson lesson, int widest) {
+    /// The title, the idea and the place in the course share a column, because scripts rely on one
+    /// line for each lesson, with three columns.
+    private static String line(Lesson lesson, int widest, String place) {
       var language = Language.current().getLanguage();
-      return "%s%s  %2d min  %s – %s"
+      return "%s%s  %2d min  %s – %s [%s]"
           .formatted(
               lesson.id(),
               " ".repeat(widest - lesson.id().length()),
               lesson.minutes(),
               lesson.title().in(language),
-              lesson.idea().in(language));
+              lesson.idea().in(language),
+              place);
     }
   }
 

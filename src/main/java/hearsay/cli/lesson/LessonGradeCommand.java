@@ -6,6 +6,8 @@ import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.LessonArgument;
 import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.MarksWriter;
+import hearsay.cli.support.Usage;
+import hearsay.teach.lesson.grade.BundledVersions;
 import hearsay.teach.lesson.grade.Grade;
 import hearsay.teach.lesson.grade.Homework;
 import java.io.IOException;
@@ -32,6 +34,9 @@ final class LessonGradeCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--excel", paramLabel = "FILE", converter = OutputPath.ToFile.class)
   private @Nullable Path excel;
 
+  @Option(names = "--lesson-version", paramLabel = "N")
+  private @Nullable Integer version;
+
   @Override
   public void declare(CommandFiles files) {
     files.readsAll(directory);
@@ -43,7 +48,7 @@ final class LessonGradeCommand implements Callable<Integer>, CommandFiles.User {
     if (excel != null) {
       AtomicFile.checkDestination(excel);
     }
-    var homework = new Homework(lesson::read);
+    var homework = homework();
     try (homework;
         var table = MarksWriter.open(spec, Grade.COLUMNS, true, excel)) {
       homework.mark(directory).forEach(grade -> table.add(grade.cells()));
@@ -53,5 +58,18 @@ final class LessonGradeCommand implements Callable<Integer>, CommandFiles.User {
           .map(Printable::line)
           .forEach(spec.commandLine().getErr()::println);
     }
+  }
+
+  private Homework homework() throws IOException {
+    var id = lesson.builtInId();
+    if (id.isEmpty()) {
+      if (version != null) {
+        throw Usage.error(spec, "lesson.version.file");
+      }
+      return new Homework(lesson::read);
+    }
+    var versions = BundledVersions.of(id.get());
+    Usage.checkRange(spec, "--lesson-version", 1, versions.size(), version);
+    return version == null ? Homework.ofLatest(versions) : new Homework(versions.get(version - 1));
   }
 }

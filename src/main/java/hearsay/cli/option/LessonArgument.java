@@ -1,7 +1,6 @@
 package hearsay.cli.option;
 
 import hearsay.cli.support.CommandTexts;
-import hearsay.cli.support.Usage;
 import hearsay.story.FileKind;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
@@ -11,6 +10,7 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.ui.model.LabOptions;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Command-line argument that names a built-in lesson or a lesson file.
+/// Command-line argument that names a built-in lesson, by its ID or title, or a lesson file.
 public final class LessonArgument implements CommandFiles.User {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -42,24 +42,37 @@ public final class LessonArgument implements CommandFiles.User {
   /// @throws ParameterException if there is no such lesson
   /// @throws IOException if the lesson is invalid; the message describes the first fatal problem
   public Lesson read(long seed) throws IOException {
-    return read(spec, lesson, seed, reported);
+    return read(spec, lesson, builtInId(), seed, reported);
+  }
+
+  /// Returns the ID of the built-in lesson that the argument names, or empty if it names a file.
+  ///
+  /// @throws ParameterException if there is no such lesson
+  public Optional<String> builtInId() {
+    var id = builtInId(spec, lesson);
+    lesson = id.orElse(lesson); // looking up a title is too slow to repeat for each variant
+    return id;
   }
 
   /// Reads the lesson to show at start-up. If `typedSeed` is null, a random variant is chosen.
   public static LabOptions.FirstLesson open(
       CommandSpec spec, String lesson, @Nullable String typedSeed) throws IOException {
     long seed = typedSeed == null ? System.nanoTime() : StudentSeed.of(typedSeed);
-    var isBuiltIn = LessonLibrary.open().ids().contains(lesson);
+    var id = builtInId(spec, lesson);
     return new LabOptions.FirstLesson(
-        read(spec, lesson, seed, new HashSet<>()),
-        isBuiltIn ? null : PathConverter.of(spec, lesson),
+        read(spec, lesson, id, seed, new HashSet<>()),
+        id.isPresent() ? null : PathConverter.of(spec, lesson),
         seed,
         typedSeed == null ? "" : typedSeed);
   }
 
-  private static Lesson read(CommandSpec spec, String lesson, long seed, Set<Problem> reported)
+  private static Lesson read(
+      CommandSpec spec, String lesson, Optional<String> builtInId, long seed, Set<Problem> reported)
       throws IOException {
-    var result = result(spec, lesson, seed);
+    var result =
+        builtInId.isPresent()
+            ? LessonLibrary.open().find(builtInId.get(), seed).orElseThrow()
+            : readFile(PathConverter.of(spec, lesson), seed);
     if (result.lesson().isEmpty()) {
       var first = result.problems().stream().filter(Problem::isFatal).findFirst();
       throw new IOException(
@@ -71,21 +84,30 @@ public final class LessonArgument implements CommandFiles.User {
     return result.lesson().get();
   }
 
-  private static LessonFile.Result result(CommandSpec spec, String lesson, long seed)
-      throws IOException {
+  /// An ID wins over a file, and a file over a title.
+  private static Optional<String> builtInId(CommandSpec spec, String name) {
     var library = LessonLibrary.open();
-    var file = PathConverter.of(spec, lesson);
-    if (!library.ids().contains(lesson) && Files.exists(file)) {
-      InputFile.require(file, FileKind.LESSON);
+    if (library.ids().contains(name)) {
+      return Optional.of(name);
     }
-    return library
-        .find(lesson, seed)
-        .or(() -> Files.exists(file) ? Optional.of(LessonFile.read(file, seed)) : Optional.empty())
-        .orElseThrow(
-            () ->
-                library
-                    .nearestId(lesson)
-                    .map(near -> Usage.error(spec, "lesson.near", lesson, near))
-                    .orElseGet(() -> Usage.error(spec, "lesson.none", lesson)));
+    // A title need not be a valid path, as on Windows if it has a question mark.
+    var file = CommandFiles.path(name);
+    if (file != null && Files.exists(file) && !Files.isDirectory(file)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(library.idOf(name));
+    } catch (LessonLibrary.UnknownLesson e) {
+      if (Files.exists(PathConverter.of(spec, name))) {
+        return Optional.empty(); // refused as a folder when it is read
+      }
+      var message = CommandTexts.withAsciiQuotes(String.valueOf(e.getMessage()));
+      throw new ParameterException(spec.commandLine(), message, e);
+    }
+  }
+
+  private static LessonFile.Result readFile(Path file, long seed) throws IOException {
+    InputFile.require(file, FileKind.LESSON);
+    return LessonFile.read(file, seed);
   }
 }

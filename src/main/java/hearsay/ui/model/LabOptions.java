@@ -14,6 +14,7 @@ import hearsay.engine.rule.CustomRule;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.grade.LessonStamp;
 import hearsay.ui.model.format.Moment;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.rule.LoadedRule;
@@ -157,8 +158,13 @@ public record LabOptions(
     }
   }
 
-  /// Applies `--seed` to lessons and recordings, and starts the first lesson if there is one.
+  /// Labels recordings for grading, applies `--seed`, and starts the first lesson if there is one.
   public void beginLesson(Lessons lessons, Sessions sessions) {
+    sessions.stampWith(
+        () ->
+            lessons.viewProperty().get() instanceof Lessons.View.Playing playing
+                ? Optional.of(LessonStamp.of(playing.lesson(), lessons.handIn().seed()))
+                : Optional.empty());
     if (setup.seed != null) {
       lessons.useSeed(setup.seed);
     }

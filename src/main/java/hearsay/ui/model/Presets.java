@@ -159,10 +159,14 @@ public final class Presets {
     if (preset.lesson().isEmpty()) {
       return Optional.empty();
     }
+    var library = LessonLibrary.open();
+    var name = preset.lesson();
+    var isFile =
+        !library.ids().contains(name) && (name.contains(".") || Files.exists(Path.of(name)));
     var read =
-        LessonLibrary.open()
-            .find(preset.lesson(), seed)
-            .orElseGet(() -> LessonFile.read(Path.of(preset.lesson()), seed));
+        isFile
+            ? LessonFile.read(Path.of(name), seed)
+            : library.find(library.idOf(name), seed).orElseThrow();
     if (read.lesson().isEmpty()) {
       throw new IOException(
           read.problems().stream().filter(Problem::isFatal).findFirst().orElseThrow().toString());

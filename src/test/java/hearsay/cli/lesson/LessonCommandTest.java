@@ -5,7 +5,9 @@ import static hearsay.base.text.Wording.CLI;
 import static hearsay.base.text.Wording.SHORTFALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
+import hearsay.cli.support.CommandTexts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
@@ -81,6 +83,10 @@ class LessonCommandTest {
         .as("ID, duration and description")
         .allMatch(line -> line.split(" {2,}").length == 3)
         .anyMatch(line -> line.matches("cant-have-it-all +\\d+ min {2}The CAP theorem – .+"));
+    var lines = out.toString().lines().toList();
+    assertThat(lines.get(2))
+        .endsWith("[" + CLI.text("lesson.topic", 3, Course.TOPICS.get(2).title()) + "]");
+    assertThat(lines.getLast()).endsWith("[" + Course.MORE.getLast().title() + "]");
   }
 
   @Test
@@ -124,16 +130,18 @@ class LessonCommandTest {
 
     assertThat(exitCode).isEqualTo(2);
     assertThat(err.toString())
-        .containsPattern(CLI.pattern("lesson.near", "partition-and-hael", "partition-and-heal"));
+        .contains(
+            CommandTexts.withAsciiQuotes(
+                Texts.of(LessonLibrary.class, "library")
+                    .get("near", "partition-and-hael", "partition-and-heal")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"The CAP theorem", "the cap theorm", "Das CAP-Theorem"})
+  @ValueSource(strings = {"The last ticket", "das letzte ticket"})
   @Tag("long")
-  void refusedTitleLeadsToTheLessonsId(String title) {
-    assertThat(run("lesson", "run", title)).isEqualTo(2);
-    assertThat(err.toString())
-        .containsPattern(CLI.pattern("lesson.near", title, "cant-have-it-all"));
+  void titleNamesALesson(String title) {
+    assertThat(run("lesson", "run", title)).isZero();
+    assertThat(out.toString()).startsWith("last-ticket, seed 1");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,31 @@ class LessonGradeCommandTest {
 
     assertThat(run("lesson", "grade", lesson, directory.toString())).isOne();
     assertThat(out.toString()).contains("5,1 of 1,", TEXTS.get("variant.fails", "6"));
+  }
+
+  /// The first version of the lesson had one question, on page 2.
+  @Test
+  @Tag("long")
+  void optionSettlesWhichVersionTypedAnswersAreFor() throws IOException {
+    var answers = Files.writeString(directory.resolve("ana.txt"), "Seed: 1\n2: A").toString();
+    var copy = "src/test/resources/hearsay/released/a7cb4132/lessons/cant-have-it-all.yaml";
+    run("lesson", "grade", copy, answers);
+    var marksOfCopy = out.toString();
+    out.getBuffer().setLength(0);
+
+    assertThat(run("lesson", "grade", "cant-have-it-all", answers, "--lesson-version=1")).isZero();
+    assertThat(out.toString()).isEqualTo(marksOfCopy).contains(" of 1,page 2,");
+    assertThat(err.toString()).isEmpty();
+
+    assertThat(run("lesson", "grade", "the cap theorem", answers)).isZero();
+    assertThat(err.toString()).contains("ana, page 4", "--lesson-version 1");
+  }
+
+  @Test
+  void versionOfAFileOrBeyondTheCurrentOneIsBadUsage() {
+    assertThat(run("lesson", "grade", lesson, "class", "--lesson-version=1")).isEqualTo(2);
+    assertThat(run("lesson", "grade", "corner", "class", "--lesson-version=99")).isEqualTo(2);
+    assertThat(err.toString()).contains(CommandTexts.get("lesson.version.file"), "99");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.file.SessionFile;
 import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.teach.lesson.grade.LessonStamp;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.ui.model.lesson.Lessons;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ class StudentVariantTest {
       var saved = new ArrayList<Path>();
       var view = lab.model().lessons().viewProperty();
 
+      lab.until(() -> view.get() instanceof Lessons.View.Playing);
       lab.model().sessions().save(directory.resolve("upload"), saved::add);
       lab.until(() -> !saved.isEmpty());
       lab.model().lessons().choose();
@@ -38,6 +40,8 @@ class StudentVariantTest {
 
       assertThat(StudentSeed.labelOf(SessionFile.read(saved.getFirst(), _ -> {})))
           .isEqualTo("Işık");
+      assertThat(LessonStamp.in(SessionFile.read(saved.getFirst(), _ -> {})))
+          .contains(LessonStamp.of(lesson, seed));
       assertThat(((Lessons.View.Choice) view.get()).lessons())
           .allMatch(
               each ->

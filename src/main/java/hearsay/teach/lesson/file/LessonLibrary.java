@@ -1,12 +1,15 @@
 package hearsay.teach.lesson.file;
 
 import hearsay.base.text.NearestWord;
+import hearsay.base.text.Texts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,15 +17,28 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The built-in lessons, loaded from the `lessons` resource directory.
 public final class LessonLibrary {
   /// A file used to locate the lessons directory. Some class loaders cannot look up directories.
   private static final String SCHEMA_RESOURCE = "/hearsay/assets/lessons/lesson.schema.json";
 
+  private static final Texts TEXTS = Texts.of(LessonLibrary.class, "library");
+
+  /// A name that denotes no single lesson. The message says how to name one.
+  public static final class UnknownLesson extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private UnknownLesson(String message) {
+      super(message);
+    }
+  }
+
   private final Map<String, String> texts;
 
-  private LessonLibrary(Map<String, String> texts) {
+  /// Takes the YAML text of each lesson by its ID.
+  LessonLibrary(Map<String, String> texts) {
     this.texts = texts;
   }
 
@@ -64,17 +80,49 @@ public final class LessonLibrary {
     return List.copyOf(texts.keySet());
   }
 
-  /// Returns the ID of the lesson whose ID, or title in any language, is closest to `name`, or
-  /// empty if none is close. It reads every lesson.
-  public Optional<String> nearestId(String name) {
+  /// Returns the ID of the lesson that has `name` as its ID, or as its title in any language. In a
+  /// title, case, accents, spaces and punctuation do not matter. Looking for one reads every
+  /// lesson.
+  ///
+  /// @throws UnknownLesson if no lesson or several have that title
+  public String idOf(String name) throws UnknownLesson {
+    if (texts.containsKey(name)) {
+      return name;
+    }
     var ids = new HashMap<String, String>();
+    var titled = new TreeSet<String>();
     for (var id : ids()) {
       ids.put(id, id);
-      find(id, 1)
-          .flatMap(LessonFile.Result::lesson)
-          .ifPresent(it -> it.title().byLanguage().values().forEach(title -> ids.put(title, id)));
+      for (var title : titles(id)) {
+        ids.putIfAbsent(title, id);
+        if (folded(title).equals(folded(name))) {
+          titled.add(id);
+        }
+      }
     }
-    return NearestWord.of(name, ids.keySet()).map(ids::get);
+    if (titled.size() == 1) {
+      return titled.first();
+    }
+    throw new UnknownLesson(
+        titled.isEmpty()
+            ? NearestWord.of(name, ids.keySet())
+                .map(near -> TEXTS.get("near", name, ids.get(near)))
+                .orElseGet(() -> TEXTS.get("none", name))
+            : TEXTS.get("ambiguous", name, String.join(", ", titled)));
+  }
+
+  private Collection<String> titles(String id) {
+    return find(id, 1)
+        .flatMap(LessonFile.Result::lesson)
+        .map(lesson -> lesson.title().byLanguage().values())
+        .orElse(List.of());
+  }
+
+  /// Slashes stay, so that the path of a missing file is never taken for a title.
+  static String folded(String title) {
+    var upper = title.toUpperCase(Locale.ROOT); // turns ı into I, and ß into SS
+    return Normalizer.normalize(upper, Normalizer.Form.NFKD)
+        .replaceAll("[^\\p{Lu}\\p{Lo}\\p{N}/\\\\]", "");
   }
 
   /// Returns the variant of a lesson that the seed selects, or empty if the ID is unknown.

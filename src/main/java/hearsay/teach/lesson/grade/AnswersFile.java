@@ -10,7 +10,9 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.Grade.Criterion;
 import hearsay.teach.lesson.play.AnswerKey;
 import hearsay.teach.lesson.play.RunReport;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -138,19 +140,13 @@ final class AnswersFile {
     var question = (Task.Question) lesson.pages().get(page - 1).task();
     var name = "page " + page;
     var parser = TypedAnswer.to(question, key).withNames(lesson.setup().names());
-    var written =
-        numbered.stream().filter(line -> line.page() == page && !line.text().isEmpty()).toList();
+    var written = written(page);
     if (written.isEmpty()) {
       return mentions(page)
           ? Criterion.byHand(name, TEXTS.get("numbering"))
           : Criterion.unanswered(name);
     }
-    var readings =
-        written.stream()
-            .filter(line -> line.isExplicit() || isAnswer(line.text(), parser, key))
-            .map(line -> parser.parse(line.text()))
-            .distinct()
-            .toList();
+    var readings = readings(written, parser, key);
     var right = shown(question, key.right());
     if (readings.size() != 1 || readings.getFirst().isEmpty()) {
       var quoted = written.stream().map(Line::text).limit(MAX_QUOTED_LINES).collect(joining(" | "));
@@ -161,6 +157,40 @@ final class AnswersFile {
     return !comment.isEmpty() && lesson.dependsOnStudent(page - 1)
         ? Criterion.byHand(name, TEXTS.get("own_actions", shown(question, answer), right))
         : new Criterion(name, comment);
+  }
+
+  private List<Line> written(int page) {
+    return numbered.stream().filter(line -> line.page() == page && !line.text().isEmpty()).toList();
+  }
+
+  private static List<Optional<Value>> readings(
+      List<Line> written, TypedAnswer parser, AnswerKey key) {
+    return written.stream()
+        .filter(line -> line.isExplicit() || isAnswer(line.text(), parser, key))
+        .map(line -> parser.parse(line.text()))
+        .distinct()
+        .toList();
+  }
+
+  /// Returns how well the text on each answered page fits a variant of the lesson.
+  Map<Integer, AnswerFit> fit(Lesson lesson, RunReport report) {
+    var fits = new HashMap<Integer, AnswerFit>();
+    numbered.stream()
+        .filter(line -> !line.text().isEmpty())
+        .forEach(line -> fits.put(line.page(), AnswerFit.NO_QUESTION));
+    for (var each : report.questions()) {
+      fits.computeIfPresent(each.page(), (page, _) -> fit(lesson, page, each.key()));
+    }
+    return fits;
+  }
+
+  private AnswerFit fit(Lesson lesson, int page, AnswerKey key) {
+    var question = (Task.Question) lesson.pages().get(page - 1).task();
+    var parser = TypedAnswer.to(question, key).withNames(lesson.setup().names());
+    return readings(written(page), parser, key).stream()
+        .flatMap(Optional::stream)
+        .map(answer -> key.accepts(answer) ? AnswerFit.RIGHT : AnswerFit.WRONG)
+        .reduce(AnswerFit.UNREADABLE, AnswerFit::max);
   }
 
   /// Whether the text after a mere number is an answer. In "3. 2026", it may be a year as well as a

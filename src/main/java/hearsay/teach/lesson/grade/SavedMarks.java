@@ -9,6 +9,7 @@ import hearsay.teach.lesson.play.AnswerKey;
 import hearsay.teach.lesson.play.RunReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /// The grader for [SavedAnswers]. A mark is the verdict that the student saw. The model solution
 /// can cast doubt on a verdict, but never reverses it.
@@ -20,7 +21,6 @@ final class SavedMarks {
   /// Returns one result for each question and each hands-on task.
   static List<Criterion> of(SavedAnswers saved, Lesson lesson, RunReport model) {
     var marks = new ArrayList<Criterion>();
-    var isSameLesson = RevisedLessons.fits(saved.hash(), lesson);
     for (int page = 1; page <= lesson.pages().size(); page++) {
       var task = lesson.pages().get(page - 1).task();
       var work = saved.pages().get(page);
@@ -30,8 +30,6 @@ final class SavedMarks {
       }
       if (work == null) {
         marks.add(Criterion.byHand(name, TEXTS.get("saved.damaged", "Page " + page)));
-      } else if (!isSameLesson) {
-        marks.add(Criterion.byHand(name, TEXTS.get("saved.revised", work.result().text())));
       } else if (task instanceof Task.Question question) {
         marks.add(
             answer(name, work, question, key(model, page), lesson.dependsOnStudent(page - 1)));
@@ -40,6 +38,23 @@ final class SavedMarks {
       }
     }
     return marks;
+  }
+
+  /// Reports the pages of answers that were saved for a version which the grader does not have.
+  static List<Criterion> ofUnknownVersion(SavedAnswers saved) {
+    var marks = new ArrayList<Criterion>();
+    new TreeMap<>(saved.pages())
+        .forEach(
+            (page, work) -> {
+              if (work.result() != SavedAnswers.Result.READ) {
+                var reason = TEXTS.get("saved.revised", work.result().text());
+                marks.add(Criterion.byHand("page " + page, reason));
+              }
+            });
+    return marks.isEmpty()
+        ? List.of(
+            Criterion.byHand("file", TEXTS.get("saved.revised", SavedAnswers.Result.READ.text())))
+        : marks;
   }
 
   private static AnswerKey key(RunReport model, int page) {

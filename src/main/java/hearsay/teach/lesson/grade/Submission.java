@@ -68,7 +68,8 @@ record Submission(
     return List.of(path.replaceFirst("(?i)(?<=[^/])(?:\\.txt|\\.hearsay)+$", "").split("/", -1));
   }
 
-  static Submission read(SubmissionFolder.Item item, Lesson lesson) {
+  /// Reads a file that may be for any of these versions of one lesson.
+  static Submission read(SubmissionFolder.Item item, List<Lesson> versions) {
     try {
       if (!item.problem().isEmpty()) {
         return anonymous(
@@ -87,7 +88,9 @@ record Submission(
       if (format.isPresent()) {
         return anonymous(item, new Content.Unreadable(TEXTS.get("rich_text", format.get())));
       }
-      return SavedAnswers.isIn(file.text()) ? saved(item, file, lesson) : typed(item, file, lesson);
+      return SavedAnswers.isIn(file.text())
+          ? saved(item, file, versions.getFirst())
+          : typed(item, file, versions);
     } catch (IOException e) {
       return anonymous(item, new Content.Unreadable(AtomicFile.reason(e)));
     } catch (SessionException e) {
@@ -118,9 +121,10 @@ record Submission(
     return named(item, file, saved.student(), seed, new Content.Saved(saved));
   }
 
-  private static Submission typed(SubmissionFolder.Item item, TextFile file, Lesson lesson) {
+  private static Submission typed(
+      SubmissionFolder.Item item, TextFile file, List<Lesson> versions) {
     var answers = new AnswersFile(file.text());
-    if (!answers.hasAnswers(lesson)) {
+    if (versions.stream().noneMatch(answers::hasAnswers)) {
       return anonymous(item, new Content.Unrelated(TEXTS.get("no_answers")));
     }
     var seed = SeedReadings.typed(answers.seeds(), !file.guessedLines().isEmpty());

@@ -55,7 +55,7 @@ public final class HandIn {
     typedSeed = typed;
   }
 
-  long seed() {
+  public long seed() {
     return seed;
   }
 

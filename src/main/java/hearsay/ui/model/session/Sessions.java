@@ -13,6 +13,7 @@ import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.run.Script;
 import hearsay.teach.lesson.file.LessonFile;
+import hearsay.teach.lesson.grade.LessonStamp;
 import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.teach.lesson.record.LessonRecorder;
 import hearsay.ui.model.history.Timeline;
@@ -59,6 +60,7 @@ public final class Sessions {
   private final BackgroundWork work = new BackgroundWork();
   private final SavedFile savedFile = new SavedFile();
   private String seedLabel = "";
+  private Supplier<Optional<LessonStamp>> lessonStamp = Optional::empty;
 
   /// The runs that the user could reach when the displayed run last changed.
   private List<Run> reachable;
@@ -138,6 +140,16 @@ public final class Sessions {
     seedLabel = seed;
   }
 
+  /// Sets what tells the grader of a recording which version of a lesson was being played.
+  public void stampWith(Supplier<Optional<LessonStamp>> playing) {
+    lessonStamp = playing;
+  }
+
+  private Session labelledForGrading(Session session) {
+    var stamped = lessonStamp.get().map(stamp -> stamp.addTo(session)).orElse(session);
+    return seedLabel.isEmpty() ? stamped : StudentSeed.label(stamped, seedLabel);
+  }
+
   /// Saves the displayed journal, and passes the file to `then` on success.
   public void save(Path file, Consumer<Path> then) {
     save(timeline.run(), file, then);
@@ -160,10 +172,7 @@ public final class Sessions {
     var session = shown.of(run);
     var end = session.journal().end();
     var isWhole = session.journal().begin() == 0;
-    var labelled =
-        seedLabel.isEmpty() || run.title().isPresent()
-            ? session
-            : StudentSeed.label(session, seedLabel);
+    var labelled = run.title().isPresent() ? session : labelledForGrading(session);
     write(
         target,
         progress -> {

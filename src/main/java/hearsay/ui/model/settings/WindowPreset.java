@@ -7,8 +7,10 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -78,19 +80,32 @@ public record WindowPreset(
     }
   }
 
-  /// Resolves a lesson name. The name may denote a built-in lesson, a file in the preset's
-  /// directory or a file in the working directory.
+  /// Returns the ID or path of the lesson that a preset names. The name may be the ID of a built-in
+  /// lesson, a file in the preset's directory, a file in the working directory or a title.
   private static String resolveLesson(String lesson, Path preset) {
     if (lesson.isEmpty() || LessonLibrary.open().ids().contains(lesson)) {
       return lesson;
     }
-    var beside = preset.resolveSibling(lesson.replace('\\', '/'));
-    // An unknown bare name is kept, so that the error can suggest a similar built-in lesson.
-    return Stream.of(beside, Path.of(beside + LessonFile.EXTENSION), Path.of(lesson))
-        .filter(Files::isRegularFile)
-        .findFirst()
-        .map(Path::toString)
-        .orElse(lesson.contains(".") ? beside.toString() : lesson);
+    try {
+      var beside = preset.resolveSibling(lesson.replace('\\', '/'));
+      // An unknown bare name is kept, so that the error can suggest a similar built-in lesson.
+      return Stream.of(beside, Path.of(beside + LessonFile.EXTENSION), Path.of(lesson))
+          .filter(Files::isRegularFile)
+          .findFirst()
+          .map(Path::toString)
+          .or(() -> idOfTitle(lesson))
+          .orElse(lesson.contains(".") ? beside.toString() : lesson);
+    } catch (InvalidPathException e) { // as on Windows, if a title has a question mark
+      return idOfTitle(lesson).orElseThrow(() -> e);
+    }
+  }
+
+  private static Optional<String> idOfTitle(String title) {
+    try {
+      return Optional.of(LessonLibrary.open().idOf(title));
+    } catch (LessonLibrary.UnknownLesson _) {
+      return Optional.empty(); // reported when the lesson is opened
+    }
   }
 
   public void write(Path file) throws IOException {

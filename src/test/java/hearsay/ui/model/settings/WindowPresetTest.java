@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,16 @@ class WindowPresetTest {
     preset.write(file);
 
     assertThat(WindowPreset.read(file)).isEqualTo(preset);
+  }
+
+  @Test
+  @Tag("long")
+  void lessonIsNamedByItsTitleUnlessAFileHasThatName() throws IOException {
+    var preset = Files.writeString(directory.resolve("a.preset"), "lesson: The last ticket.\n");
+    assertThat(WindowPreset.read(preset).lesson()).isEqualTo("last-ticket");
+
+    var own = Files.writeString(directory.resolve("The last ticket..yaml"), "");
+    assertThat(WindowPreset.read(preset).lesson()).isEqualTo(own.toString());
   }
 
   @Test

@@ -1,0 +1,43 @@
+package hearsay.teach.lesson.grade;
+
+import hearsay.journal.Bookmark;
+import hearsay.journal.file.Session;
+import hearsay.teach.lesson.Lesson;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// What saved answers and recordings state about the version of the lesson that a student took.
+///
+/// @param hash the [LessonHash] of the variant that `seed` selected
+public record LessonStamp(String hash, long seed) {
+  /// The bookmark that stores the stamp in a recording. It is never translated.
+  private static final Pattern LABEL = Pattern.compile("Lesson hash: (\\w+) \\((-?\\d{1,19})\\)");
+
+  public static LessonStamp of(Lesson lesson, long seed) {
+    return new LessonStamp(LessonHash.of(lesson), seed);
+  }
+
+  /// Adds the stamp to a recording, as a bookmark that older Hearsay releases can read.
+  public Session addTo(Session session) {
+    var bookmarks = new ArrayList<>(session.bookmarks());
+    var label = "Lesson hash: " + hash + " (" + seed + ")";
+    bookmarks.addFirst(Bookmark.of(session.journal().begin(), label));
+    return new Session(
+        session.journal(), bookmarks, session.layout(), session.rows(), session.savedMillis());
+  }
+
+  /// Returns the stamp that [#addTo] stored in a recording.
+  public static Optional<LessonStamp> in(Session session) {
+    try {
+      return session.bookmarks().stream()
+          .map(bookmark -> LABEL.matcher(bookmark.text()))
+          .filter(Matcher::matches)
+          .map(label -> new LessonStamp(label.group(1), Long.parseLong(label.group(2))))
+          .findFirst();
+    } catch (NumberFormatException _) {
+      return Optional.empty(); // a user's own bookmark
+    }
+  }
+}
