@@ -14,7 +14,7 @@ import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
-import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.play.LessonRun;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -56,7 +56,7 @@ class EngineQuorumsTest {
         "crashed-or-cut-off"
       })
   void lessonHasTheSameAnswersOnBothEngines(String id) throws IOException {
-    var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
+    var lesson = ReleasedLessons.of(id);
 
     var report = LessonRun.play(lesson, pekko(), 1);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Step;
 import hearsay.teach.lesson.Page.Task;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -23,7 +24,7 @@ class LessonWhatIfTest {
   @ParameterizedTest
   @CsvSource({"1, value(every) > 20 and lost > 0", "3, truths = 2"})
   void whatIfGetsTheStudentsExtraUpdates(int option, String expected) throws IOException {
-    try (var user = new LessonDriver("partition-and-heal")) {
+    try (var user = new LessonDriver(ReleasedLessons.of("partition-and-heal"))) {
       user.skipTo(3);
       user.model.operations().operate("n4", 20);
       user.until(() -> user.lab.value("n5") > 20);
@@ -58,7 +59,7 @@ class LessonWhatIfTest {
   @Test
   @Tag("long")
   void theGossipPanelMakesRoomForTheScenario() throws IOException {
-    try (var user = new LessonDriver("push-and-pull")) {
+    try (var user = new LessonDriver(ReleasedLessons.of("push-and-pull"))) {
       user.skipTo(1);
       user.until(() -> user.model.presentation().hides(Concealed.CONCLUSIONS));
       user.lessons.answer().press(1);

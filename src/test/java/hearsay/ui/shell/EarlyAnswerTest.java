@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.lesson.Page.Task.Question;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.settings.StageView;
@@ -42,7 +43,7 @@ class EarlyAnswerTest {
                               false));
                     }
                   });
-          lessons.startBuiltIn("stale-read");
+          lessons.start(ReleasedLessons.of("stale-read"));
         });
 
     lab.until(

@@ -58,6 +58,22 @@ class LessonRemarksTest {
 
   @Test
   @Tag("long")
+  void healingEveryLinkInsteadOfOneGetsFeedback() throws IOException {
+    try (var driver = new LessonDriver("one-bridge")) {
+      driver.until(Phase.TURN);
+      var turn = (Task.Turn) driver.view().lesson().pages().getFirst().task();
+      var feedback = driver.lessons.mistakeProperty();
+      assertThat(feedback.get()).isEmpty();
+
+      driver.model.links().healAll();
+
+      driver.until(() -> !feedback.get().isEmpty());
+      assertThat(feedback.get()).isEqualTo(driver.lessons.text(turn.mistakes().getFirst().text()));
+    }
+  }
+
+  @Test
+  @Tag("long")
   void statusIsHiddenUntilTheAnswerAndTheHarmFollowsTheRun() throws IOException {
     try (var driver = new LessonDriver(TIMEOUT)) {
       var question = driver.model.presentation();
