@@ -119,7 +119,7 @@ final class CourseTabs {
     var column = FormControls.column(style);
     Runnable fill =
         () -> {
-          var focused = column.isFocusWithin() ? column.getScene().getFocusOwner() : null;
+          var focused = column.lookup(":focused");
           column.getChildren().setAll(rows.get());
           Optional.ofNullable(focused)
               .map(it -> column.lookup("#" + it.getId()))

@@ -32,7 +32,10 @@ class LessonFooterTest {
   @BeforeEach
   void openPane() {
     lab.run(() -> lab.viewModel().lessons().choose());
-    lab.until(() -> lab.isShown("#try-replicas"));
+    lab.until(
+        () ->
+            lab.viewModel().lessons().viewProperty().get() instanceof View.Choice(var all)
+                && !all.isEmpty());
   }
 
   @Test

@@ -178,8 +178,8 @@ public final class Study {
   /// Forgets all answers and progress, once the user has agreed.
   public void askToForget() {
     confirmation.ask(
-        STUDY.phrase("forget"),
-        STUDY.phrase("forget.yes"),
+        () -> STUDY.get("forget"),
+        () -> STUDY.get("forget.yes"),
         () ->
             lessons.forgetAnswers(
                 () -> {

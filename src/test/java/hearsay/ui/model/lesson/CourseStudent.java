@@ -69,7 +69,7 @@ final class CourseStudent implements AutoCloseable {
             return true;
           }
           if (model.presentation().get().isAsking()) {
-            // PICK
+            model.picks().pick(0);
           }
           model.steps().next();
           return false;
