@@ -41,6 +41,7 @@ public final class RecentEvents {
   private final Deque<JournalEvent> reads = new ArrayDeque<>();
   private final Map<String, Long> timerStarts = new HashMap<>();
   private final LinkChanges links = new LinkChanges();
+  private final ReadReplies replies = new ReadReplies();
   private long manualSinceNanos;
   private long networkChangedAt = -1;
   private @Nullable ClientRequest request;
@@ -67,6 +68,7 @@ public final class RecentEvents {
   public void accept(JournalEntry entry) {
     var event = entry.event();
     links.accept(event);
+    replies.accept(event);
     if (NetworkChanges.include(event)) {
       networkChangedAt = entry.position();
       isUpdateNewer = false;
@@ -110,6 +112,10 @@ public final class RecentEvents {
           JournalEvent.GossipEvent _,
           JournalEvent.DiscoveryEvent _ -> {}
     }
+  }
+
+  public ReadReplies replies() {
+    return replies;
   }
 
   private void accept(JournalEntry entry, ClientRequest changed) {

@@ -19,6 +19,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -147,7 +148,7 @@ record AnswerForm(
     field.setAccessibleText(TEXTS.get("ask.vector"));
     field.setPromptText(
         IntStream.rangeClosed(1, size)
-            .mapToObj(n -> "n" + n)
+            .mapToObj(n -> cluster.names().in("n" + n))
             .collect(Collectors.joining(", ", "(", ")")));
     var error = PageParts.label("", "answer-error");
     Visibility.bind(error, error.textProperty().isNotEmpty());
@@ -157,7 +158,7 @@ record AnswerForm(
             text -> {
               var typed = TypedVector.parse(text, size, cluster.names());
               draft.set(typed.vector());
-              error.setText(text.isBlank() ? "" : typed.problem());
+              error.setText(text.isBlank() ? "" : cluster.names().in(typed.problem()));
             });
     return new VBox(field, error);
   }
@@ -168,7 +169,7 @@ record AnswerForm(
     var flow = new FlowPane();
     flow.getStyleClass().add("answers");
     for (var thing : things) {
-      var button = new ToggleButton(name.apply(thing));
+      var button = nodeButton(name.apply(thing));
       button.setToggleGroup(group);
       button.setUserData(value.apply(thing));
       flow.getChildren().add(button);
@@ -177,28 +178,35 @@ record AnswerForm(
     return flow;
   }
 
+  private ToggleButton nodeButton(String text) {
+    var button = new ToggleButton(cluster.names().in(text));
+    button.setMnemonicParsing(false); // a name may contain an underscore
+    return button;
+  }
+
   private Region nodeSet() {
     var flow = new FlowPane();
     flow.getStyleClass().add("answers");
-    var buttons = nodes().stream().map(ToggleButton::new).toList();
+    var nodes = nodes();
+    var buttons = nodes.stream().collect(Collectors.toMap(node -> node, this::nodeButton));
     Runnable consider =
         () -> {
           var names =
-              buttons.stream()
-                  .filter(ToggleButton::isSelected)
-                  .map(ToggleButton::getText)
+              buttons.entrySet().stream()
+                  .filter(it -> it.getValue().isSelected())
+                  .map(Map.Entry::getKey)
                   .collect(Collectors.toUnmodifiableSet());
           draft.set(names.isEmpty() ? null : new Value.Nodes(names));
         };
-    buttons.forEach(button -> button.setOnAction(event -> consider.run()));
+    buttons.values().forEach(button -> button.setOnAction(event -> consider.run()));
     // Nodes can also be selected in the graph.
     followDraft(
         flow,
         chosen -> {
           var names = chosen instanceof Value.Nodes(var some) ? some : Set.<String>of();
-          buttons.forEach(button -> button.setSelected(names.contains(button.getText())));
+          buttons.forEach((node, button) -> button.setSelected(names.contains(node)));
         });
-    flow.getChildren().addAll(buttons);
+    nodes.forEach(node -> flow.getChildren().add(buttons.get(node)));
     return flow;
   }
 

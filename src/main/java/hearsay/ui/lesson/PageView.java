@@ -7,6 +7,7 @@ import static hearsay.ui.lesson.PageParts.verdict;
 import static hearsay.ui.lesson.PageParts.wide;
 
 import hearsay.base.text.Texts;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.play.PageVisit;
@@ -179,7 +180,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   }
 
   private Node diagnosis(Marking marking) {
-    var text = label(marking.headline() + ". " + marking.detail(), "lesson-hint");
+    var text = label(named(marking.headline() + ". " + marking.detail()), "lesson-hint");
     text.setId("lessonDiagnosis");
     return text;
   }
@@ -218,7 +219,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   }
 
   private Node compared(String key, String value, String more, String style) {
-    var box = new VBox(quiet(key), label(value, "compared-value"));
+    var box = new VBox(quiet(key), label(named(value), "compared-value"));
     if (!more.isEmpty()) {
       box.getChildren().add(label(more, "quiet"));
     }
@@ -227,10 +228,6 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   }
 
   private void ask(ObservableList<Node> parts, Task.Question question) {
-    var reason = new TextField();
-    reason.setId("lessonReason");
-    reason.setPromptText(TEXTS.get("reason"));
-    reason.textProperty().bindBidirectional(lessons.answer().reasonProperty());
     var form =
         new AnswerForm(
             question,
@@ -248,21 +245,42 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     } else if (question.form() != Page.Form.CHOICE) {
       parts.add(instructions(question.form()));
     }
-    parts.add(reason);
+    if (isForTeacher()) {
+      parts.add(reason());
+    }
     if (VoteOptions.isVotable(question)) {
       parts.add(link("classVote", TEXTS.get("vote.start"), lessons::askClass));
     }
   }
 
+  /// Only a teacher reads a reason. A student who takes the course alone has given no name.
+  private boolean isForTeacher() {
+    return !Course.LESSONS.contains(playing.lesson().id())
+        || !lessons.handIn().studentProperty().get().isBlank();
+  }
+
+  private Node reason() {
+    var reason = new TextField();
+    reason.setId("lessonReason");
+    reason.setPromptText(TEXTS.get("reason"));
+    reason.textProperty().bindBidirectional(lessons.answer().reasonProperty());
+    return reason;
+  }
+
+  private String named(String text) {
+    return lessons.cluster().names().in(text);
+  }
+
   private Label instructions(Page.Form form) {
     var label = quiet("ask." + form.name().toLowerCase(Locale.ROOT));
-    var usual = label.getText();
+    var usual = named(label.getText());
     var end = lessons.answer().firstEndProperty();
     label
         .textProperty()
         .bind(
             Bindings.createStringBinding(
-                () -> end.get().isEmpty() ? usual : TEXTS.get("ask.link.end", end.get()), end));
+                () -> end.get().isEmpty() ? usual : named(TEXTS.get("ask.link.end", end.get())),
+                end));
     return label;
   }
 
@@ -318,7 +336,8 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     if (phase() == Phase.ASKING && vote().hasStarted()) {
       next.setText(TEXTS.get("vote.step." + vote().next().name().toLowerCase(Locale.ROOT)));
     } else if (!playing.progress().hasNext()) {
-      next.disableProperty().bind(lessons.offersRoundProperty().not());
+      next.disableProperty()
+          .bind(lessons.offersRoundProperty().or(lessons.stepCaption().hasNextProperty()).not());
     }
     return next;
   }

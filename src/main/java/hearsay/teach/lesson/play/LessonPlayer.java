@@ -194,8 +194,10 @@ public final class LessonPlayer {
           case Task.Turn _ -> Phase.TURN;
           case Task.Question _ -> Phase.ASKING;
         });
-    // The lesson was left between an answer and its outcome.
-    if (visits.getLast().answer() != null && page().task() instanceof Task.Question question) {
+    // The lesson was left between an answer, or a skip, and its outcome.
+    var visit = visits.getLast();
+    if ((visit.answer() != null || visit.isSkipped())
+        && page().task() instanceof Task.Question question) {
       reveal(question);
     }
   }

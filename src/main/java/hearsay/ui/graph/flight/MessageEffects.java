@@ -45,7 +45,7 @@ public final class MessageEffects {
   /// The routine messages that have effects, by the effects' journal positions.
   private final NavigableMap<Long, Routine> routines = new TreeMap<>();
 
-  private record Routine(FrameKey frame, long sentPosition) {}
+  private record Routine(FrameKey frame, MessageKind kind, long sentPosition) {}
 
   private record MergeKey(MessageEffect.Kind kind, String from, String to, long slot) {
     static MergeKey of(MessageEffect effect) {
@@ -142,7 +142,7 @@ public final class MessageEffects {
         && !shape.isQuorum()
         && (flight == null || !flight.waits())) {
       var sentPosition = flight == null ? sent.position() : flight.position();
-      routines.put(entry.position(), new Routine(frame.frame(), sentPosition));
+      routines.put(entry.position(), new Routine(frame.frame(), frame.kind(), sentPosition));
     }
     var hasColour =
         kind == MessageEffect.Kind.APPLIED && at.nodes().size() <= Replicas.MAX_BAR_NODES;
@@ -182,7 +182,8 @@ public final class MessageEffects {
   private void lost(JournalEvent.FrameLost lost, JournalEntry entry, ClusterSnapshot at) {
     var flight = flight(at, lost.frame());
     if (flight != null && !flight.waits() && !MessageShape.isProminent(flight, at)) {
-      routines.put(entry.position(), new Routine(lost.frame(), flight.position()));
+      routines.put(
+          entry.position(), new Routine(lost.frame(), flight.message().kind(), flight.position()));
     }
     var shape = flight == null ? MessageShape.CONTROL : MessageShape.of(flight.message());
     // A message lost on sending or while waiting is marked in the middle of the link.
@@ -236,7 +237,8 @@ public final class MessageEffects {
   private boolean isShown(MessageEffect effect, ShownMessages shown) {
     var routine = routines.get(effect.position());
     return routine == null
-        || shown.marksEnd(routine.frame(), effect.link(), routine.sentPosition());
+        || (shown.has(routine.kind())
+            && shown.marksEnd(routine.frame(), effect.link(), routine.sentPosition()));
   }
 
   /// Whether effects of this kind have a text label. Labelled effects are never merged.

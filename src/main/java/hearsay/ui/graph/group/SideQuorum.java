@@ -58,7 +58,17 @@ public enum SideQuorum {
         side.members().stream()
             .filter(name -> now.node(name).filter(node -> !node.isExternal()).isPresent())
             .count();
-    var verdict = TEXTS.get("side.quorum." + name().toLowerCase(Locale.ROOT));
+    var verdict =
+        this == NONE && hasRead(now, side)
+            ? TEXTS.get("side.quorum.no_new_read")
+            : TEXTS.get("side.quorum." + name().toLowerCase(Locale.ROOT));
     return List.of(TEXTS.get("side.quorum", size, now.replicaCount(), verdict), verdict);
+  }
+
+  /// A read counts the answers that it got before the links changed, so it can still succeed.
+  private static boolean hasRead(ClusterSnapshot now, Group side) {
+    return side.members().stream()
+        .flatMap(node -> now.requests().latest(node).stream())
+        .anyMatch(it -> it.value().isPresent());
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.legend;
 
 import hearsay.engine.node.peer.Reception;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -51,6 +52,8 @@ public final class SeenSymbols {
     }
     if (!shown.crossLinks(now)) {
       symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
+    } else if (!shown.has(MessageKind.DIGEST)) {
+      symbols.remove(Symbol.DIGEST);
     }
     return symbols;
   }

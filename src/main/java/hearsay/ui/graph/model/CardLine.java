@@ -5,6 +5,9 @@ import hearsay.journal.description.NumberText;
 import hearsay.journal.event.ClientRequest;
 import hearsay.ui.graph.model.CardModel.LineKind;
 import hearsay.ui.model.narration.Badge;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
 
 /// The status line at the bottom of a card.
 record CardLine(String text, LineKind kind) {
@@ -26,6 +29,15 @@ record CardLine(String text, LineKind kind) {
     return new CardLine(
         isConfirmedWrite ? REQUESTS.get("write.earlier") : REQUESTS.get("earlier", line.text()),
         LineKind.EARLIER);
+  }
+
+  /// Marks a replica whose answer a read has counted, for as long as the read is prominent.
+  static Optional<CardLine> ofAnswer(String node, Collection<Badge> badges) {
+    return badges.stream()
+        .filter(it -> !it.isFaded() && it.answeredBy().contains(node))
+        .map(Badge::request)
+        .max(Comparator.comparingLong(ClientRequest::id))
+        .map(it -> new CardLine(REQUESTS.get("read.answered", it.node()), LineKind.CONFIRMED));
   }
 
   private static String value(ClientRequest request) {

@@ -236,8 +236,14 @@ public final class CardModels {
       Set<String> rounds,
       long clusterNanos) {
     var refusal = uiState.refusals().get(node.name());
-    // A refusal explains a failed write better than the write's status does.
     var badge = uiState.badges().get(node.name());
+    if (!uiState.badges().isEmpty() && node.isRunning() && (badge == null || badge.isFaded())) {
+      var answer = CardLine.ofAnswer(node.name(), uiState.badges().values());
+      if (answer.isPresent()) {
+        return answer.get();
+      }
+    }
+    // A refusal explains a failed write better than the write's status does.
     if (badge != null && (refusal == null || (badge.request().isRead() && !badge.isFaded()))) {
       return CardLine.of(badge);
     }

@@ -2,6 +2,7 @@ package hearsay.ui.model.lesson;
 
 import hearsay.journal.Journal;
 import hearsay.journal.spacetime.EventLabels;
+import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Value;
@@ -84,8 +85,12 @@ public final class LessonBoxes {
       latest = null;
     }
     var current = playing.lesson().pages().get(page);
+    // Boxes and diagnoses refer to the events of the diagram.
     var label =
-        current.task() instanceof Page.Task.Question it ? it.answer().label().orElse(null) : null;
+        playing.lesson().figure() == Lesson.Figure.SPACE_TIME
+                && current.task() instanceof Page.Task.Question it
+            ? it.answer().label().orElse(null)
+            : null;
     boolean hasBoxes =
         label != null
             && current.labels() == EventLabels.BOXES

@@ -77,6 +77,7 @@ public final class Lessons {
   private final ClusterChoice choice;
   private final LessonComparison comparison;
   private final Captions captions;
+  private final StepCaption stepCaption;
   private final UserActivity activity;
   private final LessonLoader loader;
   private final Confirmation confirmation;
@@ -125,6 +126,7 @@ public final class Lessons {
     this.modes = modes;
     this.comparison = comparison;
     this.captions = captions;
+    stepCaption = new StepCaption(captions);
     loader = new LessonLoader(run, notices::add);
     confirmation = choice.confirmation();
     stage = new LessonStage(run, this::onReset);
@@ -251,6 +253,10 @@ public final class Lessons {
   /// Whether the engine supports lessons. Lessons require an adjustable message delay.
   public boolean areOffered() {
     return run.abilities().supported().contains(Capability.TIME);
+  }
+
+  public StepCaption stepCaption() {
+    return stepCaption;
   }
 
   public ClassVotes votes() {
@@ -477,6 +483,8 @@ public final class Lessons {
       var journals = comparison.journals(progress, player.snapshots().journal());
       handIn.keep(requireNonNull(lesson), progress, journals);
     }
+    stage.releaseTime();
+    stepCaption.show(Optional.empty());
     draftPage = -1;
     player = null;
     lesson = null;
@@ -622,6 +630,7 @@ public final class Lessons {
   }
 
   private void showPage(LessonPlayer present) {
+    stepCaption.show(present.playedStep());
     missing.set(present.explainUnmet(language()));
     offersRound.set(present.offersRound());
     mistake.set(present.mistake().map(this::text).orElse(""));

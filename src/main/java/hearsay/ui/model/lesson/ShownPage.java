@@ -55,6 +55,11 @@ public record ShownPage(View view) {
     return task instanceof Question question ? question.options().size() : 0;
   }
 
+  /// Whether a task or a question is open or still to come.
+  public boolean hasTaskLeft() {
+    return view instanceof View.Playing(var lesson, var progress) && progress.hasTaskLeft(lesson);
+  }
+
   /// Whether the furthest page hides the status for the sake of a later question.
   public boolean hidesStatus() {
     return view instanceof View.Playing(var lesson, var progress)

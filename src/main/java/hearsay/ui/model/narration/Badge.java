@@ -5,6 +5,7 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Anomalies;
+import java.util.List;
 import java.util.Optional;
 
 /// The request that is shown at a node.
@@ -13,10 +14,15 @@ import java.util.Optional;
 /// @param isNewThenOld whether a read returned an older value than an earlier read
 /// @param timerStartNanos the cluster time from which a waiting request's timeout counts; empty if
 ///   the request cannot time out
+/// @param answeredBy the other replicas whose answers a read has counted
 public record Badge(
-    ClientRequest request, boolean isFaded, boolean isNewThenOld, Optional<Long> timerStartNanos) {
+    ClientRequest request,
+    boolean isFaded,
+    boolean isNewThenOld,
+    Optional<Long> timerStartNanos,
+    List<String> answeredBy) {
   public Badge(ClientRequest request, boolean isFaded) {
-    this(request, isFaded, false, Optional.empty());
+    this(request, isFaded, false, Optional.empty(), List.of());
   }
 
   static Badge of(
@@ -25,12 +31,13 @@ public record Badge(
         request,
         isFaded,
         Anomalies.isNewThenOld(request, recent.reads()),
-        recent.timerStartNanos(request.node()).filter(_ -> request.isWaiting() && !now.isManual()));
+        recent.timerStartNanos(request.node()).filter(_ -> request.isWaiting() && !now.isManual()),
+        recent.replies().of(request));
   }
 
   /// Returns this badge without a verdict on the value that was read.
   public Badge asSeenByClient() {
-    return new Badge(request.asSeenByClient(), isFaded, false, timerStartNanos);
+    return new Badge(request.asSeenByClient(), isFaded, false, timerStartNanos, answeredBy);
   }
 
   /// Returns the fraction of its timeout that the request has left, or 0 if it cannot time out.

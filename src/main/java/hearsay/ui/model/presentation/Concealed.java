@@ -6,6 +6,8 @@ public enum Concealed {
   FUTURE,
   /// Expected curves and means, while a story has a question still to come.
   PREDICTIONS,
+  /// The style of gossip that would help, while a lesson has a task or question still to come.
+  REMEDY,
   /// Conclusions, such as the order of two events, while any question is open.
   CONCLUSIONS,
   /// The message bar's status, the verdicts on a partition's sides, and the table of their merge.

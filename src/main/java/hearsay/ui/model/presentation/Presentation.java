@@ -5,6 +5,7 @@ import static hearsay.ui.model.presentation.Concealed.DIAGRAM;
 import static hearsay.ui.model.presentation.Concealed.FUTURE;
 import static hearsay.ui.model.presentation.Concealed.PREDICTIONS;
 import static hearsay.ui.model.presentation.Concealed.PROGRESS;
+import static hearsay.ui.model.presentation.Concealed.REMEDY;
 import static hearsay.ui.model.presentation.Concealed.RESULTS;
 import static hearsay.ui.model.presentation.Concealed.SETUP;
 import static hearsay.ui.model.presentation.Concealed.STATE;
@@ -15,11 +16,14 @@ import static hearsay.ui.model.presentation.Concealed.VERDICTS;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.Cue;
 import hearsay.story.Press;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Lesson.Figure;
+import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.practice.Handout;
 import hearsay.ui.model.lesson.Lessons;
@@ -248,6 +252,9 @@ public record Presentation(
     if (!concealed.isEmpty() || page.hidesStatus()) {
       concealed.addAll(Set.of(STATUS, PROGRESS, TRAFFIC));
     }
+    if (page.hasTaskLeft()) {
+      concealed.add(REMEDY);
+    }
     return concealed;
   }
 
@@ -268,7 +275,29 @@ public record Presentation(
 
   /// Whether the table of a merge may be shown. Even without its result, it names the rule.
   public boolean showsMerge() {
-    return !hides(STATUS);
+    return !hides(STATUS) && lesson.map(Presentation::isAboutMerging).orElse(true);
+  }
+
+  /// In any other lesson, a heal is only a means, and its table would take the room of the subject.
+  private static boolean isAboutMerging(Lesson lesson) {
+    return lesson.kind() == Lesson.Kind.LESSON
+        && lesson.figure() != Figure.INSIDE
+        && !lesson.hasRounds()
+        && lesson.pages().stream().flatMap(Page::commands).noneMatch(Presentation::isOtherSubject);
+  }
+
+  private static boolean isOtherSubject(Command command) {
+    return switch (command) {
+      case Command.StoryStep it -> isOtherSubject(it.step());
+      case Step.SetConsistency _, Step.Read _, Step.Crash _, Step.Reset _ -> true;
+      case Command _ -> false;
+    };
+  }
+
+  /// Whether the graph leaves out digests. A lesson that explains them shows all messages or
+  /// *Inside*.
+  public boolean hidesDigests() {
+    return lesson.filter(it -> it.figure() != Figure.INSIDE && !stage.allMessages()).isPresent();
   }
 
   /// Whether a story shows only a diagram without labels, so that no value is on the stage.

@@ -38,6 +38,8 @@ public final class MessageFilter {
     ALL,
     /// Those sent while their side is catching up.
     CATCHING_UP,
+    /// Those of [#CATCHING_UP], except the ones that only compare states.
+    WITHOUT_DIGESTS,
     /// None, because they would tell that a side is not up to date.
     NONE
   }
@@ -87,7 +89,11 @@ public final class MessageFilter {
             || (isInside && mode != Mode.NONE && now.nodes().size() <= MAX_INSIDE_NODES);
     var next =
         new ShownMessages(
-            isAll, isAll || mode == Mode.NONE ? Map.of() : catchUps, selected, isInside);
+            isAll,
+            isAll || mode == Mode.NONE ? Map.of() : catchUps,
+            selected,
+            isInside,
+            mode != Mode.WITHOUT_DIGESTS);
     shown = next.equals(shown) ? shown : next;
   }
 

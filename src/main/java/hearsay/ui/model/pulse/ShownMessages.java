@@ -1,5 +1,6 @@
 package hearsay.ui.model.pulse;
 
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -16,9 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// @param catchUps by node, the period in which its side is not up to date
 /// @param selected the selected message, which is drawn in any case
 /// @param areNamed whether messages show their names, as on the *Inside* stage
+/// @param hasDigests whether a catch-up also shows the messages that only compare states
 public record ShownMessages(
-    boolean isAll, Map<String, CatchUp> catchUps, @Nullable FrameKey selected, boolean areNamed) {
-  public static final ShownMessages ALL = new ShownMessages(true, Map.of(), null, false);
+    boolean isAll,
+    Map<String, CatchUp> catchUps,
+    @Nullable FrameKey selected,
+    boolean areNamed,
+    boolean hasDigests) {
+  public static final ShownMessages ALL = new ShownMessages(true, Map.of(), null, false, true);
 
   /// A period in which a side is not up to date.
   ///
@@ -34,7 +40,13 @@ public record ShownMessages(
   /// Whether a routine message is drawn for at least a part of its way.
   public boolean has(InFlightMessage flight) {
     return isPinned(flight.frame())
-        || catchUp(flight.link(), flight.position(), flight.sentAtNanos()).isPresent();
+        || (has(flight.message().kind())
+            && catchUp(flight.link(), flight.position(), flight.sentAtNanos()).isPresent());
+  }
+
+  /// Whether routine messages of a kind are drawn at all.
+  public boolean has(MessageKind kind) {
+    return isAll || hasDigests || !(kind.opensExchange() || kind == MessageKind.DIGEST_ACK);
   }
 
   /// Whether a routine message is drawn from end to end, whatever its side does.

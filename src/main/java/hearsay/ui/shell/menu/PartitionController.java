@@ -99,7 +99,10 @@ public final class PartitionController {
   private void place() {
     var corner = panels.partitionCornerProperty().get();
     var room = root.getScene().getRoot().getLayoutBounds().getWidth() - root.getWidth() - MARGIN;
-    root.setTranslateX(Math.max(MARGIN, Math.min(corner.getX(), room)));
+    // A lesson's instruction must stay readable.
+    var pane = root.getScene().lookup("#lessonPane");
+    var paneEnd = pane == null ? 0 : pane.localToScene(pane.getLayoutBounds()).getMaxX() + MARGIN;
+    root.setTranslateX(Math.max(MARGIN, Math.min(Math.max(corner.getX(), paneEnd), room)));
     // While presenting, the button is at the bottom of the window, and the menu opens upwards.
     var button = root.getScene().lookup("#partition").getLayoutBounds();
     var above = corner.getY() - button.getHeight() - root.getHeight() - MARGIN / 2;

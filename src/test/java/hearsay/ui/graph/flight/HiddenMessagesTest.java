@@ -2,8 +2,12 @@ package hearsay.ui.graph.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
+import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Story;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
@@ -165,6 +169,31 @@ class HiddenMessagesTest {
     send("n2", "n3");
 
     assertThat(drawn()).containsExactly(update);
+  }
+
+  @Test
+  void aLessonCanLeaveOutTheDigestsOfACatchUp() {
+    story
+        .click("n1", 1)
+        .partition(Set.of("n1"), Set.of("n2", "n3"))
+        .heal("n1", "n2")
+        .heal("n2", "n1");
+    var summary = StateDigest.of(new ActorId("n2", 1), PnCounter.empty());
+    var digest = story.send("n2", "n3", new Message.Digest(summary));
+    long dueNanos = story.snapshot().atNanos() + HOP_NANOS;
+    story.happens(
+        new JournalEvent.FrameHeld(digest, new Link("n2", "n3"), MessageKind.DIGEST, dueNanos));
+    var state = send("n3", "n2");
+    assertThat(drawn()).contains(digest, state);
+    assertThat(new SeenSymbols().drawn(shown, story.spread(1), filter.shown()))
+        .contains(Symbol.DIGEST);
+
+    mode = Mode.WITHOUT_DIGESTS;
+    assertThat(drawn()).containsExactly(state);
+    assertThat(new SeenSymbols().drawn(shown, story.spread(1), filter.shown()))
+        .doesNotContain(Symbol.DIGEST);
+    story.lose(digest);
+    assertThat(marks()).isEmpty();
   }
 
   @Test

@@ -63,7 +63,7 @@ class SeenSymbolsTest {
     story.click("n1", 1).tell("n1", "n2").tell("n1", "n2").cut("n1", "n2").click("n1", 1);
     var healed = story.heal("n1", "n2").heal("n2", "n1").snapshot();
     var catchUp = new ShownMessages.CatchUp(healed.position(), healed.atNanos(), Long.MAX_VALUE);
-    var shown = new ShownMessages(false, Map.of("n2", catchUp), null, false);
+    var shown = new ShownMessages(false, Map.of("n2", catchUp), null, false, true);
 
     assertThat(seen.drawn(healed, story.spread(1), shown)).contains(Symbol.REDUNDANT);
   }

@@ -245,6 +245,7 @@ class RoundStatusPropertyTest {
         }
         case RoundClaim.LeftBehind it ->
             assertThat(it.verdict().behind()).isPositive().isEqualTo(running - upToDate);
+        case RoundClaim.Unreached _ -> throw new AssertionError("no remedy is hidden");
         case RoundClaim.StoppedApart _ -> assertThat(pushing).isZero();
         case RoundClaim.AtLimit _ -> throw new AssertionError("no run is that long");
       }

@@ -47,6 +47,9 @@ public sealed interface RoundClaim extends Claim {
   /// Why nodes stay behind, and the mode that would bring them all up to date.
   record LeftBehind(Verdict.Stalled verdict, GossipMode remedy) implements Outcome {}
 
+  /// Why nodes stay behind, for a student who must find the remedy.
+  record Unreached(Verdict.Stalled verdict) implements Outcome {}
+
   /// The rumour has died out during a partition.
   record StoppedApart() implements Outcome {}
 
@@ -75,6 +78,8 @@ public sealed interface RoundClaim extends Claim {
               hasDiedOut ? "residue" : "one_way",
               GossipText.of(remedy.style()),
               100.0 * behind / nodes);
+      case Unreached(Verdict.Stalled(int behind, int nodes, boolean hasDiedOut)) ->
+          texts.get(hasDiedOut ? "residue.only" : "one_way.only", 100.0 * behind / nodes);
       case StoppedApart() -> texts.get("apart");
       case AtLimit() -> texts.get("limit", GossipRounds.MAX_PER_STEP);
     };

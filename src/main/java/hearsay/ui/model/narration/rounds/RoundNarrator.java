@@ -9,6 +9,7 @@ import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,9 @@ public final class RoundNarrator implements DataNarrator {
     now = situation.now();
     rounds = now.rounds();
     isOver = Settling.isGossipOver(now);
-    line = RoundOutcome.of(counter.verdict(), now).or(this::course);
+    line =
+        RoundOutcome.of(counter.verdict(), now, situation.audience().hides(Concealed.REMEDY))
+            .or(this::course);
   }
 
   @Override

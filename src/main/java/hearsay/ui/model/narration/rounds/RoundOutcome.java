@@ -17,12 +17,13 @@ import java.util.Optional;
 public final class RoundOutcome {
   private RoundOutcome() {}
 
-  /// Returns the lines for *Why?*: the outcome, if there is one, and the rules of the style.
+  /// Returns the lines for *Why?*: the outcome, if there is one, and the rules of the style. Only
+  /// the bar offers a remedy.
   public static List<String> explain(Verdict verdict, ClusterSnapshot now) {
     var texts = Texts.of(RoundOutcome.class);
     var mode = now.rounds().mode();
     var lines = new ArrayList<String>();
-    of(verdict, now).ifPresent(it -> lines.add(it.text() + "."));
+    of(verdict, now, /* hidesRemedy= */ true).ifPresent(it -> lines.add(it.text() + "."));
     lines.add(texts.get("why", new RoundClaim.Teaching(Principle.of(mode), mode.fanout()).text()));
     if (mode.stops()) {
       lines.add(texts.get("why.stop", mode.stopAfter()));
@@ -31,7 +32,7 @@ public final class RoundOutcome {
   }
 
   /// Returns the outcome; empty while there is none, or if the verdict's own details say it all.
-  static Optional<Claim> of(Verdict verdict, ClusterSnapshot now) {
+  static Optional<Claim> of(Verdict verdict, ClusterSnapshot now, boolean hidesRemedy) {
     var rounds = now.rounds();
     if (rounds.isAtLimit() && !rounds.isOpen() && !Settling.isGossipOver(now)) {
       return Optional.of(new RoundClaim.AtLimit());
@@ -40,6 +41,7 @@ public final class RoundOutcome {
       return Optional.empty();
     }
     return switch (verdict) {
+      case Verdict.Stalled it when hidesRemedy -> Optional.of(new RoundClaim.Unreached(it));
       case Verdict.Stalled it -> Optional.of(new RoundClaim.LeftBehind(it, remedy(now)));
       case Verdict.Partitioned _ ->
           Claim.when(rounds.mode().stops(), new RoundClaim.StoppedApart());
