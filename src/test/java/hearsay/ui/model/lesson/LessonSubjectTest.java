@@ -33,7 +33,6 @@ class LessonSubjectTest {
   @CsvSource({
     "partition-and-heal, true, true",
     "merge-maximum, true, false",
-    "late-joiner, false, false",
     "never-forgets, false, true",
     "last-ticket, false, true",
     "one-bridge, false, true"
@@ -46,6 +45,14 @@ class LessonSubjectTest {
       assertThat(shown.hides(Concealed.STATUS)).isFalse();
       assertThat(shown.showsMerge()).isEqualTo(showsMerge);
       assertThat(shown.hidesDigests()).isEqualTo(hidesDigests);
+    }
+  }
+
+  @Test
+  void aLessonOnTheInsideStageHasDigestsButNoTable() throws IOException {
+    try (var window = new LessonDriver(lesson("- say: Look inside.", "show: inside"))) {
+      assertThat(window.model.presentation().get().showsMerge()).isFalse();
+      assertThat(window.model.presentation().get().hidesDigests()).isFalse();
     }
   }
 
@@ -117,8 +124,9 @@ class LessonSubjectTest {
     }
   }
 
-  private static Lesson lesson(String steps) {
-    var read = LessonFile.read(SmallLesson.of("rule: pn, nodes: 5", steps), "small.yaml", 1);
+  private static Lesson lesson(String steps, String... keys) {
+    var text = SmallLesson.of("rule: pn, nodes: 5", steps) + String.join("\n", keys);
+    var read = LessonFile.read(text, "small.yaml", 1);
     return read.lesson().orElseThrow(() -> new AssertionError(read.problems()));
   }
 
