@@ -17,7 +17,7 @@ public record Prediction(Press.Question question, OptionalInt pick, boolean isFi
 
   /// Why a choice is right or wrong.
   ///
-  /// @param judgement such as "Your choice is wrong"
+  /// @param judgement such as "Wrong"
   /// @param choice its letter and text
   public record Explanation(boolean isRight, String judgement, String choice, String why) {}
 

@@ -19,7 +19,7 @@ import javafx.scene.layout.VBox;
 /// The buttons with which a student moves through the scenes of a topic, beside their words. They
 /// keep their place from scene to scene, so the pointer can rest there. JavaFX thread only.
 public final class WatchControls extends VBox {
-  private static final Texts TEXTS = Texts.of(WatchControls.class, "watch");
+  private static final Texts WATCH = Texts.of(WatchControls.class, "watch");
   private static final PseudoClass WAITING = PseudoClass.getPseudoClass("waiting");
 
   private final LabViewModel lab;
@@ -37,7 +37,7 @@ public final class WatchControls extends VBox {
     setId("watchControls");
     getStyleClass().add("watch-controls");
     styleProperty().bind(lab.appearance().barTextSize().map(it -> "-fx-font-size: " + it + "px;"));
-    back = FormControls.button(() -> TEXTS.get("back"), "sceneBack", lab.steps()::back);
+    back = FormControls.button(() -> WATCH.get("back"), "sceneBack", lab.steps()::back);
     back.setMinWidth(USE_PREF_SIZE);
     forward.getStyleClass().add("accent");
     forward.setMaxWidth(Double.MAX_VALUE);
@@ -71,13 +71,13 @@ public final class WatchControls extends VBox {
     back.setDisable(now.isAtStart());
     boolean isOver = now.forward() == Forward.CONTINUE;
     forward.setId(isOver ? "sceneContinue" : "sceneNext");
-    forward.setText(isOver ? Study.continueText() : TEXTS.get("next"));
+    forward.setText(isOver ? Study.continueText() : WATCH.get("next"));
     boolean needsPick = now.forward() == Forward.NEXT && lab.picks().isAwaited();
     pseudoClassStateChanged(WAITING, needsPick);
     hint.setText(
         switch (now.forward()) {
-          case NEXT -> needsPick ? TEXTS.get("hint.pick") : TEXTS.get("hint.keys");
-          case RETURN -> TEXTS.get("hint.return");
+          case NEXT -> needsPick ? WATCH.get("hint.pick") : WATCH.get("hint.keys");
+          case RETURN -> WATCH.get("hint.return");
           case WAIT -> "";
           case CONTINUE -> study.describeNext();
         });
